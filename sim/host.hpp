@@ -15,7 +15,7 @@
 #include <variant>
 #include <vector>
 
-#include "node/node_clock.hpp"
+#include "node/runtime/node_clock.hpp"
 #include "scheduling/group/group_core.hpp"
 #include "sim/disk.hpp"
 #include "sim/plan.hpp"

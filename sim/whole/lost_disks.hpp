@@ -2,10 +2,10 @@
 // Copyright the Hanse authors
 // The power fails everywhere, and some disks do not come back: fewer than a quorum, mostly more than the group
 // tolerates. Then its people carry statements from those that kept theirs to the others, as `hanse recover` does
-// (node/statements.hpp), before they start the nodes again.
+// (node/group/statements.hpp), before they start the nodes again.
 #pragma once
 
-#include "node/statements.hpp"
+#include "node/group/statements.hpp"
 #include "sim/whole/vote_watch.hpp"
 
 namespace hanse::whole {

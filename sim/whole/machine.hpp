@@ -8,7 +8,7 @@
 #include <map>
 #include <memory>
 
-#include "node/runtime.hpp"
+#include "node/runtime/runtime.hpp"
 #include "sim/whole/plan.hpp"
 #include "sim/whole/schedule.hpp"
 

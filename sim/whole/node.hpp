@@ -6,7 +6,7 @@
 
 #include <memory>
 
-#include "node/node_service.hpp"
+#include "node/queries/node_service.hpp"
 #include "sim/whole/disk.hpp"
 #include "sim/whole/machine.hpp"
 #include "sim/whole/vote_watch.hpp"

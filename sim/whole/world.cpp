@@ -3,7 +3,7 @@
 #include "sim/whole/world.hpp"
 
 #include "base/hex.hpp"
-#include "node/group_metrics.hpp"
+#include "node/group/group_metrics.hpp"
 #include "scheduling/consensus/pbft/sealer_set.hpp"
 
 namespace hanse::whole {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "node/backup.hpp"
+#include "node/folder/backup.hpp"
 
 #include <CLI/CLI.hpp>
 
@@ -8,7 +8,7 @@
 #include "codec/json_writer.hpp"
 #include "management/cli/command.hpp"
 #include "management/cli/node_process.hpp"
-#include "node/copy_request.hpp"
+#include "node/folder/copy_request.hpp"
 
 namespace hanse::cli {
 namespace {

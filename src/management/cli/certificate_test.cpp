@@ -17,8 +17,8 @@
 #include "management/cli/command.hpp"
 #include "management/cli/new_node.hpp"
 #include "management/cli/test_organisations.hpp"
-#include "node/certificates.hpp"
-#include "node/expiry.hpp"
+#include "node/folder/certificates.hpp"
+#include "node/group/expiry.hpp"
 
 namespace hanse::cli {
 namespace {

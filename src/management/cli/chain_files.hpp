@@ -4,7 +4,7 @@
 //
 //   ca/ca.crt ca.key                  the chain's certificate authority
 //   sdk/ca.crt sdk.crt sdk.key        for programs that connect over TLS
-//   node<i>/config.ini                node/air_config.hpp
+//   node<i>/config.ini                node/folder/air_config.hpp
 //   node<i>/conf/ca.crt tls.crt tls.key
 //   node<i>/groups/<id>/genesis node.key       one folder a group; the node adds data/
 //   node<i>/groups/<id>/governor.pem           in a governed group: signs for the node's organisation
@@ -18,7 +18,7 @@
 
 #include "base/result.hpp"
 #include "crypto/suite.hpp"
-#include "node/air_config.hpp"
+#include "node/folder/air_config.hpp"
 
 namespace hanse::cli {
 

@@ -19,7 +19,7 @@
 #include "management/cli/run_text.hpp"
 #include "management/cli/state_files.hpp"
 #include "management/cli/test_accounts.hpp"
-#include "node/air.hpp"
+#include "node/process/air.hpp"
 #include "protocol/checksum_address.hpp"
 #include "protocol/genesis.hpp"
 

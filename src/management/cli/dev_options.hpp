@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "management/cli/chain_files.hpp"
-#include "node/development_plan.hpp"
+#include "node/development/development_plan.hpp"
 
 namespace CLI {
 class App;

@@ -13,7 +13,7 @@
 #include "management/cli/name_list.hpp"
 #include "management/cli/node_client.hpp"
 #include "management/cli/node_process.hpp"
-#include "node/folder_access.hpp"
+#include "node/folder/folder_access.hpp"
 #include "protocol/genesis.hpp"
 
 namespace hanse::cli {

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "management/cli/command.hpp"
-#include "node/air_config.hpp"
+#include "node/folder/air_config.hpp"
 
 namespace hanse::cli {
 

@@ -14,9 +14,9 @@
 #include "crypto/x509.hpp"
 #include "management/cli/doctor.hpp"
 #include "management/cli/governance.hpp"
-#include "node/certificates.hpp"
-#include "node/copy_request.hpp"
-#include "node/expiry.hpp"
+#include "node/folder/certificates.hpp"
+#include "node/folder/copy_request.hpp"
+#include "node/group/expiry.hpp"
 #include "protocol/genesis.hpp"
 #include "storage/kv/kv_store.hpp"
 

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "base/result.hpp"
-#include "node/air_config.hpp"
+#include "node/folder/air_config.hpp"
 #include "protocol/group_config.hpp"
 
 namespace hanse::cli {

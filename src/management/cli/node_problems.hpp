@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "node/air_config.hpp"
+#include "node/folder/air_config.hpp"
 
 namespace hanse::cli {
 

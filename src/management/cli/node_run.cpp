@@ -7,8 +7,8 @@
 #include "management/cli/command.hpp"
 #include "management/cli/node_process.hpp"
 #include "management/cli/sd_notify.hpp"
-#include "node/air.hpp"
-#include "node/folder_access.hpp"
+#include "node/process/air.hpp"
+#include "node/folder/folder_access.hpp"
 
 namespace hanse::cli {
 namespace {

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "base/result.hpp"
-#include "node/air_config.hpp"
+#include "node/folder/air_config.hpp"
 
 namespace hanse::cli {
 

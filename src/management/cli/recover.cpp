@@ -13,7 +13,7 @@
 #include "management/cli/chain_files.hpp"
 #include "management/cli/command.hpp"
 #include "management/cli/node_process.hpp"
-#include "node/quorum_recovery.hpp"
+#include "node/folder/quorum_recovery.hpp"
 
 namespace hanse::cli {
 namespace {

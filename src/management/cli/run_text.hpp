@@ -6,7 +6,7 @@
 
 #include <string>
 
-#include "node/run_report.hpp"
+#include "node/queries/run_report.hpp"
 
 namespace hanse::cli {
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Files of node/state_file.hpp, as anvil names them: where the path is a folder, state.json within it.
+// Files of node/development/state_file.hpp, as anvil names them: where the path is a folder, state.json within it.
 #pragma once
 
 #include <string>
 
-#include "node/state_file.hpp"
+#include "node/development/state_file.hpp"
 
 namespace hanse::cli {
 

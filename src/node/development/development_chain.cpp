@@ -1,0 +1,434 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/development/development_chain.hpp"
+
+#include <algorithm>
+
+#include "base/check.hpp"
+#include "base/hex.hpp"
+#include "codec/tars.hpp"
+#include "computing/executor/code_caches.hpp"
+#include "computing/tracing/console.hpp"
+#include "computing/vm/evm.hpp"
+#include "node/development/known_contracts.hpp"
+#include "node/queries/state_point.hpp"
+#include "node/group/summarize.hpp"
+#include "protocol/any_sender.hpp"
+#include "protocol/settings.hpp"
+#include "protocol/status.hpp"
+#include "scheduling/group/payload.hpp"
+#include "storage/state/journal.hpp"
+
+namespace hanse::node {
+namespace {
+
+constexpr std::uint64_t kBlocksAtOnceMax = 100'000, kSecondsMax = 1ull << 40;
+
+Result<std::unique_ptr<kv::KvStore>> copy_of(const kv::Snapshot& snapshot) {
+  kv::WriteBatch rows;
+  const auto copied = snapshot.scan(Bytes{}, Bytes{0xff}, [&](BytesView key, BytesView value) {
+    rows.put(to_bytes(key), to_bytes(value));
+    return true;
+  });
+  if (!copied) return pass(copied);
+  auto store = kv::open_memory();
+  if (const auto written = store->write(rows, false); !written) return pass(written);
+  return store;
+}
+
+// A sender whose key nobody has signs with one that follows from its address, so that two senders never share a hash.
+KeyPair stand_in_for(const Address& sender) { return *KeyPair::from_secret(Suite::standard, keccak256(sender)); }
+
+DevelopmentPlan with_switch(DevelopmentPlan plan, const std::atomic<bool>& on) {
+  if (plan.watcher)
+    plan.watcher = [&on, watcher = std::move(plan.watcher)](const RunReport& run) {
+      if (on) watcher(run);
+    };
+  return plan;
+}
+
+}  // namespace
+
+DevelopmentChain::DevelopmentChain(GroupHostConfig config, std::string node_name, DevelopmentPlan plan,
+                                   Threads& threads, Registry& metrics, Log log)
+    : config_(std::move(config)),
+      node_name_(std::move(node_name)),
+      plan_(with_switch(std::move(plan), reports_)),
+      threads_(threads),
+      metrics_(metrics),
+      log_(std::move(log)),
+      automatic_(plan_.block_interval_ms == 0) {}
+
+Result<std::unique_ptr<DevelopmentChain>> DevelopmentChain::open(GroupHostConfig config, std::string node_name,
+                                                                 DevelopmentPlan plan, Threads& threads,
+                                                                 Registry& metrics, Log log) {
+  config.genesis.config.features.set(kAnySender);
+  std::unique_ptr<DevelopmentChain> chain(
+      new DevelopmentChain(std::move(config), std::move(node_name), std::move(plan), threads, metrics, std::move(log)));
+  if (const auto begun = chain->revert({}); !begun) return pass(begun);
+  return chain;
+}
+
+// Readers go on with the former life until the new one stands; it ends when the last of its calls has answered.
+Result<void> DevelopmentChain::begin(std::unique_ptr<kv::KvStore> store) {
+  auto host = GroupHost::open(config_, std::move(store), threads_, metrics_, log_);
+  if (!host) return pass(host);
+  (*host)->stop();
+  GroupHost& open = **host;
+  auto life = std::make_unique<Life>(std::move(*host), NodeService(open, node_name_, plan_.watcher));
+  {
+    const std::lock_guard lock(life_mutex_);
+    life_.swap(life);
+  }
+  std::erase_if(recent_, [&](const txpool::DecidedBlock& block) { return block.number > open.view()->head().number; });
+  waiting_.clear();
+  fill_pool();
+  return {};
+}
+
+// ---- transactions
+
+const KeyPair* DevelopmentChain::key_of(const Address& address) const {
+  const auto key = std::ranges::find(plan_.accounts, address,
+                                     [](const KeyPair& one) { return address_of(one.suite, one.public_key); });
+  return key == plan_.accounts.end() ? nullptr : &*key;
+}
+
+std::vector<Address> DevelopmentChain::accounts() const {
+  std::vector<Address> addresses;
+  for (const KeyPair& key : plan_.accounts) addresses.push_back(address_of(key.suite, key.public_key));
+  return addresses;
+}
+
+void DevelopmentChain::impersonate(const std::optional<Address>& address, bool on) {
+  if (!address) impersonates_all_ = on;
+  else if (on) impersonated_.insert(*address);
+  else impersonated_.erase(*address);
+}
+
+Result<Bytes> DevelopmentChain::sign(const Address& signer, const Hash& digest) const {
+  const KeyPair* key = key_of(signer);
+  if (key == nullptr) return fail(Code::refused, "unknown account {}: this node has no key of it", to_hex0x(signer));
+  return hanse::sign(*key, digest);
+}
+
+Result<Transaction> DevelopmentChain::completed(const port::UnsignedTransaction& transaction) const {
+  Transaction tx = transaction.fields;
+  tx.chain_id = view()->config().web3_chain_id;
+  tx.nonce = transaction.nonce.value_or(0);
+  if (transaction.nonce) return tx;
+  const Transaction* const one = &tx;
+  const auto summary = summarize({&one, 1}, *view());
+  if (!summary) return pass(summary);
+  tx.nonce = pending_nonce(tx.sender, summary->front().account_nonce);
+  return tx;
+}
+
+Result<Bytes> DevelopmentChain::sign(const port::UnsignedTransaction& transaction) const {
+  const KeyPair* key = key_of(transaction.fields.sender);
+  if (key == nullptr)
+    return fail(Code::refused, "unknown account {}: this node has no key of it", to_hex0x(transaction.fields.sender));
+  const auto tx = completed(transaction);
+  if (!tx) return pass(tx);
+  return sign_web3_transaction(*key, *tx);
+}
+
+Result<Hash> DevelopmentChain::submit(const port::UnsignedTransaction& transaction) {
+  const Address& sender = transaction.fields.sender;
+  const KeyPair* key = key_of(sender);
+  if (key == nullptr && !impersonates_all_ && !impersonated_.contains(sender))
+    return fail(Code::refused, "unknown account {}: this node has no key of it, and nobody impersonates it",
+                to_hex0x(sender));
+  const auto tx = completed(transaction);
+  if (!tx) return pass(tx);
+  auto decoded = decode_transaction(config_.genesis.config.suite, TransactionKind::web3,
+                                    sign_web3_transaction(key ? *key : stand_in_for(sender), *tx));
+  if (!decoded) return pass(decoded);
+  put_sender(config_.genesis.config.suite, *decoded, sender);
+  return admit(std::move(*decoded));
+}
+
+Result<Hash> DevelopmentChain::submit(EncodedTransaction transaction) {
+  auto decoded = decode_transaction(config_.genesis.config.suite, std::move(transaction));
+  if (!decoded) return pass(decoded);
+  return admit(std::move(*decoded));
+}
+
+Result<Hash> DevelopmentChain::admit(Transaction transaction) {
+  const auto body = std::make_shared<const Transaction>(std::move(transaction));
+  if (const auto good = check_transaction(view()->config(), *body); !good) return pass(good);
+  const Transaction* const one = body.get();
+  const auto summary = summarize({&one, 1}, *view());
+  if (!summary) return pass(summary);
+  if (const auto refused = pool_->add(summary->front(), threads_.wall_ms(), true, false))
+    return fail(*refused, "{}", refusal_sentence(*refused));
+  life_->host->bodies().add({&body, 1});
+  life_->host->tell_followers({&body, 1});
+  waiting_.push_back(body);
+  if (const auto made = make_due_blocks(); !made) return pass(made);
+  return body->hash;
+}
+
+std::uint64_t DevelopmentChain::pending_nonce(const Address& sender, std::uint64_t account_nonce) const {
+  return pool_->pending_nonce(sender, account_nonce);
+}
+
+Result<port::GetPool::Reply> DevelopmentChain::pool(const port::GetPool& request) const {
+  return pool_view(life_->host->bodies(), pool_->waiting(request.sender), request.with_transactions);
+}
+
+port::BlockView DevelopmentChain::pending_block() const {
+  return node::pending_block(*view(), life_->host->bodies(), pool_->waiting({}),
+                             chosen_time().value_or(threads_.wall_ms()));
+}
+
+void DevelopmentChain::put_chosen_time(port::CallContract& call) const {
+  const auto chosen = chosen_time();
+  if (chosen && !call.block.timestamp_s) call.block.timestamp_s = static_cast<std::uint64_t>(*chosen / 1000);
+}
+
+void DevelopmentChain::fill_pool() {
+  const GroupConfig& config = view()->config();
+  pool_ = std::make_unique<txpool::TxPool>(config, config_.limits.pool, view()->head().number, recent_);
+  std::vector<const Transaction*> transactions;
+  for (const Body& body : waiting_) transactions.push_back(body.get());
+  if (const auto summaries = summarize(transactions, *view()))
+    for (const TxSummary& summary : *summaries) pool_->add(summary, threads_.wall_ms(), true, false);
+  forget_those_that_left();
+}
+
+void DevelopmentChain::forget_those_that_left() {
+  std::erase_if(waiting_, [&](const Body& body) { return !pool_->waits(body->identity); });
+  life_->host->bodies().drop(pool_->take_released());
+}
+
+bool DevelopmentChain::drop(const Hash& transaction) {
+  const auto found = std::ranges::find(waiting_, transaction, [](const Body& body) { return body->hash; });
+  if (found == waiting_.end()) return false;
+  life_->host->bodies().drop({&(*found)->identity, 1});
+  waiting_.erase(found);
+  fill_pool();
+  return true;
+}
+
+void DevelopmentChain::drop_all(const std::optional<Address>& sender) {
+  std::erase_if(waiting_, [&](const Body& body) {
+    const bool goes = !sender || body->sender == *sender;
+    if (goes) life_->host->bodies().drop({&body->identity, 1});
+    return goes;
+  });
+  fill_pool();
+}
+
+// ---- blocks and time
+
+Result<void> DevelopmentChain::make_due_blocks() {
+  while (automatic_ && pool_->can_seal(view()->head().number + 1, 1))
+    if (const auto made = make_block(1); !made) return made;
+  return {};
+}
+
+Result<void> DevelopmentChain::set_automatic(bool automatic) {
+  automatic_ = automatic;
+  return make_due_blocks();
+}
+
+Result<BlockNumber> DevelopmentChain::mine(const port::MineBlocks& request) {
+  if (request.count > kBlocksAtOnceMax)
+    return fail(Code::bad_request, "{} blocks at once, at most {} are made", request.count, kBlocksAtOnceMax);
+  if (request.interval_s > kSecondsMax) return fail(Code::bad_request, "an interval of {} s", request.interval_s);
+  if (request.timestamp_s)
+    if (const auto set = set_time({.next_block_s = request.timestamp_s}); !set) return pass(set);
+  for (std::uint64_t i = 0; i < request.count; ++i) {
+    if (i > 0 && request.interval_s > 0)
+      next_block_ms_ = view()->head().time_ms + static_cast<TimeMs>(request.interval_s) * 1000;
+    if (const auto made = make_block(view()->config().tx_count_limit); !made) return pass(made);
+  }
+  return view()->head().number;
+}
+
+void DevelopmentChain::set_clock(TimeMs now_ms) {
+  threads_.set_wall_ahead(now_ms - (threads_.wall_ms() - threads_.wall_ahead()));
+}
+
+Result<std::int64_t> DevelopmentChain::set_time(const port::SetTime& request) {
+  const std::uint64_t latest_s = static_cast<std::uint64_t>(view()->head().time_ms) / 1000;
+  const std::uint64_t wanted_s = request.next_block_s.value_or(request.now_s.value_or(latest_s));
+  if (wanted_s < latest_s)
+    return fail(Code::bad_request, "Timestamp error: {} is lower than that of the latest block, {}", wanted_s,
+                latest_s);
+  if (wanted_s > kSecondsMax || request.advance_s > kSecondsMax) return fail(Code::bad_request, "a time too far ahead");
+  const TimeMs true_ms = threads_.wall_ms() - threads_.wall_ahead();
+  if (request.now_s) set_clock(static_cast<TimeMs>(wanted_s) * 1000);
+  if (request.next_block_s) next_block_ms_ = static_cast<TimeMs>(wanted_s) * 1000;
+  if (request.spacing_s) spacing_ms_ = static_cast<TimeMs>(std::min(*request.spacing_s, kSecondsMax)) * 1000;
+  threads_.set_wall_ahead(threads_.wall_ahead() + static_cast<TimeMs>(request.advance_s) * 1000);
+  return (next_block_ms_.value_or(true_ms + threads_.wall_ahead()) - true_ms) / 1000;
+}
+
+Result<void> DevelopmentChain::set_next_block(const port::SetNextBlock& request) {
+  const auto now = view();
+  GroupConfig next = now->config();
+  if (request.gas_limit) next.block_gas_limit = next.tx_gas_limit = *request.gas_limit;
+  if (request.web3_chain_id) next.web3_chain_id = *request.web3_chain_id;
+  if (const auto good = check_change(next, next.features); !good) return good;
+  state::Journal journal(next.suite, *now, executor::code_cache());
+  journal.begin_transaction();
+  if (request.prevrandao)
+    if (const auto set =
+            journal.set_row(kPrevrandaoTable, prevrandao_row(now->head().number + 1), to_bytes(*request.prevrandao));
+        !set)
+      return set;
+  journal.end_transaction(true);
+  const auto diff = journal.diff();
+  if (!diff) return pass(diff);
+  if (const auto written = life_->host->ledger().amend(*diff, next); !written) return written;
+  fill_pool();
+  return make_due_blocks();
+}
+
+std::optional<TimeMs> DevelopmentChain::chosen_time() const {
+  if (next_block_ms_ || spacing_ms_ == 0) return next_block_ms_;
+  return view()->head().time_ms + spacing_ms_;
+}
+
+TimeMs DevelopmentChain::next_time() {
+  const TimeMs above = view()->head().time_ms + 1;
+  const auto chosen = chosen_time();
+  if (!chosen) return std::max(above, threads_.wall_ms());
+  next_block_ms_.reset();
+  set_clock(std::max(above, *chosen));
+  return std::max(above, *chosen);
+}
+
+Result<void> DevelopmentChain::make_block(std::size_t tx_count_max) {
+  const auto before = view();
+  const GroupConfig& config = before->config();
+  const BlockNumber number = before->head().number + 1;
+  const std::vector<Hash> sealed = pool_->seal(number, tx_count_max, config.block_gas_limit);
+  Proposal proposal{.payload = group::payload_of(sealed)};
+  proposal.head = {.epoch = config.epoch,
+                   .number = number,
+                   .parent = before->head().proposal,
+                   .time_ms = next_time(),
+                   .payload_hash = payload_hash_of(config.suite, proposal.payload)};
+  const Hash hash = proposal_hash(config.suite, config.chain_id, config.group_id, proposal.head);
+
+  const auto point = StatePoint::at(before, {});
+  if (!point) return pass(point);
+  executor::BlockContext context = (*point)->context();
+  context.is_over = false;
+  context.head = proposal.head;
+  context.proposal = hash;
+  context.parent_header = before->head().header;
+  const auto prevrandao = chosen_prevrandao(*before, config, number);
+  if (!prevrandao) return pass(prevrandao);
+  context.prevrandao = *prevrandao;
+  tracing::ConsoleTracer console;
+  if (plan_.watcher) context.tracer = &console;
+  std::vector<Body> bodies = life_->host->bodies().find_all(sealed);
+  CHECK(bodies.size() == sealed.size());
+  const auto transactions = plain(bodies);
+  auto block = (*point)->unless_unread(executor::execute_block(context, transactions, *before));
+  if (!block) return pass(block);
+
+  const auto executed = std::make_shared<const ExecutedProposal>(
+      ExecutedProposal{std::move(proposal), hash, before->shared_config(), std::move(bodies), std::move(*block)});
+  if (const auto appended = life_->host->append(executed); !appended) return appended;
+  const ExecutionSummary summary = summary_of(*executed);
+  txpool::DecidedBlock decided{number, {}, summary.nonce_keys};
+  for (const std::uint32_t place : executed->block.run) decided.hashes.push_back(sealed[place]);
+  pool_->decided(decided, hash, summary.not_run, summary.nonces);
+  if (summary.next_config) pool_->set_config(*summary.next_config);
+  recent_.push_back(std::move(decided));
+  if (recent_.size() > config.block_limit_span) recent_.erase(recent_.begin());
+  forget_those_that_left();
+  if (plan_.watcher) tell(*executed, console);
+  return {};
+}
+
+void DevelopmentChain::tell(const ExecutedProposal& block, const tracing::ConsoleTracer& console) const {
+  for (std::size_t i = 0; i < block.block.run.size(); ++i) {
+    const Transaction& tx = *block.bodies[block.block.run[i]];
+    const Receipt& receipt = block.block.receipts[i];
+    RunReport report{.transaction = tx.hash,
+                     .block = receipt.block_number,
+                     .from = tx.sender,
+                     .to = tx.to,
+                     .created = receipt.contract_address,
+                     .selector = tx.to ? selector_of(tx.input) : Bytes(),
+                     .gas_used = receipt.gas_used,
+                     .succeeded = receipt.status == 0,
+                     .console = console.runs().at(i)};
+    if (!report.succeeded) report.output = receipt.output, report.message = receipt.message;
+    plan_.watcher(report);
+  }
+}
+
+// ---- the state, and the way back
+
+Result<void> DevelopmentChain::change(std::span<const port::AccountOverride> accounts) {
+  const auto now = view();
+  state::Journal journal(now->config().suite, *now, executor::code_cache());
+  journal.begin_transaction();
+  for (const auto& [address, balance, nonce, code, whole_storage, slots] : accounts) {
+    CHECK(!whole_storage);
+    if (balance) journal.set_balance(address, *balance);
+    if (nonce) journal.set_nonce(address, *nonce);
+    if (code) journal.set_code(address, *code, vm::analyse_code(*code));
+    for (const auto& [slot, value] : slots) {
+      state::Journal::Before before;
+      journal.store_slot(address, U256::from_be(slot), U256::from_be(value), false, before);
+    }
+  }
+  journal.end_transaction(true);
+  const auto diff = journal.diff();
+  if (!diff) return pass(diff);
+  if (const auto written = life_->host->ledger().amend(*diff); !written) return written;
+  fill_pool();  // what waits may be good now, or no more
+  return make_due_blocks();
+}
+
+// A nonce never falls: transactions with those between have run, and nothing runs twice.
+Result<void> DevelopmentChain::load(SavedState state) {
+  for (port::AccountOverride& account : state.accounts) {
+    const auto row = view()->get(state::account_key(account.address));
+    if (!row) return pass(row);
+    const auto present = *row ? tars::decode<state::Account>(**row) : state::Account{};
+    if (!present) return pass(present);
+    account.nonce = std::max(account.nonce.value_or(0), present->nonce);
+  }
+  if (const auto changed = change(state.accounts); !changed) return changed;
+  const TimeMs saved_ms = static_cast<TimeMs>(std::min(state.timestamp_s, kSecondsMax)) * 1000;
+  if (saved_ms > threads_.wall_ms()) set_clock(saved_ms);
+  return {};
+}
+
+std::uint64_t DevelopmentChain::take_snapshot() {
+  snapshots_[++snapshot_count_] = {view(), threads_.wall_ms()};
+  return snapshot_count_;
+}
+
+Result<bool> DevelopmentChain::revert(std::optional<std::uint64_t> snapshot) {
+  if (!snapshot) {
+    snapshots_.clear();
+    threads_.set_wall_ahead(0);
+    if (plan_.clock_ms) set_clock(*plan_.clock_ms);
+    next_block_ms_.reset();
+    if (const auto begun = begin(kv::open_memory()); !begun) return pass(begun);
+    if (const auto written = change(known_contracts()); !written) return pass(written);
+    if (const auto loaded = load(plan_.state); !loaded) return pass(loaded);
+    return true;
+  }
+  const auto found = snapshots_.find(*snapshot);
+  if (found == snapshots_.end()) return false;
+  auto store = copy_of(found->second.view->snapshot());
+  if (!store) return pass(store);
+  if (const auto begun = begin(std::move(*store)); !begun) return pass(begun);
+  set_clock(found->second.time_ms);
+  next_block_ms_.reset();
+  snapshots_.erase(found, snapshots_.end());
+  return true;
+}
+
+}  // namespace hanse::node

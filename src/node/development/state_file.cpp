@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/development/state_file.hpp"
+
+#include <simdjson.h>
+#include <zlib.h>
+
+#include <limits>
+
+#include "base/check.hpp"
+#include "base/hex.hpp"
+#include "base/text_encoding.hpp"
+#include "codec/json_writer.hpp"
+#include "codec/tars.hpp"
+
+namespace hanse::node {
+namespace {
+
+using simdjson::dom::element;
+
+constexpr std::size_t kPiece = 1u << 20;
+constexpr int kGzip = 16;  // added to the window's size: zlib.h, deflateInit2
+
+// Ends the stream whichever way the function is left.
+struct Stream : z_stream {
+  int (*const end)(z_stream*);
+  explicit Stream(int (*end_it)(z_stream*)) : z_stream{}, end(end_it) {}
+  ~Stream() { end(this); }
+  Stream(const Stream&) = delete;
+};
+
+Result<std::string> unzipped(BytesView data) {
+  Stream stream(inflateEnd);
+  CHECK(inflateInit2(&stream, MAX_WBITS + kGzip) == Z_OK);
+  stream.next_in = const_cast<Bytef*>(data.data());  // zlib does not write there
+  stream.avail_in = static_cast<uInt>(data.size());
+  std::string text;
+  for (int state = Z_OK; state != Z_STREAM_END;) {
+    const std::size_t size = text.size();
+    if (size > kStateBytesMax) return fail(Code::too_large, "a state of more than {} bytes", kStateBytesMax);
+    text.resize(size + kPiece);
+    stream.next_out = reinterpret_cast<Bytef*>(text.data() + size);
+    stream.avail_out = kPiece;
+    state = inflate(&stream, Z_NO_FLUSH);
+    text.resize(text.size() - stream.avail_out);
+    if (state != Z_OK && state != Z_STREAM_END) return fail(Code::bad_request, "the state is no whole gzip file");
+  }
+  return text;
+}
+
+// "0x1f", or a JSON number.
+std::optional<U256> number_in(const element& value) {
+  std::uint64_t number = 0;
+  if (value.get(number) == simdjson::SUCCESS) return U256(number);
+  std::string_view text;
+  if (value.get(text) != simdjson::SUCCESS) return std::nullopt;
+  const auto parsed = text.starts_with("0x") ? U256::from_quantity(text) : U256::from_decimal(text);
+  return parsed ? std::optional(*parsed) : std::nullopt;
+}
+
+Result<port::AccountOverride> account_in(std::string_view name, const element& fields) {
+  const auto wrong = [&](std::string_view what) {
+    return fail(Code::bad_request, "accounts: {}: {}", name.substr(0, 42), what);
+  };
+  const auto address = fixed_from_hex<Address::kSize>(name);
+  if (!address) return wrong("no address");
+  port::AccountOverride account{.address = *address};
+  element value;
+  if (fields["balance"].get(value) == simdjson::SUCCESS) account.balance = number_in(value);
+  if (!account.balance) return wrong("balance: a number expected");
+  if (fields["nonce"].get(value) == simdjson::SUCCESS) {
+    const auto nonce = number_in(value);
+    if (!nonce || !nonce->fits_u64()) return wrong("nonce: a number expected");
+    account.nonce = nonce->limbs[0];
+  }
+  std::string_view code;
+  if (fields["code"].get(code) == simdjson::SUCCESS) {
+    auto bytes = from_hex(code);
+    if (!bytes) return wrong("code: hex expected");
+    if (!bytes->empty()) account.code = std::move(*bytes);
+  }
+  simdjson::dom::object storage;
+  if (fields["storage"].get(storage) != simdjson::SUCCESS) return account;
+  for (const auto [slot, word] : storage) {
+    const auto key = U256::from_quantity(slot);
+    const auto content = number_in(word);
+    if (!key || !content) return wrong("storage: words in hex expected");
+    account.slots.emplace_back(key->to_be(), content->to_be());
+  }
+  return account;
+}
+
+}  // namespace
+
+Result<SavedState> parse_state(BytesView saved) {
+  if (saved.size() > kStateBytesMax) return fail(Code::too_large, "a state of more than {} bytes", kStateBytesMax);
+  const bool is_zipped = saved.size() > 2 && saved[0] == 0x1f && saved[1] == 0x8b;
+  const auto text = is_zipped ? unzipped(saved) : decode_text(as_text(saved), "the state");
+  if (!text) return pass(text);
+  simdjson::dom::parser parser;
+  element document;
+  simdjson::dom::object accounts;
+  if (parser.parse(*text).get(document) != simdjson::SUCCESS) return fail(Code::bad_request, "the state is no JSON");
+  if (document["accounts"].get(accounts) != simdjson::SUCCESS)
+    return fail(Code::bad_request, "the state has no accounts: it is not of the form that anvil saves");
+  SavedState state;
+  for (const auto [name, fields] : accounts) {
+    auto account = account_in(name, fields);
+    if (!account) return pass(account);
+    state.accounts.push_back(std::move(*account));
+  }
+  element time;
+  if (document["timestamp"].get(time) == simdjson::SUCCESS ||
+      document["block"]["timestamp"].get(time) == simdjson::SUCCESS)
+    state.timestamp_s = number_in(time).value_or(U256()).limbs[0];
+  return state;
+}
+
+Result<std::string> state_text(const ledger::LedgerView& view) {
+  JsonWriter json;
+  // anvil takes `block` and `best_block_number` without a value for a state without blocks.
+  json.begin_object().key("block").null().key("best_block_number").null();
+  json.key("timestamp").quantity(static_cast<std::uint64_t>(view.head().time_ms / 1000));
+  json.key("accounts").begin_object();
+  std::optional<Error> error;
+  const auto write = [&](BytesView key, BytesView row) -> bool {
+    const Address address = *state::account_in(key);
+    const auto account = tars::decode<state::Account>(row);
+    if (!account) return error = account.error(), false;
+    const auto code = account->code_hash ? view.get(state::code_key(*account->code_hash)) : std::optional<Bytes>();
+    if (!code) return error = code.error(), false;
+    json.key(to_hex0x(address)).begin_object().key("nonce").number(account->nonce);
+    json.key("balance")
+        .quantity(account->balance)
+        .key("code")
+        .hex(code->value_or(Bytes()))
+        .key("storage")
+        .begin_object();
+    const Bytes first = to_bytes(BytesView(state::slot_key(address, {})).first(1 + Address::kSize));
+    Bytes beyond = first;
+    beyond.resize(first.size() + Hash::kSize + 1, 0xff);
+    const auto read = view.snapshot().scan(first, beyond, [&](BytesView slot, BytesView word) {
+      json.key(to_hex0x(slot.subspan(first.size()))).hex(word);
+      return true;
+    });
+    json.end_object().end_object();
+    if (!read) error = read.error();
+    return read.has_value();
+  };
+  const auto read = view.snapshot().scan(Bytes{'a'}, Bytes{'a' + 1}, write);
+  if (!read) return pass(read);
+  if (error) return std::unexpected(*error);
+  return json.end_object().end_object().take();
+}
+
+Bytes gzipped(BytesView data) {
+  Stream stream(deflateEnd);
+  CHECK(deflateInit2(&stream, Z_DEFAULT_COMPRESSION, Z_DEFLATED, MAX_WBITS + kGzip, 8, Z_DEFAULT_STRATEGY) == Z_OK);
+  CHECK(data.size() <= std::numeric_limits<uInt>::max());
+  Bytes out(deflateBound(&stream, static_cast<uLong>(data.size())));
+  stream.next_in = const_cast<Bytef*>(data.data());
+  stream.avail_in = static_cast<uInt>(data.size());
+  stream.next_out = out.data();
+  stream.avail_out = static_cast<uInt>(out.size());
+  CHECK(deflate(&stream, Z_FINISH) == Z_STREAM_END);
+  out.resize(stream.total_out);
+  return out;
+}
+
+}  // namespace hanse::node

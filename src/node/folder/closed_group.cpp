@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/folder/closed_group.hpp"
+
+#include "crypto/key_file.hpp"
+
+namespace hanse::node {
+
+Result<GroupIdentity> identity_of(const AirGroup& group, const std::string& genesis_file) {
+  auto genesis = Genesis::load(genesis_file);
+  if (!genesis) return pass(genesis);
+  const auto key = load_key_file(group.key_file);
+  if (!key) return pass(key);
+  return GroupIdentity{std::move(*genesis), *key};
+}
+
+Result<std::unique_ptr<ledger::Ledger>> open_ledger(const std::string& data, const Genesis& genesis,
+                                                    BlockNumber history_blocks) {
+  auto store = kv::open_rocksdb(data);
+  if (!store) return pass(store);
+  return ledger::Ledger::open(std::move(*store), genesis, history_blocks);
+}
+
+}  // namespace hanse::node

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/folder/folder_access.hpp"
+
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <vector>
+
+#include "node/folder/air_config.hpp"
+#include "storage/kv/access_check.hpp"
+
+namespace hanse::node {
+namespace {
+
+struct Part {
+  std::string path;
+  bool is_written = false;
+};
+
+uid_t user_of(const std::string& folder) {
+  struct stat found{};
+  return ::geteuid() == 0 && ::stat(folder.c_str(), &found) == 0 ? found.st_uid : ::geteuid();
+}
+
+std::vector<Part> parts_of(const AirConfig& config) {
+  std::vector<Part> parts{{config.folder + "/node.pid", true}, {config.log.file, true}};
+  for (const std::string& file : {config.gateway.ca_file, config.gateway.cert_file, config.gateway.key_file,
+                                  config.rpc.ca_file, config.rpc.cert_file, config.rpc.key_file})
+    parts.push_back({file});
+  for (const AirGroup& group : config.groups)
+    for (const std::string& path :
+         {group.genesis_file, group.key_file, group.data_folder, group.data_folder + ".initialised"})
+      parts.push_back({path});
+  std::erase_if(parts, [](const Part& part) { return part.path.empty(); });
+  return parts;
+}
+
+}  // namespace
+
+Result<void> check_folder_access(const std::string& folder) {
+  const uid_t user = user_of(folder);
+  if (auto good = kv::check_access(folder + "/config.ini", user, folder, false); !good) return good;
+  const auto config = load_air_config(folder);
+  if (!config) return {};  // for another reason
+  for (const Part& part : parts_of(*config))
+    if (auto good = kv::check_access(part.path, user, folder, part.is_written); !good) return good;
+  return {};
+}
+
+Error explain(const Error& error, const std::string& folder) {
+  const auto usable = check_folder_access(folder);
+  return usable ? error : usable.error();
+}
+
+}  // namespace hanse::node

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What `hanse recover` does in the folder of a node that does not run, for one of its groups: who lost its consensus
+// log, the statements of the others, and what the first make of them (statements.hpp).
+#pragma once
+
+#include "node/folder/air_config.hpp"
+#include "node/group/statements.hpp"
+
+namespace hanse::node {
+
+// The log of this node as the others have to name it; none: the node knows what it voted for. Where there is no store,
+// one is begun that fetches all blocks.
+Result<std::optional<pbft::LostLog>> find_lost_log(const AirConfig& config, const AirGroup& group);
+
+// "0a1b2c3d4e5f6071-8899aabbccddeeff"; the first half alone names a sealer that is away for good.
+std::string to_text(const pbft::LostLog& lost);
+
+struct StatementRequest {
+  std::vector<std::string> lost;  // as to_text() writes them; nobody waits for observers
+  std::optional<View> view;       // that others go on in; none: this node finds it
+  bool loses_blocks = false;      // allowed, where those who lost their logs are a quorum
+};
+Result<SignedStatement> make_statement(const AirConfig& config, const AirGroup& group, const StatementRequest& request);
+
+Result<pbft::RecoveryPoint> take_statements(const AirConfig& config, const AirGroup& group,
+                                            std::span<const SignedStatement> statements);
+
+}  // namespace hanse::node

@@ -1,0 +1,271 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The group thread carries out what the core asks for, in the order of the list.
+#include <unordered_set>
+
+#include "base/check.hpp"
+#include "base/hex.hpp"
+#include "codec/tars.hpp"
+#include "node/group/group_parts.hpp"
+#include "protocol/status.hpp"
+#include "scheduling/group/payload.hpp"
+#include "scheduling/sync/sources.hpp"
+#include "storage/ledger/rows.hpp"
+
+namespace hanse::node {
+namespace {
+
+constexpr std::size_t kGossipBytesMax = 1u << 20;      // of one message
+constexpr std::size_t kServedBytesMax = 8u << 20;      // blocks of one reply; the first always goes
+constexpr std::size_t kToAskMax = 32;                  // questions for bodies that wait
+constexpr std::size_t kTogether = 8;                   // signatures that cost little more than one of them
+constexpr int kServingMax = 4;                         // replies being read at once; a request beyond is dropped
+constexpr TimeMs kAskAgainMs = 500;                    // for the same block
+
+std::shared_ptr<const GroupConfig> config_after(const ExecutedProposal& parent) {
+  const auto& next = parent.block.next_config;
+  return next ? std::make_shared<const GroupConfig>(*next) : parent.config;
+}
+
+}  // namespace
+
+void GroupHost::Parts::carry_out() {
+  group::Effects asked;
+  asked.swap(effects);
+  for (group::Effect& effect : asked) std::visit([this](auto& one) { on(one); }, effect);
+  asked.clear();
+  if (effects.empty()) effects.swap(asked);            // keeps its memory
+}
+
+void GroupHost::Parts::on(group::SendVote& effect) {
+  Bytes signature = sign(config.key, pbft::digest_of(name, effect.message));
+  auto bytes = std::make_shared<const Bytes>(encode_vote(effect.message, signature));
+  Outgoing outgoing{effect.to, std::move(bytes), {}, true};
+  if (!effect.to) outgoing.own = group::VoteReceived{self, std::move(effect.message), std::move(signature)};
+  send(std::move(outgoing), effect.needs_bound_alone ? bound_ticket : held.last_ticket());
+}
+
+void GroupHost::Parts::on(group::SendPeer& effect) {
+  if (auto* request = std::get_if<group::BodyRequest>(&effect.message); request && effect.to)
+    return ask_for_missing(*effect.to, std::move(*request));
+  send({effect.to, std::make_shared<const Bytes>(encode_peer(effect.message)), {}, false});
+}
+
+// Under load most bodies that a proposal waits for are here and wait to be checked: a second copy would only add to that.
+void GroupHost::Parts::ask_for_missing(const NodeId& from, group::BodyRequest request) {
+  if (to_ask.size() >= kToAskMax) return;                // the core asks again
+  to_ask.emplace_back(from, std::move(request));
+  if (to_ask.size() > 1) return;                         // with the first
+  const auto after = [this] { ask([this](const group::GroupCore&) { ask_for_still_missing(); }); };
+  if (!admission->push(AfterAdmission{after})) ask_for_still_missing();
+}
+
+void GroupHost::Parts::ask_for_still_missing() {
+  std::unordered_set<Hash> asked;
+  for (auto& [from, request] : std::exchange(to_ask, {})) {
+    request.hashes = core->still_missing(request.hashes);
+    std::erase_if(request.hashes, [&](const Hash& hash) { return !asked.insert(hash).second; });
+    if (!request.hashes.empty()) send({from, std::make_shared<const Bytes>(encode_peer(std::move(request))), {}, false});
+  }
+}
+
+void GroupHost::Parts::send(Outgoing outgoing) { send(std::move(outgoing), held.last_ticket()); }
+void GroupHost::Parts::send(Outgoing outgoing, std::uint64_t after_ticket) {
+  if (!held.send(std::move(outgoing), after_ticket, [this](Outgoing one) { leave(std::move(one)); })) metrics.dropped_messages.add();
+}
+
+void GroupHost::Parts::leave(Outgoing outgoing) {
+  if (outgoing.own) own_votes.push_back(std::move(*outgoing.own));
+  if (outgoing.to) network.send(*outgoing.to, std::move(outgoing.bytes));
+  else if (outgoing.to_sealers) send_to_sealers(outgoing.bytes);
+  else network.broadcast(std::move(outgoing.bytes));
+}
+
+void GroupHost::Parts::send_to_sealers(const SharedBytes& bytes) {
+  const auto config_now = ledger->view()->shared_config();
+  for (const Sealer& sealer : config_now->sealers)
+    if (sealer.node != self) network.send(sealer.node, bytes);
+}
+
+void GroupHost::Parts::send_to_listeners(const SharedBytes& bytes) {
+  const auto config_now = ledger->view()->shared_config();
+  for (const NodeId& observer : sync::listeners_of(*config_now, self)) network.send(observer, bytes);
+}
+
+// Bodies need not wait for the disk: they promise nothing.
+void GroupHost::Parts::on(group::Gossip& effect) {
+  const std::vector<Body> found = bodies.find_all(effect.hashes);
+  for (std::size_t first = 0; first < found.size();) {
+    std::size_t last = first, bytes = 0;
+    while (last < found.size() && last - first < kBodiesCountMax && (last == first || bytes < kGossipBytesMax))
+      bytes += found[last++]->encoded.size();
+    send_to_sealers(std::make_shared<const Bytes>(encode_bodies(std::span(found).subspan(first, last - first), false)));
+    first = last;
+  }
+}
+
+void GroupHost::Parts::on(group::ServeBlocks& effect) {
+  if (serving >= kServingMax || !is_member(effect.to)) return;
+  ++serving;
+  jobs->post([this, effect, view = ledger->view()] {
+    group::BlockReply reply;
+    std::size_t bytes = 0;
+    for (std::uint32_t i = 0; i < effect.count && i < kBlocksCountMax; ++i) {
+      auto block = view->certified_block(effect.first + i);
+      if (!block) {
+        if (block.error().code != Code::not_found) log.error("blocks cannot be served: {}", block.error().text);
+        break;
+      }
+      for (const EncodedTransaction& tx : block->transactions) bytes += tx.bytes.size();
+      if (!reply.blocks.empty() && bytes > kServedBytesMax) break;
+      reply.blocks.push_back(std::move(*block));
+    }
+    if (!reply.blocks.empty())
+      network.send(effect.to, std::make_shared<const Bytes>(encode_peer(group::PeerMessage(std::move(reply)))));
+    --serving;
+  });
+}
+
+// The payload is written apart from the record, once for all records and the block that may come of it.
+void GroupHost::Parts::on(group::Persist& effect) {
+  WriteRecord job{.ticket = held.next_ticket()};
+  if (std::holds_alternative<group::VoteBound>(effect.record)) bound_ticket = job.ticket;
+  if (auto* prepared = std::get_if<group::PreparedRecord>(&effect.record)) {
+    job.proposal = Proposal{prepared->proposal.head, std::exchange(prepared->proposal.payload, {})};
+    const auto ran = executed.find(prepared->prepared.proposal);
+    CHECK(ran != executed.end());                     // the core votes only for a result that it was told
+    job.bodies = ran->second->bodies;
+  }
+  job.record = {effect.position, pbft::number_of(effect.record), tars::encode(effect.record)};
+  writer->write(std::move(job));
+}
+
+void GroupHost::Parts::on(group::Verify& effect) {
+  jobs->post([this, effect = std::move(effect)] {
+    std::vector<SignedBy> signatures;
+    for (const group::SignatureCheck& check : effect.checks) signatures.push_back({check.signer, check.digest, check.signature});
+    std::atomic<bool> good{true};
+    runtime.for_each_piece(signatures.size(), kTogether, kTogether, [&](std::size_t from, std::size_t end) {
+      if (!good) return;
+      const auto verdicts = verify_all(name.suite, std::span(signatures).subspan(from, end - from));
+      if (!std::ranges::all_of(verdicts, [](const auto& verdict) { return verdict.has_value(); })) good = false;
+    });
+    inbox.push_answer(group::Event(group::Verified{effect.token, good}));
+  });
+}
+
+void GroupHost::Parts::on(group::Execute& effect) { execute(effect.proposal); }
+
+void GroupHost::Parts::execute(const Proposal& proposal) {
+  const Hash hash = proposal_hash(name.suite, name.chain_id, name.group_id, proposal.head);
+  if (const auto done = executed.find(hash); done != executed.end()) {
+    executing.try_emplace(hash, std::make_shared<std::atomic<bool>>());   // given up before it is told, it is not told
+    inbox.push_answer(ExecutedPtr(done->second));
+    return;
+  }
+  if (executing.contains(hash)) return;
+  auto view = ledger->view();
+  auto ancestors = ancestors_above(*view, proposal);
+  if (!ancestors) return;  // another block was decided meanwhile: nobody waits for this one
+  const std::vector<Hash> identities = ledger::split_hashes(proposal.payload);
+  std::vector<Body> found = bodies.find_all(identities);
+  if (found.size() != identities.size()) {
+    waiting_for_bodies.push_back(proposal);
+    ask_for_block(proposal.head.number, identities);
+    return;
+  }
+  auto discarded = std::make_shared<std::atomic<bool>>(false);
+  executing[hash] = discarded;
+  auto epoch_config = ancestors->empty() ? view->shared_config() : config_after(*ancestors->front());
+  execution->start({proposal, hash, std::move(epoch_config), std::move(found), std::move(*ancestors), std::move(view),
+                    std::move(discarded)});
+}
+
+std::optional<std::vector<ExecutedPtr>> GroupHost::Parts::ancestors_above(const ledger::LedgerView& view,
+                                                                          const Proposal& proposal) const {
+  std::vector<ExecutedPtr> ancestors;
+  Hash parent = proposal.head.parent;
+  while (parent != view.head().proposal) {
+    const auto found = executed.find(parent);
+    if (found == executed.end() || found->second->proposal.head.number <= view.head().number) return std::nullopt;
+    ancestors.push_back(found->second);
+    parent = found->second->proposal.head.parent;
+  }
+  return ancestors;
+}
+
+// Newer blocks that were fetched pushed them out before their turn came. Others may have forgotten them as well, but
+// not the block: one of them is asked for it, and another one if it does not come. Where nobody has decided it, one was
+// dropped while it arrived once more, and those that prepared the proposal have it.
+void GroupHost::Parts::ask_for_block(BlockNumber number, std::span<const Hash> transactions) {
+  if (number == asked_for.number && ticked_ms - asked_for.at_ms < kAskAgainMs) return;
+  const std::vector<PeerHead>& peers = core_status.peers;
+  std::vector<NodeId> have_it;
+  for (const PeerHead& peer : peers)
+    if (peer.number >= number) have_it.push_back(peer.node);
+  if (peers.empty()) return;
+  asked_for = {number, ticked_ms, asked_for.count + 1};
+  log.info("the transactions of block {} are fetched again", number);
+  group::PeerMessage question = group::BlockRequest{number, 1};
+  if (have_it.empty()) {
+    group::BodyRequest missing;
+    std::ranges::copy_if(transactions.first(std::min(transactions.size(), group::kBodiesAskedMax)),
+                         std::back_inserter(missing.hashes), [this](const Hash& hash) { return !bodies.find(hash); });
+    question = std::move(missing);
+  }
+  const NodeId& asked =
+      have_it.empty() ? peers[asked_for.count % peers.size()].node : have_it[asked_for.count % have_it.size()];
+  send({asked, std::make_shared<const Bytes>(encode_peer(std::move(question))), {}, false});
+}
+
+void GroupHost::Parts::execute_those_that_waited() {
+  std::vector<Proposal> waited;
+  waited.swap(waiting_for_bodies);
+  for (const Proposal& proposal : waited) execute(proposal);
+}
+
+void GroupHost::Parts::on(group::Discard& effect) {
+  if (const auto at = executing.find(effect.proposal); at != executing.end()) {
+    *at->second = true;
+    executing.erase(at);
+  }
+  executed.erase(effect.proposal);
+  std::erase_if(waiting_for_bodies, [&](const Proposal& proposal) {
+    return proposal_hash(name.suite, name.chain_id, name.group_id, proposal.head) == effect.proposal;
+  });
+}
+
+void GroupHost::Parts::on(group::Append& effect) {
+  const auto found = executed.find(effect.certificate.proposal);
+  CHECK(found != executed.end() && found->second->block.header_hash == effect.certificate.header);
+  appending[effect.certificate.number] = found->second;
+  const std::uint64_t ticket = effect.barrier ? held.next_ticket() : 0;
+  writer->write(WriteBlock{ticket, found->second, std::move(effect.certificate)});
+}
+
+void GroupHost::Parts::on(group::DropBodies& effect) { bodies.drop(effect.hashes); }
+
+void GroupHost::Parts::on(group::Verdict& effect) {
+  metrics.refused_transactions.add();
+  const Error error{effect.code, std::string(refusal_sentence(effect.code))};
+  waiters.refused(effect.hash, error);
+  // Who waits for the receipt of a native one knows it by its hash. Where its nonce is used, by itself under another
+  // signature perhaps, a receipt may still come.
+  if (effect.code == Code::nonce_used) return;
+  if (const Body body = bodies.find(effect.hash); body && body->hash != effect.hash) waiters.refused(body->hash, error);
+}
+
+void GroupHost::Parts::on(group::Accepted& effect) {
+  if (effect.from_client) waiters.accepted(effect.hashes);
+  if (followers.pool_is_followed()) give(followers.took(bodies.find_all(effect.hashes)));
+}
+
+void GroupHost::Parts::on(group::Decided& effect) {
+  log.debug("decided block {} with {} transactions, header {}", effect.number, effect.hashes.size(),
+            to_hex(effect.header).substr(0, 16));
+}
+
+void GroupHost::Parts::on(group::Halt& effect) { log.error("halted, a person is needed: {}", effect.reason); }
+void GroupHost::Parts::on(group::Note& effect) { log.info("{}", effect.text); }
+
+}  // namespace hanse::node

@@ -1,0 +1,387 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The group thread: inbox, time, steps. What the steps ask for is carried out in carry_out.cpp.
+#include "node/group/group_host.hpp"
+
+#include <algorithm>
+
+#include "base/check.hpp"
+#include "base/hex.hpp"
+#include "base/plant.hpp"
+#include "codec/tars.hpp"
+#include "computing/executor/code_caches.hpp"
+#include "node/group/group_parts.hpp"
+#include "node/group/restore.hpp"
+#include "scheduling/sync/sources.hpp"
+
+namespace hanse::node {
+namespace {
+
+using std::chrono::milliseconds;
+
+constexpr std::size_t kInboxMax = 50'000;
+constexpr std::size_t kPeerBytesMax = 32u << 20;   // then no more are taken; the last messages may go beyond
+constexpr TimeMs kTickMs = 10;              // while something is going on
+constexpr TimeMs kIdleTickMs = 100;
+constexpr TimeMs kActiveForMs = 2'000;      // after the last event
+constexpr TimeMs kFreshMs = 5;              // the core's time may be that old when it handles an event
+constexpr TimeMs kExpireMs = 100;           // what is in no hurry is looked after that often
+constexpr TimeMs kDiskEveryMs = 5'000;      // its room is asked for
+constexpr TimeMs kHealthEveryMs = 500;
+constexpr TimeMs kSubmitPatienceMs = 10'000;
+constexpr TimeMs kPatienceMsMax = 600'000;  // of those who wait for receipts and news
+
+// Members tell one another how far they are also when nothing happens. An empty block falls due without an event.
+bool confirms_rest(const group::PeerMessage& message, const group::GroupStatus& own, const GroupConfig& config) {
+  const auto* theirs = std::get_if<group::SyncStatus>(&message);
+  return theirs && theirs->number <= own.appended && own.in_view && own.pending == own.queued &&
+         config.empty_blocks == 0;
+}
+
+}  // namespace
+
+GroupHost::Parts::Parts(GroupHostConfig given, std::unique_ptr<ledger::Ledger> opened, Runtime& runtime,
+                        Registry& registry, Log log)
+    : config(std::move(given)),
+      name{config.genesis.config.suite, config.genesis.config.chain_id, config.genesis.config.group_id},
+      self(config.key.public_key),
+      runtime(runtime),
+      log(log.with("group", config.genesis.config.group_id)),
+      metrics(registry, config.genesis.config.group_id),
+      ledger(std::move(opened)),
+      bodies(config.spare_bodies_bytes_max),
+      waiters(config.waiters_max),
+      inbox(kInboxMax),
+      clock(runtime.steady_ms(), runtime.wall_ms()),
+      health_log(this->log),
+      jobs(runtime.jobs()),
+      client_jobs(runtime.client_jobs()),
+      news_jobs(runtime.client_jobs()) {}
+
+void GroupHost::Parts::start(Network given) {
+  network = std::move(given);
+  writer = std::make_unique<Writer>(
+      *ledger, runtime,
+      WriterCallbacks{[this](std::span<const ExecutedPtr> blocks) { published(blocks); },
+                      [this](std::uint64_t ticket, BlockNumber appended) { inbox.push_answer(Durable{ticket, appended}); },
+                      [this](const std::string& reason) {
+                        metrics.disk_failing.set(reason.empty() ? 0 : 1);
+                        const std::lock_guard lock(status_mutex);
+                        disk_trouble = reason;
+                      }},
+      log);
+  execution = std::make_unique<Execution>(runtime, [this](ExecutedPtr one) { inbox.push_answer(std::move(one)); }, log);
+  start_incoming();
+  inbox.start(runtime, LaneKind::group, [this] { return turn(); });
+}
+
+// What these two bring was paid for: they wait while the group thread is behind, and drop what comes when they are full.
+void GroupHost::Parts::start_incoming() {
+  const auto core_is_behind = [this] { return inbox.full() || peer_bytes > kPeerBytesMax; };
+  const auto pool_full = [this] { return pool_is_full.load(); };
+  const auto to_core = [this](group::Event event) { tell_core(std::move(event)); };
+  admission = std::make_unique<Admission>(name.suite, *ledger, bodies, runtime, metrics,
+                                          AdmissionRoutes{core_is_behind, pool_full, to_core}, log);
+  incoming = std::make_unique<Incoming>(
+      name,
+      IncomingRoutes{core_is_behind,
+                     [this] {
+                       const std::lock_guard lock(status_mutex);
+                       return Settled{core_status.epoch, core_status.view, core_status.decided, core_status.prepared};
+                     },
+                     [this](std::size_t bytes) { peer_bytes += bytes; }, to_core,
+                     [this](AdmissionJob job) {
+                       if (!admission->push(std::move(job))) metrics.dropped_messages.add();
+                     },
+                     [this](const NodeId& from, const group::BodyRequest& request) { answer_bodies(from, request); },
+                     [this](const NodeId& from, SignedHeaders headers) {
+                       inbox.push_answer(HeadersReceived{from, std::move(headers)});
+                     }},
+      runtime, metrics.dropped_messages, log);
+}
+
+void GroupHost::Parts::stop() {
+  incoming.reset();
+  if (admission) admission->stop();          // the group thread still gives it work
+  inbox.stop();
+  if (writer) {                              // the first time, if it ever ran
+    core->stop(effects);
+    carry_out();
+  }
+  admission.reset();
+  execution.reset();
+  writer.reset();
+  ledger->settle();
+  jobs->wait();
+  client_jobs->wait();
+  news_jobs->wait();
+}
+
+milliseconds GroupHost::Parts::turn() {
+  bool stepped = tick_if_due();
+  if (!std::exchange(core_started, true)) {
+    core->start(effects);
+    carry_out();
+    stepped = true;
+  }
+  peer_bytes = 0;                            // before: what comes in between counts once more
+  inbox.take_all(inputs);
+  for (Input& input : inputs) std::visit([this](auto& one) { take(one); }, input);
+  stepped |= !inputs.empty();
+  inputs.clear();
+  for (; !own_votes.empty(); own_votes.pop_front()) step(own_votes.front());
+  if (stepped) publish_status();
+  return milliseconds(ticked_ms - active_ms < kActiveForMs ? kTickMs : kIdleTickMs);
+}
+
+bool GroupHost::Parts::tick_if_due() {
+  const TimeMs now = clock.now(runtime.steady_ms(), runtime.wall_ms());
+  if (now - ticked_ms < kFreshMs) return false;
+  ticked_ms = now;
+  step(group::Tick{now});
+  if (now - expired_ms >= kExpireMs) {
+    expired_ms = now;
+    note_damage();
+    publish_memory();
+    if (now - looked_at_disk_ms >= kDiskEveryMs) looked_at_disk_ms = now, look_at_disk();
+    if (now - told_health_ms >= kHealthEveryMs) told_health_ms = now, tell_health();
+    waiters.expire(runtime.steady_ms());
+    give(followers.expire(runtime.steady_ms()));
+    execute_those_that_waited();
+    exchange_header_signatures();
+    index_logs();
+  }
+  return true;
+}
+
+void GroupHost::Parts::note_damage() {
+  const auto broken = damage_noted ? std::nullopt : ledger->broken();
+  if (!broken || broken->code != Code::corrupt) return;      // of failed writes the writer tells
+  damage_noted = true;
+  metrics.disk_failing.set(1);
+  log.error("the store is damaged, what cannot be read is not answered: {}", broken->text);
+}
+
+void GroupHost::Parts::step(const group::Event& event) {
+  core->step(event, effects);
+  carry_out();
+}
+
+void GroupHost::Parts::take(group::Event& event) {
+  const auto* from_peer = std::get_if<group::PeerReceived>(&event);
+  if (!from_peer || !confirms_rest(from_peer->message, core_status, ledger->view()->config())) active_ms = ticked_ms;
+  step(event);
+  if (from_peer && std::holds_alternative<group::BlockReply>(from_peer->message)) execute_those_that_waited();
+}
+
+void GroupHost::Parts::take(Durable& durable) {
+  if (durable.ticket != 0) held.durable_up_to(durable.ticket, [this](Outgoing outgoing) { leave(std::move(outgoing)); });
+  while (!appending.empty() && appending.begin()->first <= durable.appended) {
+    const ExecutedPtr block = std::move(appending.begin()->second);
+    const BlockNumber number = appending.begin()->first;
+    appending.erase(appending.begin());
+    let_go_of_bodies(*block);
+    std::erase_if(executed, [number](const auto& one) { return one.second->proposal.head.number <= number; });
+    step(group::Appended{number});
+    // Also when a step behind the others; far behind, nobody waits for it.
+    if (is_sealer(*block->config, self) && number + HeaderSignatures::kWindow > core_status.highest_known)
+      headers_to_sign[number] = block->block.header_hash;
+  }
+}
+
+void GroupHost::Parts::take(ExecutedPtr& done) {
+  if (executing.erase(done->hash) == 0) return;   // given up meanwhile
+  executed[done->hash] = done;
+  if (PLANTED(told_at_execution)) waiters.published(*done);
+  step(group::Executed{summary_of(*done)});
+}
+
+void GroupHost::Parts::take(PoolQuestion& question) { question(*core); }
+
+void GroupHost::Parts::take(HeadersReceived& received) {
+  const BlockNumber appended = ledger->view()->head().number;
+  std::vector<HeaderSignature>& signatures = received.headers.signatures;
+  const bool are_passed_on =
+      std::ranges::any_of(signatures, [](const HeaderSignature& one) { return one.sealer.has_value(); });
+  if (are_passed_on && !sync::sources_of(*ledger->view()->shared_config(), self).contains(received.from)) return;
+  for (HeaderSignature& one : signatures)
+    header_signatures.keep(one.number, one.sealer.value_or(received.from), std::move(one.signature), appended);
+}
+
+void GroupHost::Parts::take(CheckedHeaders& checked) {
+  const BlockNumber appended = ledger->view()->head().number;
+  std::map<BlockNumber, std::vector<IndexedSignature>> lists;
+  for (const CheckedHeaderSignature& one : checked)
+    if (auto list = header_signatures.add(one, appended)) lists[one.number] = std::move(*list);
+  for (auto& [number, list] : lists) writer->write(WriteHeaderSignatures{number, std::move(list)});
+}
+
+bool GroupHost::Parts::is_member(const NodeId& node) const {
+  const auto view = ledger->view();
+  return members.contains(view->config(), view->head().number, node);
+}
+
+void GroupHost::Parts::publish_memory() {
+  const kv::StoreMemory store = ledger->memory();
+  const BodyStore::Memory of_bodies = bodies.memory();
+  metrics.latest_row_bytes.set(static_cast<double>(ledger->latest_bytes()));
+  metrics.store_cache_bytes.set(static_cast<double>(store.cache_bytes));
+  metrics.write_buffer_bytes.set(static_cast<double>(store.write_buffer_bytes));
+  metrics.pool_bytes.set(static_cast<double>(of_bodies.waiting));
+  metrics.spare_body_bytes.set(static_cast<double>(of_bodies.spare));
+  metrics.code_bytes.set(static_cast<double>(executor::code_cache_bytes()));
+}
+
+void GroupHost::Parts::publish_status() {
+  group::GroupStatus status = core->status();
+  metrics.block_number.set(static_cast<double>(status.appended));
+  if (status.view != core_status.view) metrics.view_changes.add();   // core_status is written by this thread alone
+  metrics.view.set(static_cast<double>(status.view));
+  metrics.epoch.set(static_cast<double>(status.epoch));
+  metrics.sealers.set(static_cast<double>(ledger->view()->config().sealers.size()));
+  metrics.is_sealer.set(status.self ? 1 : 0);
+  metrics.pending.set(static_cast<double>(status.pending));
+  metrics.halted.set(status.halted ? 1 : 0);
+  metrics.votes_lost.set(status.votes_lost ? 1 : 0);
+  metrics.inbox_size.set(static_cast<double>(inbox.size()));
+  metrics.writer_size.set(static_cast<double>(writer->size()));
+  metrics.execution_size.set(static_cast<double>(execution->size()));
+  is_behind = status.syncing;
+  const std::size_t count_max = config.limits.pool.count_max;
+  pool_is_full = status.pending >= count_max - count_max / 16;   // a part of it is on its way when it fills
+  const std::lock_guard lock(status_mutex);
+  core_status = std::move(status);
+}
+
+// ---------------------------------------------------------------------------------------------------------- GroupHost
+
+GroupHost::GroupHost(std::unique_ptr<Parts> parts) : parts_(std::move(parts)) {}
+GroupHost::~GroupHost() { stop(); }
+
+Result<std::unique_ptr<GroupHost>> GroupHost::open(GroupHostConfig config, std::unique_ptr<kv::KvStore> store,
+                                                   Runtime& runtime, Registry& metrics, Log log) {
+  auto opened = ledger::Ledger::open(std::move(store), config.genesis, config.history_blocks,
+                                     config.latest_rows_bytes_max, runtime.wall_ms());
+  if (!opened) return pass(opened);
+  auto parts = std::make_unique<Parts>(std::move(config), std::move(*opened), runtime, metrics, std::move(log));
+  auto restored = restore(*parts->ledger, parts->self, parts->bodies);
+  if (!restored) return pass(restored);
+  parts->core = std::make_unique<group::GroupCore>(std::move(*restored), parts->config.limits);
+  parts->core_status = parts->core->status();
+  return std::unique_ptr<GroupHost>(new GroupHost(std::move(parts)));
+}
+
+void GroupHost::start(Network network) { parts_->start(std::move(network)); }
+void GroupHost::stop() { parts_->stop(); }
+
+void GroupHost::on_message(const NodeId& from, Bytes message) {
+  CHECK(parts_->incoming);
+  parts_->incoming->push(from, std::move(message));
+}
+void GroupHost::on_peer(const NodeId& peer, bool connected) {
+  parts_->metrics.peers.add(connected ? 1 : -1);
+  parts_->log.info("{} {}", to_hex(peer).substr(0, 16), connected ? "connected" : "disconnected");
+  parts_->tell_core(group::PeerChanged{peer, connected});   // beyond the bound: a session was paid for by its handshake
+}
+
+bool GroupHost::is_member(const NodeId& node) const {
+  return parts_->is_member(node) || parts_->is_behind || !hanse::is_member(view()->config(), parts_->self);
+}
+
+void GroupHost::submit(EncodedTransaction transaction, ClientWaiters::SubmitReply reply) {
+  const TimeMs now_ms = parts_->runtime.steady_ms(), until_ms = now_ms + kSubmitPatienceMs;
+  // Shared by the two ends of admission, of which exactly one uses it.
+  auto shared = std::make_shared<ClientWaiters::SubmitReply>(std::move(reply));
+  auto decoded = [this, until_ms, shared](Result<Body> body) {
+    if (!body) (*shared)(std::unexpected(body.error()));
+    else parts_->waiters.wait_for_pool((*body)->identity, (*body)->hash, until_ms, std::move(*shared));
+  };
+  AdmissionJob job = AdmitFromClient{std::move(transaction), now_ms + kRoomPatienceMs, std::move(decoded)};
+  if (!parts_->admission->push(std::move(job))) (*shared)(std::unexpected(node_is_busy()));
+}
+
+void GroupHost::wait_receipt(const Hash& hash, std::uint32_t timeout_ms, ClientWaiters::ReceiptReply reply) {
+  const TimeMs patience_ms = std::min<TimeMs>(timeout_ms, kPatienceMsMax);
+  parts_->waiters.wait_for_receipt(hash, parts_->runtime.steady_ms() + patience_ms, std::move(reply));
+}
+
+bool GroupHost::wait_blocks(const port::WaitBlocks& request, port::ReplyTo<port::WaitBlocks>& reply) {
+  const TimeMs patience_ms = std::min<TimeMs>(request.timeout_ms, kPatienceMsMax);
+  return parts_->followers.wait_for_blocks(request.above, parts_->runtime.steady_ms() + patience_ms, reply);
+}
+
+void GroupHost::wait_transactions(const port::WaitTransactions& request, port::ReplyTo<port::WaitTransactions> reply) {
+  const TimeMs now = parts_->runtime.steady_ms(), patience_ms = std::min<TimeMs>(request.timeout_ms, kPatienceMsMax);
+  parts_->followers.wait_for_transactions(request.after, now, now + patience_ms, std::move(reply));
+}
+
+void GroupHost::pending_nonce(const Address& sender, std::uint64_t account_nonce,
+                              std::move_only_function<void(std::uint64_t)> reply) {
+  if (parts_->inbox.full()) return reply(account_nonce);  // what waits in the pool is anybody's guess
+  parts_->ask(PoolQuestion([=, reply = std::move(reply)](const group::GroupCore& core) mutable {
+    reply(core.pending_nonce(sender, account_nonce));
+  }));
+}
+
+void GroupHost::waiting(const std::optional<Address>& sender, WaitingReply reply) {
+  const auto known = [&parts = *parts_, sender] {
+    return sender ? nullptr : parts.all_that_waits.find(parts.runtime.steady_ms());
+  };
+  if (auto all = known()) return reply(std::move(all));
+  if (parts_->inbox.full()) return reply(fail(Code::rate_limited, "this node is busy: try again later"));
+  parts_->ask(PoolQuestion([&parts = *parts_, known, sender, reply = std::move(reply)](const group::GroupCore& core) mutable {
+    if (sender) return reply(std::make_shared<const txpool::Waiting>(core.waiting(sender)));
+    auto all = known();                                   // who asked just before had it made
+    reply(all ? std::move(all) : parts.all_that_waits.keep(core.waiting({}), parts.runtime.steady_ms()));
+  }));
+}
+
+std::shared_ptr<const ledger::LedgerView> GroupHost::view() const { return parts_->ledger->view(); }
+TimeMs GroupHost::wall_ms() const { return parts_->runtime.wall_ms(); }
+const BodyStore& GroupHost::bodies() const { return parts_->bodies; }
+const GroupHostConfig& GroupHost::config() const { return parts_->config; }
+Jobs& GroupHost::client_jobs() { return *parts_->client_jobs; }
+Jobs& GroupHost::news_jobs() { return *parts_->news_jobs; }
+ledger::Ledger& GroupHost::ledger() { return *parts_->ledger; }
+BodyStore& GroupHost::bodies() { return parts_->bodies; }
+
+Result<void> GroupHost::append(const ExecutedPtr& block) {
+  const BlockNumber number = block->block.header.number;
+  kv::WriteBatch batch;
+  add_block(*parts_->ledger, batch, *block,
+            {block->proposal.head.epoch, 0, number, block->hash, block->block.header_hash, {}});
+  const std::vector<IndexedSignature> own{
+      {block->proposal.head.proposer, sign(parts_->config.key, block->block.header_hash)}};
+  batch.put(ledger::key_of(ledger::Tag::header_signatures, number), tars::encode(own));
+  if (const auto written = parts_->ledger->write(batch, true); !written) return written;
+  parts_->ledger->publish();
+  parts_->let_go_of_bodies(*block);
+  parts_->metrics.block_number.set(static_cast<double>(number));
+  parts_->published({&block, 1});
+  return {};
+}
+
+void GroupHost::tell_followers(std::span<const Body> taken_by_the_pool) {
+  if (parts_->followers.pool_is_followed()) parts_->give(parts_->followers.took(taken_by_the_pool));
+}
+
+TimeMs GroupHost::expire_followers() {
+  parts_->give(parts_->followers.expire(parts_->runtime.steady_ms()));
+  return parts_->followers.next_expiry_ms();
+}
+
+GroupHost::Status GroupHost::status() const {
+  Status status;
+  const std::lock_guard lock(parts_->status_mutex);
+  status.core = parts_->core_status;
+  status.disk_trouble = parts_->disk_trouble;
+  if (const auto broken = broken_store()) status.disk_trouble = broken->text;
+  return status;
+}
+
+std::vector<port::Problem> GroupHost::problems() const { return parts_->health().problems; }
+
+std::optional<Error> GroupHost::broken_store() const { return parts_->ledger->broken(); }
+Result<void> GroupHost::copy_store(const std::string& to) const { return parts_->ledger->copy_to(to); }
+
+}  // namespace hanse::node

@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The inside of a group host: its lanes, each a thread in a process, and what the group thread keeps. Members are in the
+// order in which they may be needed by those below them; stop() ends the threads from the outside in.
+#pragma once
+
+#include <atomic>
+#include <deque>
+#include <map>
+#include <mutex>
+#include <unordered_map>
+
+#include "node/group/followers.hpp"
+#include "node/runtime/for_a_moment.hpp"
+#include "node/group/group_host.hpp"
+#include "node/group/group_metrics.hpp"
+#include "node/group/header_signatures.hpp"
+#include "node/group/health.hpp"
+#include "node/group/held_sends.hpp"
+#include "node/group/incoming.hpp"
+#include "node/group/members.hpp"
+#include "node/runtime/node_clock.hpp"
+#include "node/group/serving.hpp"
+#include "node/group/writer.hpp"
+#include "storage/ledger/log_index.hpp"
+
+namespace hanse::node {
+
+// What the inbox holds beside events of the core.
+struct Durable { std::uint64_t ticket = 0; BlockNumber appended = 0; };
+using PoolQuestion = std::move_only_function<void(const group::GroupCore&)>;  // answers by itself
+struct HeadersReceived { NodeId from; SignedHeaders headers; };
+using CheckedHeaders = std::vector<CheckedHeaderSignature>;
+struct LogsIndexed {
+  std::optional<kv::WriteBatch> section;
+};  // none: nothing to write yet
+using Input =
+    std::variant<group::Event, Durable, ExecutedPtr, PoolQuestion, HeadersReceived, CheckedHeaders, LogsIndexed>;
+
+// A message that leaves once everything before it is durable.
+struct Outgoing {
+  std::optional<NodeId> to;
+  SharedBytes bytes;
+  std::optional<group::VoteReceived> own;   // a vote for all comes back to this core once it has left
+  bool to_sealers = false;                  // without `to`: to the sealers, else to every connected member
+};
+
+struct GroupHost::Parts {
+  Parts(GroupHostConfig config, std::unique_ptr<ledger::Ledger> ledger, Runtime& runtime, Registry& registry,
+        Log log);
+
+  // ---- group_host.cpp
+  void start(Network network);
+  void stop();
+  std::chrono::milliseconds turn();
+  void note_damage();
+  bool tick_if_due();                       // true: the core was told the time
+  std::chrono::milliseconds patience() const;
+  void take(Input& input);
+  void take(group::Event& event);
+  void take(Durable& durable);
+  void take(ExecutedPtr& executed);
+  void take(PoolQuestion& question);
+  void take(HeadersReceived& received);
+  void take(CheckedHeaders& checked);
+  void take(LogsIndexed& indexed);
+  void step(const group::Event& event);
+  void start_incoming();
+  void tell_core(group::Event event) { inbox.push_answer(std::move(event)); }
+  // Once the lane has stopped nothing moves: the core is asked here.
+  void ask(PoolQuestion question) {
+    if (Input input = std::move(question); !inbox.push_answer(std::move(input))) std::get<PoolQuestion>(input)(*core);
+  }
+  void publish_status();
+  void publish_memory();
+  bool is_member(const NodeId& node) const;               // may have what is the group's
+
+  // ---- tell_health.cpp
+  void look_at_disk();
+  Health health() const;  // any thread
+  void tell_health();
+
+  // ---- carry_out.cpp: one for each effect, in the order of the list
+  void carry_out();
+  void on(group::SendVote& effect);
+  void on(group::SendPeer& effect);
+  void on(group::Gossip& effect);
+  void on(group::ServeBlocks& effect);
+  void on(group::Persist& effect);
+  void on(group::Verify& effect);
+  void on(group::Execute& effect);
+  void on(group::Discard& effect);
+  void on(group::Append& effect);
+  void on(group::DropBodies& effect);
+  void on(group::Verdict& effect);
+  void on(group::Accepted& effect);
+  void on(group::Decided& effect);
+  void on(group::Halt& effect);
+  void on(group::Note& effect);
+  void send(Outgoing outgoing);                           // after all that was written before it
+  void send(Outgoing outgoing, std::uint64_t after_ticket);
+  void leave(Outgoing outgoing);
+  void send_to_sealers(const SharedBytes& bytes);
+  void send_to_listeners(const SharedBytes& bytes);
+  void execute(const Proposal& proposal);
+  void execute_those_that_waited();
+  void ask_for_block(BlockNumber number, std::span<const Hash> transactions);
+  void ask_for_missing(const NodeId& from, group::BodyRequest request);
+  void ask_for_still_missing();
+  // Undecided ones, and those that the writer still has: parent, grandparent, and so on.
+  std::optional<std::vector<ExecutedPtr>> ancestors_above(const ledger::LedgerView& view,
+                                                          const Proposal& proposal) const;
+
+  // ---- serve.cpp: answers to other nodes, and what follows a written block
+  void answer_bodies(const NodeId& from, const group::BodyRequest& request);
+  void published(std::span<const ExecutedPtr> blocks);                    // on the writer thread
+  void let_go_of_bodies(const ExecutedProposal& stored);
+  void give(Followers::Answers answers);
+  void exchange_header_signatures();
+  void check_header_signatures(const HeaderSignatures::Kept& kept);       // on the arena
+  void pass_on(const SignedHeaders& headers);
+  void index_logs();
+
+  // ---- constant after start()
+  const GroupHostConfig config;
+  const pbft::GroupName name;
+  const NodeId self;
+  Runtime& runtime;
+  Log log;
+  GroupMetrics metrics;
+  Network network;
+
+  // ---- shared with other threads
+  std::unique_ptr<ledger::Ledger> ledger;
+  BodyStore bodies;
+  ClientWaiters waiters;
+  Followers followers;
+  ForAMoment<txpool::Waiting> all_that_waits{100};
+  Members members;
+  LaneQueue<Input> inbox;                   // of the group thread
+  std::atomic<std::size_t> peer_bytes{0};   // taken from peers since it looked
+  std::atomic<int> serving{0};              // blocks being read for other nodes
+  Serving serving_bodies;
+  ledger::LogIndexer log_indexer;           // of one job at a time
+  std::atomic<bool> pool_is_full{false};    // as the group thread saw it last: nothing of clients is even looked at
+  std::atomic<bool> is_behind{false};       // its configuration may be an old one
+  std::vector<std::pair<NodeId, group::BodyRequest>> to_ask;   // once admission has passed what came before
+  mutable std::mutex status_mutex;
+  group::GroupStatus core_status;
+  std::string disk_trouble;
+  std::optional<kv::DiskRoom> too_little_room;
+
+  // ---- the group thread's
+  std::unique_ptr<group::GroupCore> core;
+  bool core_started = false;
+  std::vector<Input> inputs;                                              // of a turn
+  group::Effects effects;
+  HeldSends<Outgoing> held;
+  std::uint64_t bound_ticket = 0;                                         // of the last VoteBound
+  std::deque<group::VoteReceived> own_votes;                              // have left, not yet seen by the core
+  std::unordered_map<Hash, ExecutedPtr> executed;                         // until appended or discarded
+  std::unordered_map<Hash, std::shared_ptr<std::atomic<bool>>> executing; // set: given up
+  std::vector<Proposal> waiting_for_bodies;
+  struct { BlockNumber number = 0; TimeMs at_ms = 0; std::size_t count = 0; } asked_for;   // the last one, and how many were
+  std::map<BlockNumber, ExecutedPtr> appending;
+  HeaderSignatures header_signatures;
+  std::map<BlockNumber, Hash> headers_to_sign;
+  NodeClock clock;
+  TimeMs ticked_ms = 0, active_ms = 0, expired_ms = 0, looked_at_disk_ms = 0, told_health_ms = 0;
+  bool damage_noted = false;
+  HealthLog health_log;
+  BlockNumber index_logs_at = 0;  // when the chain is that long; highest: a job is at it
+
+  // ---- the other threads, the last to start and the first to stop at the end
+  std::unique_ptr<Jobs> jobs, client_jobs, news_jobs;  // outlive stop(): clients may still read
+  std::unique_ptr<Writer> writer;
+  std::unique_ptr<Execution> execution;
+  std::unique_ptr<Admission> admission;
+  std::unique_ptr<Incoming> incoming;
+};
+
+}  // namespace hanse::node

@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/group/health.hpp"
+
+#include <fmt/chrono.h>
+
+#include <algorithm>
+
+#include "base/hex.hpp"
+#include "node/group/expiry.hpp"
+#include "scheduling/consensus/pbft/sealer_set.hpp"
+
+namespace hanse::node {
+namespace {
+
+using port::Problem;
+using port::ProblemKind;
+using port::Severity;
+
+constexpr TimeMs kStalledAfterMs = 10'000;  // a leader that fails costs a second or two
+constexpr TimeMs kClockToleranceMs = 5'000;
+constexpr std::size_t kNamedMax = 8;
+
+// A sealer whose store was replaced waits for blocks that the others must decide without it.
+constexpr char kTooManySilent[] =
+    "too few are left to decide what the silent ones wait for: put back the old `data` of one of them, or see "
+    "docs/OPERATIONS.md, \"Two or more sealers lost their disks\"";
+
+std::string at(TimeMs ms) { return fmt::format("{:%FT%TZ}", fmt::gmtime(static_cast<std::time_t>(ms / 1000))); }
+
+std::string name_of(const NodeId& node, const NetworkFacts& network) {
+  const std::string digits = to_hex(node).substr(0, 16);
+  const auto known = network.names.find(node);
+  return known == network.names.end() ? digits : fmt::format("{} ({})", known->second, digits);
+}
+
+std::string names_of(const std::vector<NodeId>& nodes, const HealthFacts& facts) {
+  std::string out;
+  for (std::size_t i = 0; i < std::min(nodes.size(), kNamedMax); ++i)
+    out += fmt::format("{}{}", i == 0 ? "" : ", ",
+                       nodes[i] == facts.self ? "this node" : name_of(nodes[i], facts.network));
+  if (nodes.size() > kNamedMax) out += fmt::format(" and {} more", nodes.size() - kNamedMax);
+  return out;
+}
+
+struct Voters {
+  std::int64_t weight = 0, quorum = 0;
+  std::size_t count = 0;
+  std::vector<NodeId> away, silent;
+};
+
+Voters voters_of(const HealthFacts& facts) {
+  const pbft::SealerSet sealers(facts.config.sealers);
+  Voters out{.quorum = static_cast<std::int64_t>(sealers.quorum())};
+  const auto& [core, self] = std::tie(facts.core, facts.self);
+  const bool votes = !core.votes_lost && !core.halted && facts.disk_trouble.empty();
+  for (const Sealer& sealer : facts.config.sealers) {
+    if (sealer.node != self && std::ranges::find(core.peers, sealer.node, &PeerHead::node) == core.peers.end()) {
+      out.away.push_back(sealer.node);
+    } else if (sealer.node == self ? !votes : std::ranges::find(core.silent, sealer.node) != core.silent.end()) {
+      out.silent.push_back(sealer.node);
+    } else {
+      out.weight += static_cast<std::int64_t>(sealer.weight);
+      ++out.count;
+    }
+  }
+  return out;
+}
+
+void judge_quorum(const HealthFacts& facts, const Voters& voters, std::vector<Problem>& out) {
+  const std::size_t others = facts.config.sealers.size() - (facts.core.self ? 1 : 0);
+  if (facts.core.peers.empty() && others > 0)
+    out.push_back({ProblemKind::no_peers, voters.weight < voters.quorum ? Severity::not_ready : Severity::warning,
+                   "no other member is connected",
+                   "look at [p2p] peers, at the network and at the certificates; the log names who was not let in"});
+  if (voters.weight >= voters.quorum) return;
+  std::string text = fmt::format("no quorum, so that nothing is decided: {} of {} sealers vote", voters.count,
+                                 facts.config.sealers.size());
+  if (!voters.away.empty()) text += "; not connected: " + names_of(voters.away, facts);
+  if (!voters.silent.empty()) text += "; silent: " + names_of(voters.silent, facts);
+  const char* const fix = voters.away.empty()
+                              ? kTooManySilent
+                              : "start the nodes that are not connected, or mend the network between them and this one";
+  out.push_back({ProblemKind::no_quorum, Severity::not_ready, std::move(text), fix});
+}
+
+void judge_membership(const HealthFacts& facts, std::vector<Problem>& out) {
+  const group::GroupStatus& core = facts.core;
+  if (!is_member(facts.config, facts.self))
+    out.push_back({ProblemKind::not_member, Severity::not_ready,
+                   fmt::format("this node is no member of the group; its last block, {}, is of {}", core.appended,
+                               at(facts.last_block_ms)),
+                   "let the group admit it, or stop it: what it answers grows old"});
+  if (core.syncing)
+    out.push_back({ProblemKind::behind, Severity::not_ready,
+                   fmt::format("catching up, block {} of {}", core.appended, core.highest_known),
+                   "wait; if the distance does not shrink, look at the peers"});
+}
+
+void judge_key(const HealthFacts& facts, std::vector<Problem>& out) {
+  for (const auto& [node, where] : facts.network.two_processes) {
+    if (node == facts.self)
+      out.push_back(
+          {ProblemKind::duplicate_key, Severity::error, "another process runs with this node's key: " + where,
+           "stop one of the two at once: `hanse doctor` at the other members names both addresses. This stands here "
+           "for up to ten minutes more"});
+    else
+      out.push_back({ProblemKind::duplicate_key, Severity::warning,
+                     fmt::format("two processes run with the key of {}: {}", name_of(node, facts.network), where),
+                     "tell whoever runs it to stop one of the two at once"});
+  }
+}
+
+void judge_certificate(const HealthFacts& facts, std::vector<Problem>& out) {
+  for (const NetworkFacts::Certificate& one : facts.network.certificates)
+    if (auto found = expiry_problem(one, facts.now_ms))
+      out.push_back({ProblemKind::certificate, found->is_over ? Severity::error : Severity::warning,
+                     std::move(found->text), std::move(found->fix)});
+  if (!facts.network.certificates_refused.empty())
+    out.push_back({ProblemKind::certificate, Severity::warning,
+                   "new certificates are not in force: " + facts.network.certificates_refused,
+                   "put that file right and send the node SIGHUP"});
+}
+
+// A node whose clock is far off is let in by nobody who could tell it. What it has decided was not decided tomorrow.
+void judge_clock(const HealthFacts& facts, std::vector<Problem>& out) {
+  const auto ahead = facts.core.clock_ahead_ms;
+  const TimeMs off = ahead ? std::abs(*ahead) : facts.last_block_ms - facts.now_ms;
+  if (off < kClockToleranceMs) return;
+  const char* const what = !ahead       ? "behind the time of its last block"
+                           : *ahead > 0 ? "ahead of those of the other members"
+                                        : "behind those of the other members";
+  out.push_back({ProblemKind::clock_off, Severity::error, fmt::format("this node's clock is {} s {}", off / 1000, what),
+                 "set the clock right and keep it so (chrony, systemd-timesyncd)"});
+}
+
+void judge_surroundings(const HealthFacts& facts, std::vector<Problem>& out) {
+  if (facts.room)
+    out.push_back({ProblemKind::disk_room, Severity::warning,
+                   fmt::format("the disk has {} MiB left, and the largest compaction of the store needs {} for a while",
+                               facts.room->free_bytes >> 20, facts.room->needed_bytes >> 20),
+                   "free some disk space: reads get slower as the store grows"});
+}
+
+}  // namespace
+
+Health judge(const HealthFacts& facts) {
+  Health out;
+  const group::GroupStatus& core = facts.core;
+  if (core.halted)
+    out.problems.push_back({ProblemKind::halted, Severity::stopped, "halted: " + core.halt_reason,
+                            "this node must not vote again as it is: docs/OPERATIONS.md, \"A node halted\""});
+  if (!facts.disk_trouble.empty())
+    out.problems.push_back({ProblemKind::disk_failing, Severity::stopped, "halted: " + facts.disk_trouble,
+                            "free some disk space, or look at the disk: the node goes on by itself"});
+  judge_membership(facts, out.problems);
+  const Voters voters = voters_of(facts);
+  out.voting = voters.count, out.margin = voters.weight - voters.quorum;
+  // Who is behind, or outside, does not know the sealers of today.
+  if (!core.syncing && is_member(facts.config, facts.self)) judge_quorum(facts, voters, out.problems);
+  if (core.waits_ms >= kStalledAfterMs)
+    out.problems.push_back(
+        {ProblemKind::stalled, Severity::not_ready,
+         fmt::format("transactions wait, and nothing was decided for {} s; the last block, {}, is of {}",
+                     core.waits_ms / 1000, core.decided, at(facts.last_block_ms)),
+         "mend what else is wrong here; if nothing is, look at the other members' logs"});
+  if (core.votes_lost)
+    out.problems.push_back({ProblemKind::votes_lost, Severity::warning,
+                            "this node is silent, because its store does not know what it has voted for",
+                            voters.weight < voters.quorum
+                                ? kTooManySilent
+                                : "wait: it votes again once the others have decided some 16 more blocks"});
+  judge_key(facts, out.problems);
+  judge_clock(facts, out.problems);
+  judge_surroundings(facts, out.problems);
+  judge_certificate(facts, out.problems);
+  std::ranges::stable_sort(out.problems, std::greater(), &Problem::severity);
+  out.ready = out.problems.empty() || out.problems.front().severity < Severity::not_ready;
+  return out;
+}
+
+void HealthLog::tell(const std::vector<Problem>& problems, TimeMs now_ms) {
+  for (std::size_t kind = 0; kind < seen_.size(); ++kind) {
+    const auto found = std::ranges::find(problems, static_cast<ProblemKind>(kind), &Problem::kind);
+    Seen& seen = seen_[kind];
+    if (found == problems.end()) {
+      if (seen.told) log_.info("over: {}", port::kProblemNames[kind]);
+      seen = {};
+      continue;
+    }
+    if (!seen.since) seen.since = now_ms;
+    if (seen.told || now_ms - *seen.since < kLastsMs) continue;
+    seen.told = true;
+    const std::string line = fmt::format("{}: {}. To do: {}", port::kProblemNames[kind], found->text, found->fix);
+    if (found->severity == Severity::warning) log_.warn("{}", line);
+    else log_.error("{}", line);
+  }
+}
+
+}  // namespace hanse::node

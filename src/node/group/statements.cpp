@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/group/statements.hpp"
+
+#include <algorithm>
+
+#include "base/hex.hpp"
+#include "base/text_encoding.hpp"
+#include "codec/tars.hpp"
+#include "node/group/restore.hpp"
+#include "scheduling/group/restored_parts.hpp"
+
+namespace hanse::node {
+namespace {
+
+Result<void> check_proofs(const pbft::Statement& statement) {
+  for (const pbft::SignatureCheck& check : signatures_of(statement))
+    if (!verify(statement.config.suite, check.signer, check.digest, check.signature))
+      return fail(Code::bad_signature,
+                  "the statement of {} holds votes that nobody cast: its node does not keep to the rules",
+                  printable(statement.name));
+  return {};
+}
+
+Result<std::vector<Transaction>> transactions_of(const pbft::StatedClaim& claim, Suite suite) {
+  std::vector<Transaction> out;
+  for (const EncodedTransaction& encoded : claim.transactions) {
+    auto tx = decode_transaction(suite, encoded.kind, encoded.bytes);
+    if (!tx) return pass(tx);
+    out.push_back(std::move(*tx));
+  }
+  if (std::ranges::equal(out, ledger::split_hashes(claim.record.proposal.payload), {}, &Transaction::identity))
+    return out;
+  return fail(Code::bad_config, "a statement lacks transactions of block {}, which it claims",
+              claim.record.prepared.number);
+}
+
+}  // namespace
+
+Result<std::unique_ptr<StoppedGroup>> StoppedGroup::open(std::unique_ptr<ledger::Ledger> ledger, const KeyPair& key) {
+  std::unique_ptr<StoppedGroup> out(new StoppedGroup(std::move(ledger), key));
+  auto restored = restore(*out->ledger_, key.public_key, out->bodies_);
+  if (!restored) return pass(restored);
+  out->restored_ = std::move(*restored);
+  return out;
+}
+
+std::optional<pbft::LostLog> StoppedGroup::lost_log() const {
+  std::optional<pbft::LostLog> lost;
+  for (const group::Record& record : restored_.records) {
+    if (const auto* one = std::get_if<group::VotesLostRecord>(&record)) lost = {key_.public_key, one->question};
+    if (std::holds_alternative<group::ViewRecord>(record)) lost.reset();
+  }
+  return lost;
+}
+
+Result<bool> StoppedGroup::is_new_to_its_group() const {
+  if (!restored_.records.empty()) return false;
+  if (restored_.head.number == 0) return true;
+  const auto first = ledger_->view()->proposal_head(1);
+  if (!first) return pass(first);
+  return restored_.begun_ms != 0 && first->time_ms < restored_.begun_ms;
+}
+
+Result<void> StoppedGroup::write(kv::WriteBatch batch, const pbft::Record& record) {
+  ledger::ConsensusLog& log = ledger_->log();
+  log.add(batch, {log.next_position(), pbft::number_of(record), tars::encode(record)});
+  return ledger_->write(batch, true);
+}
+
+Result<SignedStatement> StoppedGroup::make_statement(std::string name, std::vector<pbft::LostLog> lost,
+                                                     std::optional<View> view, View step) {
+  auto promise = pbft::promise_of(group::pbft_start(restored_), std::move(lost), view, step);
+  if (!promise) return pass(promise);
+  if (const auto written = write({}, promise->record); !written) return pass(written);
+  pbft::Statement& statement = promise->statement;
+  statement.name = std::move(name);
+  for (pbft::StatedClaim& claim : statement.claims)
+    for (const Body& body : bodies_.find_all(ledger::split_hashes(claim.record.proposal.payload)))
+      claim.transactions.push_back({body->kind, body->encoded, {}});
+  Bytes signature = sign(key_, statement_digest(statement));
+  return SignedStatement{std::move(statement), std::move(signature)};
+}
+
+Result<void> StoppedGroup::check_signature(const SignedStatement& one) const {
+  const pbft::Statement& statement = one.statement;
+  const GroupConfig &theirs = statement.config, &own = restored_.config;
+  if (theirs.chain_id != own.chain_id || theirs.group_id != own.group_id || theirs.suite != own.suite)
+    return fail(
+        Code::bad_config, "the statement of {} is of group {} of chain {}, and this node of group {} of chain {}",
+        printable(statement.name), printable(theirs.group_id), printable(theirs.chain_id), own.group_id, own.chain_id);
+  if (verify(own.suite, statement.node, statement_digest(statement), one.signature)) return {};
+  return fail(Code::bad_signature, "the statement of {} was changed after it was made: have it sent again",
+              printable(statement.name));
+}
+
+// As a vote of this node would stand there.
+Result<void> StoppedGroup::add_claim(kv::WriteBatch& batch, pbft::StatedClaim claim) {
+  const auto transactions = transactions_of(claim, restored_.config.suite);
+  if (!transactions) return pass(transactions);
+  std::vector<const Transaction*> plain;
+  for (const Transaction& tx : *transactions) plain.push_back(&tx);
+  ledger_->proposed().add(batch, claim.record.proposal, plain);
+  claim.record.proposal.payload.clear();
+  const pbft::Record record = std::move(claim.record);
+  ledger::ConsensusLog& log = ledger_->log();
+  log.add(batch, {log.next_position(), pbft::number_of(record), tars::encode(record)});
+  return {};
+}
+
+Result<pbft::RecoveryPoint> StoppedGroup::take_statements(std::span<const SignedStatement> statements) {
+  const auto lost = lost_log();
+  if (!lost) return fail(Code::bad_config, "this node knows what it voted for: it needs no statement of others");
+  std::vector<pbft::Statement> plain;
+  for (const SignedStatement& one : statements) {
+    if (const auto good = check_signature(one); !good) return pass(good);
+    if (const auto sound = check_config(one.statement.config); !sound) return pass(sound);
+    plain.push_back(one.statement);
+  }
+  auto recovery = pbft::recovery_of(plain, *lost);
+  if (!recovery) return pass(recovery);
+  for (const pbft::Statement& statement : plain)
+    if (const auto good = check_proofs(statement); !good) return pass(good);
+  kv::WriteBatch batch;
+  for (pbft::StatedClaim& claim : recovery->claims) {
+    if (claim.record.prepared.number <= restored_.head.number) continue;
+    if (const auto added = add_claim(batch, std::move(claim)); !added) return pass(added);
+  }
+  const auto written = write(std::move(batch), pbft::VotesLostRecord{lost->question, recovery->point});
+  return written ? Result<pbft::RecoveryPoint>(recovery->point) : pass(written);
+}
+
+Result<SignedStatement> parse_statement(BytesView encoded) {
+  auto statement = tars::decode<SignedStatement>(encoded);
+  if (statement && !statement->signature.empty()) return statement;
+  return fail(Code::bad_encoding, "this is no statement that `hanse recover collect` wrote, or it is not whole");
+}
+
+std::string short_digest(std::span<const SignedStatement> statements) {
+  std::vector<Hash> digests;
+  for (const SignedStatement& one : statements) digests.push_back(statement_digest(one.statement));
+  std::ranges::sort(digests);
+  Bytes all;
+  for (const Hash& digest : digests) append(all, digest);
+  std::string text = to_hex(sha256(all)).substr(0, 16);
+  for (const std::size_t at : {12, 8, 4}) text.insert(at, " ");
+  return text;
+}
+
+}  // namespace hanse::node

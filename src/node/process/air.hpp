@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// A node process in the Air form: every group of the configuration with its store, the gateway and the RPC server, joined
+// by local calls. Several can live in one process (`hanse dev`). Signals and waiting are the caller's.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+
+#include "node/folder/air_config.hpp"
+#include "node/development/development_plan.hpp"
+
+namespace hanse::node {
+
+class Air {
+ public:
+  // Serving when it returns. Errors: bad_config, io (a taken port, named), in_use, wrong_genesis, corrupt,
+  // newer_data, older_data.
+  // With a plan it is a developer's node: alone, in memory, signing with the plan's keys, and it serves the development
+  // port (development.hpp).
+  static Result<std::unique_ptr<Air>> start(AirConfig config, std::optional<DevelopmentPlan> development = {});
+  ~Air();   // stops RPC, gateway, groups, stores, in this order; what was acknowledged is durable
+
+  // Reads the folder's config.ini again and takes its allow and deny lists; everything else there needs a restart.
+  // Reads the files of TLS again: certificates, authorities, revocation lists. Sessions that the new ones do not let in
+  // end at once. A file with an error is logged and changes nothing. The log goes on in a new file when somebody has
+  // moved the present one away.
+  void reload();
+
+  // True when a store cannot go on as it is and can once the node begins again, in this process: one that turned out damaged
+  // and that the other members can replace, or one whose disk takes writes again. Asked from time to time; what a start needs
+  // to know of the group when its store cannot be read is kept on the way (open_store.hpp).
+  bool must_begin_again();
+
+  // Copies stores for who asked for it (copy_request.hpp). From time to time.
+  void answer_copy_requests();
+
+  Result<std::string> dump_state();  // of a developer's node (state_file.hpp)
+
+  std::uint16_t native_port() const;    // 0: not served
+  std::uint16_t web3_port() const;
+  std::uint16_t console_port() const;
+
+ private:
+  struct Parts;
+  explicit Air(std::unique_ptr<Parts> parts);
+  std::unique_ptr<Parts> parts_;
+};
+
+}  // namespace hanse::node

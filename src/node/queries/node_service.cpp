@@ -1,0 +1,316 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/queries/node_service.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "codec/tars.hpp"
+#include "node/queries/state_point.hpp"
+#include "node/queries/traces.hpp"
+
+namespace hanse::node {
+namespace {
+
+using ledger::LedgerView;
+
+constexpr std::size_t kHashesMax = 1'000;  // of blocks, at once
+constexpr std::chrono::seconds kLogsWithin{10};  // of a range: one that many blocks seem to answer and none does
+
+Result<Transaction> decoded(Suite suite, ledger::StoredTransaction stored) {
+  return decode_stored_transaction(suite, {stored.kind, std::move(stored.encoded)}, stored.sender);
+}
+
+Result<port::BlockView> block_view(const LedgerView& view, const port::GetBlock& request) {
+  const auto number = resolve(view, request.block);
+  if (!number) return pass(number);
+  auto header = view.header(*number);
+  if (!header) return pass(header);
+  auto certificate = view.certificate(*number);
+  if (!certificate) return pass(certificate);
+  auto signatures = view.header_signatures(*number);
+  if (!signatures) return pass(signatures);
+  auto hashes = view.run_hashes(*number);
+  if (!hashes) return pass(hashes);
+  auto prevrandao = chosen_prevrandao(view, view.config(), *number);
+  if (!prevrandao) return pass(prevrandao);
+  port::BlockView block{std::move(header->header), header->hash,       std::move(*certificate), std::move(*signatures),
+                        std::move(*hashes),        {},                 header->size};
+  block.size += block.transaction_hashes.size() * Hash::kSize;
+  block.prevrandao = *prevrandao;
+  if (!request.with_transactions) return block;
+  auto transactions = transactions_that_ran(view, block.header);
+  if (!transactions) return pass(transactions);
+  block.transactions = std::move(*transactions);
+  for (const Transaction& tx : block.transactions) block.size += tx.encoded.size();
+  return block;
+}
+
+Result<std::vector<Hash>> hashes_above(const LedgerView& view, BlockNumber above) {
+  std::vector<Hash> hashes;
+  for (BlockNumber number = above + 1; number <= view.head().number && hashes.size() < kHashesMax; ++number) {
+    const auto hash = view.header_hash(number);
+    if (!hash) return pass(hash);
+    hashes.push_back(*hash);
+  }
+  return hashes;
+}
+
+constexpr std::size_t kPoolBytesMax = 48u << 20;  // of the transactions in one answer, which is more than twice as long
+constexpr std::size_t kTransactionSize = 500;     // of what stands around its bytes
+
+// Those whose bodies are still there.
+Result<std::vector<Transaction>> bodies_of(const BodyStore& bodies, std::span<const Hash> hashes, std::size_t& bytes) {
+  std::vector<Transaction> out;
+  for (const Hash& hash : hashes) {
+    const Body body = bodies.find(hash);
+    if (!body) continue;
+    bytes += kTransactionSize + body->encoded.size();
+    if (bytes > kPoolBytesMax) return fail(Code::too_large, "more waits than one answer holds; ask for a sender's");
+    out.push_back(*body);
+  }
+  return out;
+}
+
+// Of one sender by their nonces, at the places where one of them stood.
+void put_nonces_in_order(std::vector<Transaction>& transactions) {
+  std::map<Address, std::vector<std::size_t>> places;
+  for (std::size_t i = 0; i < transactions.size(); ++i)
+    if (transactions[i].kind == TransactionKind::web3) places[transactions[i].sender].push_back(i);
+  for (const auto& [sender, own] : places) {
+    std::vector<Transaction> sorted;
+    for (const std::size_t place : own) sorted.push_back(std::move(transactions[place]));
+    std::ranges::sort(sorted, {}, &Transaction::nonce);
+    for (std::size_t i = 0; i < own.size(); ++i) transactions[own[i]] = std::move(sorted[i]);
+  }
+}
+
+}  // namespace
+
+Result<std::vector<Transaction>> transactions_that_ran(const LedgerView& view, const BlockHeader& header) {
+  std::vector<Transaction> out;
+  if (header.number == 0) return out;
+  auto stored = view.transactions(header.number);
+  if (!stored) return pass(stored);
+  const auto extra = tars::decode<HeaderExtra>(header.extra_data);
+  if (!extra) return fail(Code::corrupt, "ledger: the header's extra data of block {} cannot be read", header.number);
+  std::vector<bool> left_out(stored->size());
+  for (const std::uint32_t place : extra->not_run)
+    if (place < left_out.size()) left_out[place] = true;
+  for (std::size_t place = 0; place < stored->size(); ++place) {
+    if (left_out[place]) continue;
+    auto tx = decoded(view.config().suite, std::move((*stored)[place]));
+    if (!tx) return pass(tx);
+    out.push_back(std::move(*tx));
+  }
+  return out;
+}
+
+port::BlockView pending_block(const LedgerView& view, const BodyStore& bodies, const txpool::Waiting& waiting,
+                              TimeMs now_ms) {
+  port::BlockView block;
+  block.header.number = view.head().number + 1;
+  block.header.parent_hash = view.head().header;
+  block.header.timestamp_ms = std::max(view.head().time_ms + 1, now_ms);
+  std::uint64_t gas_left = view.config().block_gas_limit;
+  for (const Hash& identity : waiting.pending) {
+    const Body body = bodies.find(identity);
+    if (!body) continue;
+    const bool fits = body->gas_limit <= gas_left && block.size + body->encoded.size() <= txpool::kProposedBytesMax;
+    if (block.transactions.size() == view.config().tx_count_limit || !fits) break;
+    gas_left -= body->gas_limit;
+    block.size += body->encoded.size();
+    block.transactions.push_back(*body);
+  }
+  put_nonces_in_order(block.transactions);
+  for (const Transaction& tx : block.transactions) block.transaction_hashes.push_back(tx.hash);
+  block.header.transactions_root = merkle_root(view.config().suite, block.transaction_hashes);
+  return block;
+}
+
+Result<port::GetPool::Reply> pool_view(const BodyStore& bodies, const txpool::Waiting& waiting,
+                                       bool with_transactions) {
+  port::GetPool::Reply out{waiting.pending.size(), waiting.queued.size(), {}, {}};
+  if (!with_transactions) return out;
+  std::size_t bytes = 0;
+  auto pending = bodies_of(bodies, waiting.pending, bytes);
+  if (!pending) return pass(pending);
+  auto queued = bodies_of(bodies, waiting.queued, bytes);
+  if (!queued) return pass(queued);
+  out.pending = std::move(*pending), out.queued = std::move(*queued);
+  return out;
+}
+
+void NodeService::handle(port::SubmitTransaction request, port::ReplyTo<port::SubmitTransaction> reply) {
+  host_.submit(std::move(request.transaction), std::move(reply));
+}
+
+void NodeService::handle(port::WaitReceipt request, port::ReplyTo<port::WaitReceipt> reply) {
+  if (auto found = decided(request.hash, *host_.view()); found || found.error().code != Code::not_found)
+    return reply(std::move(found));
+  // It may be decided between the look above and the wait: whoever of the two below comes first answers.
+  auto shared = std::make_shared<std::pair<std::atomic<bool>, port::ReplyTo<port::WaitReceipt>>>(false, std::move(reply));
+  const auto once = [shared](Result<port::TransactionView> view) {
+    if (!shared->first.exchange(true)) shared->second(std::move(view));
+  };
+  host_.wait_receipt(request.hash, request.timeout_ms, once);
+  if (auto found = decided(request.hash, *host_.view())) once(std::move(found));
+}
+
+Result<port::TransactionView> NodeService::decided(const Hash& hash, const LedgerView& view) const {
+  const auto place = view.place_of(hash);
+  if (!place) return pass(place);
+  if (!*place) return fail(Code::not_found, "no transaction has this hash");
+  port::TransactionView out;
+  // By identity: of two native transactions with one hash only one ran, and it need not be the one that is at hand.
+  if (const Body body = host_.bodies().find(hash)) {
+    out.transaction = *body;
+  } else {
+    auto stored = view.transaction(**place);
+    if (!stored) return pass(stored);
+    auto tx = decoded(view.config().suite, std::move(*stored));
+    if (!tx) return pass(tx);
+    out.transaction = std::move(*tx);
+  }
+  auto receipt = view.receipt((*place)->number, (*place)->index);
+  if (!receipt) return pass(receipt);
+  const auto header = view.header((*place)->number);
+  if (!header) return pass(header);
+  out.receipt = std::move(*receipt);
+  out.block_hash = header->hash;
+  out.block_time_ms = header->header.timestamp_ms;
+  return out;
+}
+
+void NodeService::handle(port::GetTransaction request, port::ReplyTo<port::GetTransaction> reply) {
+  auto found = decided(request.hash, *host_.view());
+  if (found || found.error().code != Code::not_found) return reply(std::move(found));
+  if (const Body body = host_.bodies().find_by_hash(request.hash)) return reply(port::TransactionView{*body, {}, {}, 0});
+  reply(std::move(found));
+}
+
+void NodeService::handle(port::GetPool request, port::ReplyTo<port::GetPool> reply) {
+  host_.waiting(request.sender, [this, request, reply = std::move(reply)](auto waiting) mutable {
+    if (!waiting) return reply(pass(waiting));
+    host_.client_jobs().post([this, request, waiting = std::move(*waiting), reply = std::move(reply)]() mutable {
+      reply(pool_view(host_.bodies(), *waiting, request.with_transactions));
+    });
+  });
+}
+
+void NodeService::handle(port::GetPendingBlock, port::ReplyTo<port::GetPendingBlock> reply) {
+  host_.waiting({}, [this, reply = std::move(reply)](auto waiting) mutable {
+    if (!waiting) return reply(pass(waiting));
+    host_.client_jobs().post([this, waiting = std::move(*waiting), reply = std::move(reply)]() mutable {
+      reply(pending_block(*host_.view(), host_.bodies(), *waiting, host_.wall_ms()));
+    });
+  });
+}
+
+void NodeService::handle(port::GetBlock request, port::ReplyTo<port::GetBlock> reply) {
+  if (!request.with_transactions) return reply(block_view(*host_.view(), request));
+  host_.client_jobs().post([view = host_.view(), request, reply = std::move(reply)]() mutable { reply(block_view(*view, request)); });
+}
+
+// Who follows the chain asks for them with every block, and they are read in no time beside a call.
+void NodeService::handle(port::GetBlockReceipts request, port::ReplyTo<port::GetBlockReceipts> reply) {
+  host_.news_jobs().post([view = host_.view(), request, reply = std::move(reply)]() mutable {
+    const auto number = resolve(*view, request.block);
+    if (!number) return reply(pass(number));
+    reply(view->receipts(*number));
+  });
+}
+
+void NodeService::handle(port::GetHead, port::ReplyTo<port::GetHead> reply) {
+  const auto view = host_.view();
+  reply(port::GetHead::Reply{view->head().number, view->head().header, view->head().time_ms});
+}
+
+void NodeService::handle(port::GetLogs request, port::ReplyTo<port::GetLogs> reply) {
+  const bool is_news = request.first == request.last;
+  Jobs& jobs = is_news ? host_.news_jobs() : host_.client_jobs();
+  jobs.post([view = host_.view(), request = std::move(request), reply = std::move(reply)]() mutable {
+    const auto end = std::chrono::steady_clock::now() + kLogsWithin;
+    reply(view->logs(request, [end] { return std::chrono::steady_clock::now() < end; }));
+  });
+}
+
+void NodeService::handle(port::GetGroupInfo, port::ReplyTo<port::GetGroupInfo> reply) {
+  const auto view = host_.view();
+  auto genesis = view->genesis_text();
+  if (!genesis) return reply(pass(genesis));
+  reply(port::GetGroupInfo::Reply{view->config(), std::move(*genesis), host_.config().key.public_key, node_name_});
+}
+
+void NodeService::handle(port::GetStatus, port::ReplyTo<port::GetStatus> reply) {
+  const auto view = host_.view();
+  const auto header = view->header(view->head().number);
+  if (!header) return reply(pass(header));
+  GroupHost::Status status = host_.status();
+  port::GetStatus::Reply out;
+  out.number = view->head().number;
+  out.block_hash = view->head().header;
+  out.state_root = header->header.state_root;
+  out.epoch = status.core.epoch;
+  out.view = status.core.view;
+  out.leader = status.core.leader;
+  out.self = status.core.self;
+  out.pending = status.core.pending;
+  out.syncing = status.core.syncing;
+  out.highest_known = std::max(status.core.highest_known, out.number);
+  out.halted = status.core.halted || !status.disk_trouble.empty();
+  out.halt_reason = status.core.halted ? status.core.halt_reason : status.disk_trouble;
+  out.transaction_count = view->head().transaction_count;
+  out.failed_transaction_count = view->head().failed_transaction_count;
+  out.peers = std::move(status.core.peers);
+  reply(std::move(out));
+}
+
+void NodeService::handle(port::TraceTransaction request, port::ReplyTo<port::TraceTransaction> reply) {
+  host_.client_jobs().post([view = host_.view(), processes = trace_processes_, request = std::move(request),
+                            reply = std::move(reply)]() mutable {
+    const auto place = view->place_of(request.hash);
+    if (!place) return reply(pass(place));
+    if (!*place) return reply(fail(Code::not_found, "transaction not found"));
+    const BlockNumber number = (*place)->number;
+    const auto header = view->header(number);
+    if (!header) return reply(pass(header));
+    const auto ran = transactions_that_ran(*view, header->header);
+    if (!ran) return reply(pass(ran));
+    const auto before = StatePoint::before(view, number);
+    if (!before) return reply(pass(before));
+    const executor::TraceJob job{(*before)->context(), request.options, header->hash, *ran, (*place)->index};
+    reply(trace(**before, (*before)->state(), job, *processes));
+  });
+}
+
+void NodeService::handle(port::TraceBlock request, port::ReplyTo<port::TraceBlock> reply) {
+  host_.client_jobs().post([view = host_.view(), processes = trace_processes_, request = std::move(request),
+                            reply = std::move(reply)]() mutable {
+    const auto number = resolve(*view, request.block);
+    if (!number) return reply(pass(number));
+    if (*number == 0) return reply("[]");  // nothing ran in the genesis, where indexers begin
+    const auto header = view->header(*number);
+    if (!header) return reply(pass(header));
+    const auto ran = transactions_that_ran(*view, header->header);
+    if (!ran) return reply(pass(ran));
+    const auto before = StatePoint::before(view, *number);
+    if (!before) return reply(pass(before));
+    const executor::TraceJob job{(*before)->context(), request.options, header->hash, *ran};
+    reply(trace(**before, (*before)->state(), job, *processes));
+  });
+}
+
+void NodeService::handle(port::WaitBlocks request, port::ReplyTo<port::WaitBlocks> reply) {
+  do {
+    const auto view = host_.view();
+    if (view->head().number > request.above || request.timeout_ms == 0)
+      return reply(hashes_above(*view, request.above));
+  } while (!host_.wait_blocks(request, reply));  // a block was written meanwhile
+}
+
+void NodeService::handle(port::WaitTransactions request, port::ReplyTo<port::WaitTransactions> reply) {
+  host_.wait_transactions(request, std::move(reply));
+}
+
+}  // namespace hanse::node

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The node port of one group: what clients ask, answered from the ledger and from the last status of the core. Cheap
+// reads are answered on the caller's thread; calls, estimates, log queries and whole blocks in jobs of clients. Every
+// answer is made from one view of the ledger, so that it belongs to one block. The group thread is asked for one thing
+// only: what waits in its pool.
+#pragma once
+
+#include <string>
+
+#include "access/port/caller.hpp"
+#include "computing/trace_process/process.hpp"
+#include "node/group/group_host.hpp"
+#include "node/queries/run_report.hpp"
+
+namespace hanse::node {
+
+// What waits, with the transactions whose bodies are still there. Errors: too_large.
+Result<port::GetPool::Reply> pool_view(const BodyStore& bodies, const txpool::Waiting& waiting, bool with_transactions);
+port::BlockView pending_block(const ledger::LedgerView& view, const BodyStore& bodies, const txpool::Waiting& waiting,
+                              TimeMs now_ms);
+
+Result<std::vector<Transaction>> transactions_that_ran(const ledger::LedgerView& view, const BlockHeader& header);
+
+class NodeService {
+ public:
+  // `watcher` is told of calls; none: nobody is.
+  NodeService(GroupHost& host, std::string node_name, RunWatcher watcher = {})
+      : host_(host), node_name_(std::move(node_name)), watcher_(std::move(watcher)) {}
+
+  void handle(port::SubmitTransaction request, port::ReplyTo<port::SubmitTransaction> reply);
+  void handle(port::WaitReceipt request, port::ReplyTo<port::WaitReceipt> reply);
+  void handle(port::GetTransaction request, port::ReplyTo<port::GetTransaction> reply);
+  void handle(port::GetBlock request, port::ReplyTo<port::GetBlock> reply);
+  void handle(port::GetBlockReceipts request, port::ReplyTo<port::GetBlockReceipts> reply);
+  void handle(port::GetHead request, port::ReplyTo<port::GetHead> reply);
+  void handle(port::CallContract request, port::ReplyTo<port::CallContract> reply);
+  void handle(port::EstimateGas request, port::ReplyTo<port::EstimateGas> reply);
+  void handle(port::GetAccount request, port::ReplyTo<port::GetAccount> reply);
+  void handle(port::GetStorage request, port::ReplyTo<port::GetStorage> reply);
+  void handle(port::GetLogs request, port::ReplyTo<port::GetLogs> reply);
+  void handle(port::GetGroupInfo request, port::ReplyTo<port::GetGroupInfo> reply);
+  void handle(port::GetStatus request, port::ReplyTo<port::GetStatus> reply);
+  void handle(port::TraceTransaction request, port::ReplyTo<port::TraceTransaction> reply);
+  void handle(port::TraceBlock request, port::ReplyTo<port::TraceBlock> reply);
+  void handle(port::TraceCall request, port::ReplyTo<port::TraceCall> reply);
+  void handle(port::CreateAccessList request, port::ReplyTo<port::CreateAccessList> reply);
+  void handle(port::WaitBlocks request, port::ReplyTo<port::WaitBlocks> reply);
+  void handle(port::WaitTransactions request, port::ReplyTo<port::WaitTransactions> reply);
+  void handle(port::GetPool request, port::ReplyTo<port::GetPool> reply);
+  void handle(port::Simulate request, port::ReplyTo<port::Simulate> reply);
+  void handle(port::GetPendingBlock request, port::ReplyTo<port::GetPendingBlock> reply);
+  void handle(port::GetProblems, port::ReplyTo<port::GetProblems> reply) {
+    reply(host_.problems());
+  }  // the health port
+
+ private:
+  // The transaction of `hash` in the ledger; not_found.
+  Result<port::TransactionView> decided(const Hash& hash, const ledger::LedgerView& view) const;
+
+  GroupHost& host_;                  // outlives the service
+  const std::string node_name_;
+  const RunWatcher watcher_;
+  const std::shared_ptr<trace_process::Processes> trace_processes_ =
+      std::make_shared<trace_process::Processes>();  // shared with the jobs that trace
+};
+
+}  // namespace hanse::node

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/queries/state_point.hpp"
+
+#include "protocol/any_sender.hpp"
+#include "storage/ledger/state_history.hpp"
+
+namespace hanse::node {
+
+namespace {
+
+// As in the block itself, after all that is in it.
+void put_last_block(executor::BlockContext& context, TimeMs time_ms, std::int64_t sealer, const Hash& parent) {
+  context.head.time_ms = time_ms;
+  context.head.proposer = static_cast<NodeIndex>(sealer);
+  context.parent_header = parent;
+}
+
+}  // namespace
+
+Bytes prevrandao_row(BlockNumber block) {
+  Bytes row;
+  append_be(row, block);
+  return row;
+}
+
+Result<std::optional<Hash>> chosen_prevrandao(const state::StateReader& state, const GroupConfig& config,
+                                              BlockNumber block) {
+  if (!config.features.has(kAnySender)) return std::nullopt;
+  const auto row = state.get(state::table_key(kPrevrandaoTable, prevrandao_row(block)));
+  if (!row) return pass(row);
+  return *row ? std::optional(Hash::of(**row)) : std::nullopt;
+}
+
+void StatePoint::read_prevrandao() {
+  const auto chosen = chosen_prevrandao(*state_, *config_, context_.head.number);
+  if (chosen) context_.prevrandao = *chosen;
+  else unread_ = chosen.error();
+}
+
+Result<BlockNumber> resolve(const ledger::LedgerView& view, const port::BlockRef& block) {
+  if (const auto* number = std::get_if<BlockNumber>(&block)) return *number;
+  if (const auto* hash = std::get_if<Hash>(&block)) return view.number_of(*hash);
+  return view.head().number;
+}
+
+Result<std::unique_ptr<StatePoint>> StatePoint::at(const ViewPtr& view, const port::BlockRef& block) {
+  const auto number = resolve(*view, block);
+  if (!number) return pass(number);
+  std::unique_ptr<StatePoint> point(new StatePoint());
+  if (const auto read = point->read(view, *number); !read) return pass(read);
+  executor::BlockContext& context = point->context_;
+  context.head.epoch = point->config_->epoch;
+  context.head.number = *number;
+  context.is_over = true;
+  point->read_prevrandao();
+  if (const ledger::Head& latest = view->head(); *number == latest.number) {
+    put_last_block(context, latest.time_ms, latest.sealer, latest.parent);
+    return point;
+  }
+  const auto header = view->header(*number);
+  if (!header) return pass(header);
+  put_last_block(context, header->header.timestamp_ms, header->header.sealer, header->header.parent_hash);
+  return point;
+}
+
+void StatePoint::move_to_next_block(TimeMs now_ms) {
+  context_.parent_header = context_.block_hash(context_.head.number);
+  ++context_.head.number;
+  context_.is_over = false;
+  context_.head.time_ms = std::max(context_.head.time_ms, now_ms);
+  read_prevrandao();
+}
+
+Result<std::unique_ptr<StatePoint>> StatePoint::before(const ViewPtr& view, BlockNumber block) {
+  if (block == 0) return fail(Code::bad_request, "genesis is not traceable");
+  const auto head = view->proposal_head(block);
+  if (!head) return pass(head);
+  std::unique_ptr<StatePoint> point(new StatePoint());
+  if (const auto read = point->read(view, block - 1); !read) return pass(read);
+  point->context_.head = *head;
+  point->read_prevrandao();
+  return point;
+}
+
+// What a block after `parent` finds.
+Result<void> StatePoint::read(const ViewPtr& view, BlockNumber parent) {
+  if (const auto kept = view->keeps_state_of(parent); !kept) return pass(kept);
+  const auto parent_hash = view->header_hash(parent);
+  if (!parent_hash) return pass(parent_hash);
+  if (parent == view->head().number) {
+    config_ = view->shared_config();
+    state_ = view;
+  } else {
+    auto config = view->config_at(parent + 1);
+    if (!config) return pass(config);
+    config_ = std::make_shared<const GroupConfig>(std::move(*config));
+    state_ = std::make_shared<ledger::StateAt>(view, parent);
+  }
+  context_.config = config_.get();
+  context_.parent_header = *parent_hash;
+  context_.block_hash = [this, view, parent](BlockNumber number) {
+    if (number > parent || number < 0) return Hash{};
+    const auto hash = view->header_hash(number);
+    if (!hash) unread_ = hash.error();
+    return hash.value_or(Hash{});
+  };
+  return {};
+}
+
+}  // namespace hanse::node
