@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The clocks of a simulated machine: a steady one, and a wall clock that is a little off, drifts, and may be set wrong by
-// a day and right again. What its node makes of the two is the product's own rule (node/runtime/node_clock.hpp).
+// The clocks of a simulated machine: a steady one, and a wall clock that is a little off, drifts, and may be set wrong
+// by a day and right again. What its node makes of the two is the product's own rule (node/runtime/node_clock.hpp).
 #pragma once
 
 #include "sim/plan.hpp"

@@ -8,17 +8,17 @@ using node::kAtOnce;
 using node::kUntilWoken;
 
 struct Machine::Turns {
-  node::LaneKind kind;
+  node::StrandKind kind;
   node::Turn turn;
   TimeUs due = -1;                    // of the appointment that counts; -1: none
   std::uint64_t appointment = 0;      // earlier ones do not count any more
   bool running = false, woken = false, stopped = false;
 };
 
-class Machine::TurnLane final : public node::Lane {
+class Machine::TurnStrand final : public node::Strand {
  public:
-  TurnLane(Machine& machine, std::shared_ptr<Turns> turns) : machine_(machine), turns_(std::move(turns)) {}
-  ~TurnLane() override { stop(); }
+  TurnStrand(Machine& machine, std::shared_ptr<Turns> turns) : machine_(machine), turns_(std::move(turns)) {}
+  ~TurnStrand() override { stop(); }
 
   void wake() override {
     if (turns_->stopped || !machine_.on_) return;
@@ -33,7 +33,7 @@ class Machine::TurnLane final : public node::Lane {
 
  private:
   Machine& machine_;
-  std::shared_ptr<Turns> turns_;      // shared with the appointments, which may come after the lane is gone
+  std::shared_ptr<Turns> turns_;  // shared with the appointments, which may come after the strand is gone
 };
 
 class Machine::TurnJobs final : public node::Jobs {
@@ -71,8 +71,8 @@ Machine::Machine(Schedule& schedule, Prng& prng, const NodePlan& plan, std::func
     : schedule_(schedule), prng_(prng), after_write_(std::move(after_write)), slowness_(plan.slowness),
       threads_(static_cast<std::size_t>(between(prng, 1, 4))), wall_off_ms_(plan.clock_off_ms) {}
 
-std::unique_ptr<node::Lane> Machine::lane(node::LaneKind kind, node::Turn turn) {
-  return std::make_unique<TurnLane>(*this, std::make_shared<Turns>(Turns{kind, std::move(turn)}));
+std::unique_ptr<node::Strand> Machine::strand(node::StrandKind kind, node::Turn turn) {
+  return std::make_unique<TurnStrand>(*this, std::make_shared<Turns>(Turns{kind, std::move(turn)}));
 }
 
 std::unique_ptr<node::Jobs> Machine::jobs() { return std::make_unique<TurnJobs>(*this); }
@@ -81,15 +81,19 @@ void Machine::spread(std::size_t count, const std::function<void(std::size_t)>& 
   for (std::size_t i = 0; i < count; ++i) each(i);
 }
 
-TimeUs Machine::delay_of(node::LaneKind kind) {
+TimeUs Machine::delay_of(node::StrandKind kind) {
   const auto draw = [this](TimeUs low, TimeUs high) { return between(prng_, low, high) * slowness_; };
   switch (kind) {
-    case node::LaneKind::group: return draw(1, 100);
-    case node::LaneKind::incoming: return draw(1, 200);
-    case node::LaneKind::admission: return draw(10, 500);
-    case node::LaneKind::execution: return draw(50, 3'000);
-    case node::LaneKind::writer:
-    case node::LaneKind::sync:
+    case node::StrandKind::group:
+      return draw(1, 100);
+    case node::StrandKind::incoming:
+      return draw(1, 200);
+    case node::StrandKind::admission:
+      return draw(10, 500);
+    case node::StrandKind::execution:
+      return draw(50, 3'000);
+    case node::StrandKind::writer:
+    case node::StrandKind::sync:
       return prng_.chance(1, 20) ? draw(5'000, 40'000) : draw(50, 2'500);
   }
   return 0;
@@ -116,7 +120,7 @@ void Machine::take_turn(const std::shared_ptr<Turns>& turns, std::uint64_t appoi
   if (!on_) return;
   if (wait == kAtOnce || turns->woken) schedule_turn(turns, delay_of(turns->kind));
   else if (wait != kUntilWoken) schedule_turn(turns, wait.count() * 1'000);
-  if (turns->kind == node::LaneKind::writer || turns->kind == node::LaneKind::sync) after_write_();
+  if (turns->kind == node::StrandKind::writer || turns->kind == node::StrandKind::sync) after_write_();
 }
 
 }  // namespace hanse::whole

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The runtime of one life of a node in the simulator: lanes and jobs whose turns come one at a time, in one thread, after
-// delays that the seed draws, under a virtual clock. A machine whose power fails takes no further turn: what its host was
-// about to do is left undone, and stop() of its lanes only cleans up.
+// The runtime of one life of a node in the simulator: strands and jobs whose turns come one at a time, in one thread,
+// after delays that the seed draws, under a virtual clock. A machine whose power fails takes no further turn: what its
+// host was about to do is left undone, and stop() of its strands only cleans up.
 #pragma once
 
 #include <map>
@@ -19,9 +19,9 @@ class Machine final : public node::Runtime {
   // `after_turn` is told of each turn of the writer: blocks may have become visible.
   Machine(Schedule& schedule, Prng& prng, const NodePlan& plan, std::function<void()> after_write);
 
-  std::unique_ptr<node::Lane> lane(node::LaneKind kind, node::Turn turn) override;
+  std::unique_ptr<node::Strand> strand(node::StrandKind kind, node::Turn turn) override;
   std::unique_ptr<node::Jobs> jobs() override;
-  Crew crew() const override { return {.threads = threads_, .few_transactions = 0}; }
+  WorkerLimits worker_limits() const override { return {.threads = threads_, .few_transactions = 0}; }
   TimeMs steady_ms() const override { return schedule_.now() / 1'000 + 5'000; }
   TimeMs wall_ms() const override { return kEpochMs + schedule_.now() / 1'000 + wall_off_ms_; }
 
@@ -35,12 +35,12 @@ class Machine final : public node::Runtime {
 
  private:
   struct Turns;
-  class TurnLane;
+  class TurnStrand;
   class TurnJobs;
   void spread(std::size_t count, const std::function<void(std::size_t)>& each) override;
   void schedule_turn(const std::shared_ptr<Turns>& turns, TimeUs delay);
   void take_turn(const std::shared_ptr<Turns>& turns, std::uint64_t appointment);
-  TimeUs delay_of(node::LaneKind kind);
+  TimeUs delay_of(node::StrandKind kind);
   TimeUs rest_of_pause() const { return paused_until_ - schedule_.now(); }
 
   Schedule& schedule_;

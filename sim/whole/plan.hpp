@@ -15,7 +15,7 @@
 namespace hanse::whole {
 
 struct NodePlan {
-  int slowness = 1;                    // multiplies the delays of its lanes
+  int slowness = 1;  // multiplies the delays of its strands
   TimeMs clock_off_ms = 0;
 };
 

@@ -37,14 +37,15 @@ Answer report(const node::BackedUpGroups& groups, std::string_view folder, std::
 }
 
 Result<Answer> back_up(const std::string& node_folder, const std::string& to) {
-  const auto config = node::load_air_config(node_folder);
+  const auto config = node::load_node_config(node_folder);
   if (!config) return pass(config);
   if (config->storage == node::StorageEngine::memory)
     return fail(Code::not_supported, "{} keeps its blocks in memory: there is nothing to back up", node_folder);
   Result<node::BackedUpGroups> written;
   if (running_process(node_folder)) {
-    written = node::write_backup(
-        *config, to, [](const node::AirGroup& group) { return node::request_copy(group.data_folder, kCopiedWithin); });
+    written = node::write_backup(*config, to, [](const node::GroupFolder& group) {
+      return node::request_copy(group.data_folder, kCopiedWithin);
+    });
   } else {
     const auto lock = NodeLock::take(node_folder);  // so that nobody starts it meanwhile
     if (!lock) return pass(lock);
@@ -55,7 +56,7 @@ Result<Answer> back_up(const std::string& node_folder, const std::string& to) {
 }
 
 Result<Answer> restore(const std::string& from, const std::string& node_folder, bool votes) {
-  const auto config = node::load_air_config(node_folder);
+  const auto config = node::load_node_config(node_folder);
   if (!config) return pass(config);
   const auto lock = NodeLock::take(node_folder);
   if (!lock) return pass(lock);

@@ -27,7 +27,7 @@ struct Row {
   bool revoked = false;
 };
 
-Result<std::vector<Row>> rows_of(const node::AirConfig& node) {
+Result<std::vector<Row>> rows_of(const node::NodeConfig& node) {
   const std::string& file = node.gateway.cert_file;
   const auto own = x509::load_certificate(file);
   if (!own) return pass(own);
@@ -57,7 +57,7 @@ Result<Answer> show(const Options& options) {
   Answer answer;
   JsonWriter json;
   json.begin_object().key("certificates").begin_array();
-  for (const node::AirConfig& node : *nodes) {
+  for (const node::NodeConfig& node : *nodes) {
     const auto rows = rows_of(node);
     if (!rows) return pass(rows);
     for (const Row& row : *rows) {
@@ -74,12 +74,12 @@ Result<Answer> show(const Options& options) {
 }
 
 // As its certificate calls it; where that cannot be read, as its configuration does.
-std::string name_of(const node::AirConfig& node) {
+std::string name_of(const node::NodeConfig& node) {
   const auto certificate = x509::load_certificate(node.gateway.cert_file);
   return certificate && !certificate->name.empty() ? certificate->name : node.name;
 }
 
-Result<std::string> request_of(const node::AirConfig& node, const std::string& key) {
+Result<std::string> request_of(const node::NodeConfig& node, const std::string& key) {
   auto request = x509::make_request(name_of(node), key);
   if (!request) return fail(request.error().code, "{}: {}", node.gateway.key_file, request.error().text);
   return request;
@@ -92,7 +92,7 @@ Result<Answer> renew(const Options& options) {
   if (!authority) return pass(authority);
   CertificateChange change;
   CertificateReport report;
-  for (const node::AirConfig& node : *nodes) {
+  for (const node::NodeConfig& node : *nodes) {
     const auto key =
         options.new_key ? Result<std::string>(x509::create_key()) : read_open_key_file(node.gateway.key_file);
     if (!key) return pass(key);
@@ -111,7 +111,7 @@ Result<Answer> renew(const Options& options) {
   return report.answer();
 }
 
-Result<node::AirConfig> one_node(const std::string& folder) {
+Result<node::NodeConfig> one_node(const std::string& folder) {
   auto nodes = nodes_in(folder);
   if (!nodes) return pass(nodes);
   if (nodes->size() != 1)

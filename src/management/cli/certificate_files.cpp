@@ -24,7 +24,7 @@ namespace {
 namespace fs = std::filesystem;
 
 // As the node reads them when it starts or is told to.
-Result<void> check(const node::AirConfig& node) {
+Result<void> check(const node::NodeConfig& node) {
   const auto between_nodes = gateway::read_tls(served_gateway(node));
   if (!between_nodes) return pass(between_nodes);
   if (!(*between_nodes)->is_own_authority_known())
@@ -41,14 +41,14 @@ Result<Nodes> nodes_in(const std::string& folder) {
   if (!folders) return pass(folders);
   Nodes nodes;
   for (const std::string& one : *folders) {
-    auto config = node::load_air_config(one);
+    auto config = node::load_node_config(one);
     if (!config) return pass(config);
     nodes.push_back(std::move(*config));
   }
   return nodes;
 }
 
-std::vector<std::string> bundles_of(const node::AirConfig& node) {
+std::vector<std::string> bundles_of(const node::NodeConfig& node) {
   std::vector<std::string> files{node.gateway.ca_file};
   if (const std::string of_clients = served_rpc(node).ca_file; of_clients != files[0]) files.push_back(of_clients);
   return files;
@@ -86,7 +86,7 @@ Result<void> CertificateChange::apply(const Nodes& nodes) const {
   Result<void> good;
   for (const File& file : files_)
     if (good) good = put(file);
-  for (const node::AirConfig& node : nodes)
+  for (const node::NodeConfig& node : nodes)
     if (good) good = check(node);
   if (good) return good;
   for (const File& file : before)
@@ -95,7 +95,7 @@ Result<void> CertificateChange::apply(const Nodes& nodes) const {
 }
 
 void CertificateReport::tell(const Nodes& nodes) {
-  for (const node::AirConfig& node : nodes)
+  for (const node::NodeConfig& node : nodes)
     if (const auto pid = running_process(node.folder); pid && ::kill(*pid, SIGHUP) == 0) told.push_back(node.name);
     else if (pid) next.push_back(fmt::format("{} runs as another user: sudo kill -HUP {}", node.name, *pid));
 }
@@ -104,7 +104,7 @@ void CertificateReport::tell(const Nodes& nodes) {
 void CertificateReport::tell_of_own_certificates(const Nodes& nodes) {
   tell(nodes);
   std::error_code ignored;
-  for (const node::AirConfig& node : nodes)
+  for (const node::NodeConfig& node : nodes)
     if (std::ranges::count(told, node.name) > 0 && fs::exists(node.folder + "/amop", ignored))
       next.push_back(
           fmt::format("{} knows private topics (hanse amop): start it again when it suits you, or some nodes "

@@ -8,17 +8,17 @@
 #include <vector>
 
 #include "management/cli/command.hpp"
-#include "node/folder/air_config.hpp"
+#include "node/folder/node_config.hpp"
 
 namespace hanse::cli {
 
-using Nodes = std::vector<node::AirConfig>;
+using Nodes = std::vector<node::NodeConfig>;
 
 // Of a chain's folder all, of a node's folder that one.
 Result<Nodes> nodes_in(const std::string& folder);
 
 // Where a node looks for authorities: one file for nodes and clients, or two.
-std::vector<std::string> bundles_of(const node::AirConfig& node);
+std::vector<std::string> bundles_of(const node::NodeConfig& node);
 
 // Files that belong together. Nothing is written before apply().
 class CertificateChange {

@@ -145,7 +145,7 @@ TEST(Certificate, AllThatSomebodyHasIsRevoked) {
   EXPECT_FALSE(chain.good(1));
   EXPECT_TRUE(says(hanse({"certificate", "show", chain.dir}).out, "REVOKED"));
   const auto problem = [&](const char* node) {
-    return node::expiry_problem(node::certificates_of(*node::load_air_config(chain.path(node)))->front(), 0);
+    return node::expiry_problem(node::certificates_of(*node::load_node_config(chain.path(node)))->front(), 0);
   };
   EXPECT_TRUE(says(problem("node1")->fix, "hanse certificate renew " + chain.path("node1") + " --new-key"));
   EXPECT_TRUE(says(problem("node0")->text, "is not valid yet"));

@@ -43,7 +43,7 @@ class Bundles {
 // The nodes' bundles, and those of the clients whose files lie in the folder.
 std::vector<std::string> all_bundles(const Nodes& nodes, const std::string& folder) {
   std::vector<std::string> files = client_bundles(folder);
-  for (const node::AirConfig& node : nodes) std::ranges::move(bundles_of(node), std::back_inserter(files));
+  for (const node::NodeConfig& node : nodes) std::ranges::move(bundles_of(node), std::back_inserter(files));
   return files;
 }
 
@@ -93,7 +93,7 @@ Result<bool> take_out(const std::string& file, const IsMeant& is_meant, Bundles&
 }
 
 // The authorities by the file that their revocation lists are in.
-Result<std::map<std::string, std::string>> by_list_file(const node::AirConfig& node, const Bundles& bundles) {
+Result<std::map<std::string, std::string>> by_list_file(const node::NodeConfig& node, const Bundles& bundles) {
   std::map<std::string, std::string> out;
   for (const std::string& file : bundles_of(node)) {
     const auto text = bundles.text(file);
@@ -109,7 +109,7 @@ Result<std::string> lists_in(const std::string& file) {
 }
 
 // Without the lists of authorities that are not trusted any more.
-Result<void> tidy_lists(const node::AirConfig& node, const Bundles& bundles, CertificateChange& change) {
+Result<void> tidy_lists(const node::NodeConfig& node, const Bundles& bundles, CertificateChange& change) {
   const auto files = by_list_file(node, bundles);
   if (!files) return pass(files);
   for (const auto& [file, authorities] : *files) {
@@ -130,7 +130,7 @@ Result<Answer> trust(const Options& options) {
   const auto authorities = x509::split_certificates(*pem);
   if (!authorities) return fail(authorities.error().code, "{}: {}", options.file, authorities.error().text);
   std::vector<std::string> files = client_bundles(options.folder);
-  for (const node::AirConfig& node : *nodes) files.push_back(node.gateway.ca_file);
+  for (const node::NodeConfig& node : *nodes) files.push_back(node.gateway.ca_file);
   CertificateReport report;
   Bundles bundles;
   for (const std::string& one : *authorities) {
@@ -203,7 +203,7 @@ Result<Answer> new_authority(const Options& options) {
 // By which its certificate calls it: node0 of bank-a is bank-a-node0.
 std::string full_name(const std::string& who, const Nodes& nodes) {
   const auto node = std::ranges::find(
-      nodes, who, [](const node::AirConfig& one) { return fs::path(one.folder).filename().string(); });
+      nodes, who, [](const node::NodeConfig& one) { return fs::path(one.folder).filename().string(); });
   return node == nodes.end() ? who : node->name;
 }
 
@@ -219,7 +219,7 @@ Result<std::vector<std::string>> certificates_of(const std::string& who, const N
   auto found = authority.issued_to(who);
   if (!found) return found;
   std::vector<std::string> files{client_folder(folder, who) + "/sdk.crt"};
-  for (const node::AirConfig& node : nodes)
+  for (const node::NodeConfig& node : nodes)
     if (node.name == who) files.push_back(node.gateway.cert_file);
   for (const std::string& file : files)
     if (fs::exists(file, none)) {
@@ -265,7 +265,7 @@ Result<Answer> revoke(const Options& options) {
 
 Result<void> put_lists(const Nodes& nodes, const std::string& lists, CertificateChange& change) {
   bool taken = false;
-  for (const node::AirConfig& node : nodes) {
+  for (const node::NodeConfig& node : nodes) {
     const auto files = by_list_file(node, {});
     if (!files) return pass(files);
     for (const auto& [file, authorities] : *files) {
@@ -292,7 +292,7 @@ Result<bool> take_out_authorities(const Nodes& nodes, const std::string& folder,
     found |= *taken;
   }
   bundles.write(change);
-  for (const node::AirConfig& node : nodes)
+  for (const node::NodeConfig& node : nodes)
     if (const auto tidied = tidy_lists(node, bundles, change); !tidied) return pass(tidied);
   return found;
 }

@@ -24,9 +24,9 @@ struct AssembleOptions {
 
 // The chain that the own nodes are for.
 Result<void> plan_for(const std::vector<LocalNode>& nodes, ChainPlan& plan) {
-  const node::AirConfig& first = nodes.front().config;
+  const node::NodeConfig& first = nodes.front().config;
   plan.chain_id = first.chain_id;
-  for (const node::AirGroup& group : first.groups) {
+  for (const node::GroupFolder& group : first.groups) {
     const auto key = load_key_file(group.key_file);
     if (!key) return pass(key);
     plan.groups.push_back({group.id, key->suite});
@@ -36,7 +36,7 @@ Result<void> plan_for(const std::vector<LocalNode>& nodes, ChainPlan& plan) {
 
 Result<void> check_own_nodes(const std::vector<LocalNode>& nodes, const Invitation& chain) {
   for (const LocalNode& node : nodes)
-    for (const node::AirGroup& group : node.config.groups) {
+    for (const node::GroupFolder& group : node.config.groups) {
       const auto key = load_key_file(group.key_file);
       if (!key) return pass(key);
       const auto genesis =

@@ -72,9 +72,9 @@ Result<Genesis> planned_genesis(const ChainPlan& plan, std::size_t index, const 
   return genesis;
 }
 
-node::AirConfig planned_config(const ChainPlan& plan, const std::string& folder, std::size_t index) {
+node::NodeConfig planned_config(const ChainPlan& plan, const std::string& folder, std::size_t index) {
   const auto port = [&](std::uint16_t first) { return static_cast<std::uint16_t>(first + index); };
-  node::AirConfig config{.folder = folder, .name = node_name(index), .chain_id = plan.chain_id};
+  node::NodeConfig config{.folder = folder, .name = node_name(index), .chain_id = plan.chain_id};
   for (const GroupPlan& group : plan.groups)
     config.groups.push_back({.id = group.id, .genesis_file = fmt::format("{}/groups/{}/genesis", folder, group.id)});
   config.gateway.listen_port = port(plan.p2p_port);

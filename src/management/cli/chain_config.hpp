@@ -21,7 +21,7 @@ struct Founders {
 Result<Genesis> planned_genesis(const ChainPlan& plan, std::size_t index, const Founders& founders, TimeMs now_ms);
 
 // Of node `index` in `folder`, for a chain whose nodes are all on this machine.
-node::AirConfig planned_config(const ChainPlan& plan, const std::string& folder, std::size_t index);
+node::NodeConfig planned_config(const ChainPlan& plan, const std::string& folder, std::size_t index);
 
 std::string node_name(std::size_t index);  // "node0"
 

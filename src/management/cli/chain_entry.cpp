@@ -21,7 +21,7 @@ namespace {
 std::string config_file(const LocalNode& node) { return node.folder + "/config.ini"; }
 
 // A node that has voted in one chain must not begin another with the same data.
-Result<void> check_genesis(const node::AirGroup& group, const Genesis& genesis) {
+Result<void> check_genesis(const node::GroupFolder& group, const Genesis& genesis) {
   const auto key = load_key_file(group.key_file);
   if (!key) return pass(key);
   if (key->suite != genesis.config.suite)
@@ -36,7 +36,7 @@ Result<void> check_genesis(const node::AirGroup& group, const Genesis& genesis) 
               difference);
 }
 
-Result<const Genesis*> genesis_for(const LocalNode& node, const node::AirGroup& group, const Invitation& chain) {
+Result<const Genesis*> genesis_for(const LocalNode& node, const node::GroupFolder& group, const Invitation& chain) {
   const auto found = std::ranges::find(chain.groups, group.id, [](const Genesis& one) { return one.config.group_id; });
   if (found == chain.groups.end())
     return fail(Code::group_not_found, "{} is to take part in group {}, which the chain does not have",
@@ -80,7 +80,7 @@ Result<std::string> authorities_for(const LocalNode& node, const Invitation& cha
 }
 
 Result<void> enter(const LocalNode& node, const Invitation& chain) {
-  for (const node::AirGroup& group : node.config.groups) {
+  for (const node::GroupFolder& group : node.config.groups) {
     const auto genesis = genesis_for(node, group, chain);
     if (!genesis) return pass(genesis);
     if (auto written = write_small_file(group.genesis_file, (*genesis)->to_text(), kPublicMode); !written)
@@ -106,7 +106,7 @@ Result<void> enter_chain(const std::string& folder, const Invitation& chain) {
   const auto nodes = load_nodes(folder);
   if (!nodes) return pass(nodes);
   for (const LocalNode& node : *nodes)  // all of them before the first is changed
-    for (const node::AirGroup& group : node.config.groups) {
+    for (const node::GroupFolder& group : node.config.groups) {
       const auto genesis = genesis_for(node, group, chain);
       if (!genesis) return pass(genesis);
       if (const auto good = check_genesis(group, **genesis); !good) return good;
@@ -119,9 +119,9 @@ Result<void> enter_chain(const std::string& folder, const Invitation& chain) {
 Result<Invitation> invite(const std::string& folder) {
   const auto nodes = load_nodes(folder);
   if (!nodes) return pass(nodes);
-  const node::AirConfig& first = nodes->front().config;
+  const node::NodeConfig& first = nodes->front().config;
   Invitation chain{.groups = {}, .authorities = {}, .peers = first.gateway.peers};
-  for (const node::AirGroup& group : first.groups) {
+  for (const node::GroupFolder& group : first.groups) {
     auto genesis = Genesis::load(group.genesis_file);
     if (!genesis) return pass(genesis);
     chain.groups.push_back(std::move(*genesis));

@@ -35,10 +35,10 @@ struct TwoBanks : TestOrganisations {
 TEST(ChainEntry, GivesEachNodeWhatItNeeds) {
   const TwoBanks banks;
   for (const char* name : {"bank-a", "bank-b"}) {
-    const node::AirConfig config = banks.nodes(name).front().config;
+    const node::NodeConfig config = banks.nodes(name).front().config;
     EXPECT_EQ(config.gateway.peers, std::vector{banks.chain.peers[name == std::string("bank-a") ? 1 : 0]});
     EXPECT_EQ(config.name, std::string(name) + "-node0");
-    for (const node::AirGroup& group : config.groups) {
+    for (const node::GroupFolder& group : config.groups) {
       const auto genesis = Genesis::load(group.genesis_file);
       ASSERT_TRUE(genesis) << genesis.error().text;
       EXPECT_TRUE(is_sealer(genesis->config, load_key_file(group.key_file)->public_key));
@@ -73,7 +73,7 @@ TEST(ChainEntry, AFurtherNodeOfAnOrganisationIsLikeItsFirst) {
   const TwoBanks banks;
   const auto added = write_new_node(banks.folder("bank-b"));
   ASSERT_TRUE(added) << added.error().text;
-  const node::AirConfig config = node::load_air_config(*added).value();
+  const node::NodeConfig config = node::load_node_config(*added).value();
   EXPECT_EQ(config.name, "bank-b-node1");
   EXPECT_EQ(x509::load_certificate(config.gateway.cert_file)->issuer, "bank-b-ca");
   EXPECT_EQ(read_small_file(config.gateway.ca_file).value(), banks.chain.authorities);

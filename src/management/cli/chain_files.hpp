@@ -4,7 +4,7 @@
 //
 //   ca/ca.crt ca.key                  the chain's certificate authority
 //   sdk/ca.crt sdk.crt sdk.key        for programs that connect over TLS
-//   node<i>/config.ini                node/folder/air_config.hpp
+//   node<i>/config.ini                node/folder/node_config.hpp
 //   node<i>/conf/ca.crt tls.crt tls.key
 //   node<i>/groups/<id>/genesis node.key       one folder a group; the node adds data/
 //   node<i>/groups/<id>/governor.pem           in a governed group: signs for the node's organisation
@@ -18,7 +18,7 @@
 
 #include "base/result.hpp"
 #include "crypto/suite.hpp"
-#include "node/folder/air_config.hpp"
+#include "node/folder/node_config.hpp"
 
 namespace hanse::cli {
 
@@ -44,7 +44,7 @@ struct ChainPlan {
   std::uint32_t empty_blocks = 0, empty_block_period_ms = 0;  // of each group: protocol/group_config.hpp
   std::uint16_t p2p_port = 30300, rpc_port = 20200, web3_port = 8545, console_port = 8600;   // node i takes port + i
   node::StorageEngine storage = node::StorageEngine::rocksdb;
-  BlockNumber history_blocks = node::AirConfig().history_blocks;
+  BlockNumber history_blocks = node::NodeConfig().history_blocks;
   std::string log_file = "log/node.log";
   std::int64_t certificate_days = 3650;
 };

@@ -41,7 +41,7 @@ TEST(ChainFiles, EveryNodeReadsWhatWasWritten) {
   const auto nodes = node_folders(folder.chain()).value();
   ASSERT_EQ(nodes.size(), 3u);
   for (std::size_t i = 0; i < nodes.size(); ++i) {
-    const auto config = node::load_air_config(nodes[i]);
+    const auto config = node::load_node_config(nodes[i]);
     ASSERT_TRUE(config.has_value()) << config.error().text;
     EXPECT_EQ(config->gateway.listen_port, 30300 + i);
     EXPECT_EQ(config->gateway.peers.size(), 2u);
@@ -66,12 +66,12 @@ TEST(ChainFiles, ANodeMoreShowsClientsItsOwnCertificate) {
   ASSERT_TRUE(write_chain(two_groups(), folder.chain()));
   const auto added = write_new_node(folder.chain());
   ASSERT_TRUE(added) << added.error().text;
-  EXPECT_EQ(x509::load_certificate(served_rpc(node::load_air_config(*added).value()).cert_file)->name, "node3");
+  EXPECT_EQ(x509::load_certificate(served_rpc(node::load_node_config(*added).value()).cert_file)->name, "node3");
 
   std::ofstream(folder.chain() + "/node0/config.ini", std::ios::app) << "[rpc]\ncertificate = conf/tls.crt\n";
   const auto another = write_new_node(folder.chain());
   ASSERT_TRUE(another) << another.error().text;
-  EXPECT_EQ(x509::load_certificate(served_rpc(node::load_air_config(*another).value()).cert_file)->name, "node4");
+  EXPECT_EQ(x509::load_certificate(served_rpc(node::load_node_config(*another).value()).cert_file)->name, "node4");
 }
 
 TEST(ChainFiles, RulesAreChosenForAllGroups) {
@@ -131,7 +131,7 @@ TEST(ChainFiles, CanBeMoved) {
   ASSERT_TRUE(write_chain(two_groups(), folder.chain()).has_value());
   const fs::path elsewhere = folder.path() / "elsewhere";
   fs::rename(folder.chain(), elsewhere);
-  const auto config = node::load_air_config(node_folders(elsewhere.string())->at(1));
+  const auto config = node::load_node_config(node_folders(elsewhere.string())->at(1));
   EXPECT_TRUE(fs::exists(config->gateway.key_file)) << config->gateway.key_file;
   EXPECT_TRUE(fs::exists(config->groups[0].key_file));
 }
@@ -141,7 +141,7 @@ TEST(ChainFiles, ASmChainHasNoWeb3Port) {
   ChainPlan plan;
   plan.groups = {parse_group("group0", Suite::sm).value()};
   ASSERT_TRUE(write_chain(plan, folder.chain()).has_value());
-  EXPECT_FALSE(node::load_air_config(node_folders(folder.chain())->front())->rpc.web3_port.has_value());
+  EXPECT_FALSE(node::load_node_config(node_folders(folder.chain())->front())->rpc.web3_port.has_value());
 }
 
 TEST(ChainFiles, RefusesAndLeavesNothingBehind) {

@@ -17,7 +17,7 @@ namespace {
 
 struct Row {
   std::string folder;
-  std::optional<node::AirConfig> config;  // none: it cannot be read
+  std::optional<node::NodeConfig> config;  // none: it cannot be read
   std::optional<pid_t> pid;
   std::optional<NodeStatus> status;        // none: does not run, or does not answer
   std::string problem;
@@ -26,7 +26,7 @@ struct Row {
 
 Row look_at(const std::string& folder, const std::string& group_id) {
   Row row{.folder = folder, .config = {}, .pid = running_process(folder)};
-  auto config = node::load_air_config(folder);
+  auto config = node::load_node_config(folder);
   if (!config) {
     row.problem = config.error().text;
     return row;

@@ -20,10 +20,10 @@ Result<Governor> read_governor(const std::string& text) {
 }
 
 // The parts that sealers of the folder have in the group.
-Result<std::vector<const node::AirGroup*>> parts_of_sealers(const LocalGroup& group) {
-  std::vector<const node::AirGroup*> parts;
+Result<std::vector<const node::GroupFolder*>> parts_of_sealers(const LocalGroup& group) {
+  std::vector<const node::GroupFolder*> parts;
   for (const LocalNode& node : group.nodes) {
-    const node::AirGroup* part = group.part_of(node);
+    const node::GroupFolder* part = group.part_of(node);
     if (part == nullptr) continue;
     const auto key = load_key_file(part->key_file);
     if (!key) return pass(key);
@@ -34,7 +34,7 @@ Result<std::vector<const node::AirGroup*>> parts_of_sealers(const LocalGroup& gr
 
 }  // namespace
 
-Result<Address> governing_account(const node::AirGroup& group) {
+Result<Address> governing_account(const node::GroupFolder& group) {
   const std::string file = governance_key_file(group);
   std::error_code failed;
   if (!std::filesystem::exists(file, failed)) {
@@ -61,7 +61,7 @@ Result<std::vector<Governor>> choose_governors(const LocalGroup& group, std::spa
                 "{} of {} sealers are in this folder: name all who are to govern with --governor. `hanse committee "
                 "account DIR` tells each owner his account",
                 parts->size(), group.members.sealers.size());
-  for (const node::AirGroup* part : *parts) {
+  for (const node::GroupFolder* part : *parts) {
     const auto account = governing_account(*part);
     if (!account) return pass(account);
     governors.push_back({*account});

@@ -9,7 +9,7 @@
 namespace hanse::cli {
 
 // The account that governs for a node's owner. Its key is made where there is none.
-Result<Address> governing_account(const node::AirGroup& group);
+Result<Address> governing_account(const node::GroupFolder& group);
 
 // `named`: ADDRESS or ADDRESS:WEIGHT each; without names the owners of all sealers. Refused: not all of them are in the
 // folder.

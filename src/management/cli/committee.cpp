@@ -125,7 +125,7 @@ Result<Answer> committee_new(const Options& options) {
 
 Result<NodeId> node_named(const LocalGroup& group, const std::string& name) {
   for (const LocalNode& node : group.nodes) {
-    const node::AirGroup* part = group.part_of(node);
+    const node::GroupFolder* part = group.part_of(node);
     if (part == nullptr || name != std::filesystem::path(node.folder).filename().string()) continue;
     const auto key = load_key_file(part->key_file);
     return key ? Result<NodeId>(key->public_key) : pass(key);
@@ -186,7 +186,7 @@ Result<Answer> committee_account(const Options& options) {
   JsonWriter json;
   json.begin_object().key("accounts").begin_array();
   for (const LocalNode& node : *nodes)
-    for (const node::AirGroup& group : node.config.groups) {
+    for (const node::GroupFolder& group : node.config.groups) {
       if (!options.group.empty() && group.id != options.group) continue;
       const auto account = governing_account(group);
       if (!account) return pass(account);

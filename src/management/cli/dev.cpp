@@ -19,19 +19,19 @@
 #include "management/cli/run_text.hpp"
 #include "management/cli/state_files.hpp"
 #include "management/cli/test_accounts.hpp"
-#include "node/process/air.hpp"
+#include "node/process/node_process.hpp"
 #include "protocol/checksum_address.hpp"
 #include "protocol/genesis.hpp"
 
 namespace hanse::cli {
 namespace {
 
-Result<std::vector<node::AirConfig>> load_configs(const std::string& folder) {
+Result<std::vector<node::NodeConfig>> load_configs(const std::string& folder) {
   const auto folders = chain_nodes(folder);
   if (!folders) return pass(folders);
-  std::vector<node::AirConfig> configs;
+  std::vector<node::NodeConfig> configs;
   for (const std::string& one : *folders) {
-    auto config = node::load_air_config(one);
+    auto config = node::load_node_config(one);
     if (!config) return pass(config);
     config->rpc.javascript_tracers = true;  // its clients are the developer's
     configs.push_back(std::move(*config));
@@ -39,18 +39,18 @@ Result<std::vector<node::AirConfig>> load_configs(const std::string& folder) {
   return configs;
 }
 
-Result<std::vector<std::unique_ptr<node::Air>>> start_nodes(const std::vector<node::AirConfig>& configs,
-                                                            const std::optional<node::DevelopmentPlan>& development) {
-  std::vector<std::future<Result<std::unique_ptr<node::Air>>>> starting;
-  for (const node::AirConfig& config : configs)
-    starting.push_back(
-        std::async(std::launch::async, [&config, &development] { return node::Air::start(config, development); }));
-  std::vector<std::unique_ptr<node::Air>> nodes;
+Result<std::vector<std::unique_ptr<node::NodeProcess>>> start_nodes(
+    const std::vector<node::NodeConfig>& configs, const std::optional<node::DevelopmentPlan>& development) {
+  std::vector<std::future<Result<std::unique_ptr<node::NodeProcess>>>> starting;
+  for (const node::NodeConfig& config : configs)
+    starting.push_back(std::async(std::launch::async,
+                                  [&config, &development] { return node::NodeProcess::start(config, development); }));
+  std::vector<std::unique_ptr<node::NodeProcess>> nodes;
   std::optional<Error> problem;
   for (auto& one : starting) {
-    auto air = one.get();
-    if (air) nodes.push_back(std::move(*air));
-    else if (!problem) problem = air.error();
+    auto process = one.get();
+    if (process) nodes.push_back(std::move(*process));
+    else if (!problem) problem = process.error();
   }
   if (problem) return std::unexpected(*problem);
   return nodes;
@@ -60,7 +60,7 @@ Result<std::vector<std::unique_ptr<node::Air>>> start_nodes(const std::vector<no
 struct Shown {
   const DevOptions& options;
   const std::vector<KeyPair>& accounts;
-  const std::vector<node::AirConfig>& configs;
+  const std::vector<node::NodeConfig>& configs;
   const std::string& home;
   std::uint64_t chain_id;
 };
@@ -120,9 +120,9 @@ void print(const std::string& text) {
   std::fflush(stdout);
 }
 
-Result<std::vector<NodeLock>> lock(const std::vector<node::AirConfig>& configs) {
+Result<std::vector<NodeLock>> lock(const std::vector<node::NodeConfig>& configs) {
   std::vector<NodeLock> locks;
-  for (const node::AirConfig& config : configs) {
+  for (const node::NodeConfig& config : configs) {
     auto lock = NodeLock::take(config.folder);
     if (!lock) return pass(lock);
     locks.push_back(std::move(*lock));

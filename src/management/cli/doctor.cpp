@@ -22,10 +22,10 @@ namespace {
 namespace fs = std::filesystem;
 
 // The members of one group that stand side by side must have begun alike; how each file is saved is its own affair.
-void compare_genesis(const std::vector<node::AirConfig>& nodes, std::vector<Examined>& out) {
+void compare_genesis(const std::vector<node::NodeConfig>& nodes, std::vector<Examined>& out) {
   for (std::size_t i = 1; i < nodes.size(); ++i)
-    for (const node::AirGroup& group : nodes[i].groups)
-      for (const node::AirGroup& first : nodes[0].groups) {
+    for (const node::GroupFolder& group : nodes[i].groups)
+      for (const node::GroupFolder& first : nodes[0].groups) {
         if (first.id != group.id) continue;
         const auto ours = Genesis::load(group.genesis_file), theirs = Genesis::load(first.genesis_file);
         const std::string difference = ours && theirs ? genesis_difference(ours->to_text(), theirs->to_text()) : "";
@@ -38,15 +38,15 @@ void compare_genesis(const std::vector<node::AirConfig>& nodes, std::vector<Exam
 }
 
 // Sealers may have made a committee after the genesis, which only a running node can tell.
-bool has_committee(const node::AirConfig& config, const std::string& group_id) {
+bool has_committee(const node::NodeConfig& config, const std::string& group_id) {
   const auto url = native_url(config);
   const auto group = url && answers(*url, group_id) ? connect_native(*url, group_id) : fail(Code::unreachable, "");
   return group && is_governed(**group).value_or(false);
 }
 
-std::vector<std::string> open_groups(const node::AirConfig& config, bool runs) {
+std::vector<std::string> open_groups(const node::NodeConfig& config, bool runs) {
   std::vector<std::string> notes;
-  for (const node::AirGroup& group : config.groups) {
+  for (const node::GroupFolder& group : config.groups) {
     const auto genesis = Genesis::load(group.genesis_file);
     if (!genesis || genesis->config.features.has(Feature::governance)) continue;
     if (!runs) notes.push_back(fmt::format("group {} began without a committee", group.id));
@@ -110,15 +110,15 @@ Result<std::vector<Examined>> examine_folder(const std::string& folder) {
   for (const std::string& one : *folders) {
     const auto pid = running_process(one);
     out.push_back({.name = folder_name(one), .findings = {}, .runs = pid.has_value()});
-    auto config = node::load_air_config(one);
+    auto config = node::load_node_config(one);
     if (const auto usable = node::check_folder_access(one); !pid && !usable)
       out.back().findings.push_back({true, "access", usable.error().text, "do so, and start the node as its own user"});
     else if (!config) out.back().findings.push_back({true, "config", config.error().text, "put config.ini right"});
-    patients.push_back({config ? std::move(*config) : node::AirConfig{}, pid, {}});
+    patients.push_back({config ? std::move(*config) : node::NodeConfig{}, pid, {}});
     if (config && !pid)
       stopped.push_back(fmt::format("{}:{}", patients.back().config.gateway.listen_host, patients.back().config.gateway.listen_port));
   }
-  std::vector<node::AirConfig> configs;
+  std::vector<node::NodeConfig> configs;
   std::vector<std::future<void>> examinations;  // a node that hangs costs its own time only
   for (std::size_t i = 0; i < patients.size(); ++i) {
     configs.push_back(patients[i].config);

@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "management/cli/command.hpp"
-#include "node/folder/air_config.hpp"
+#include "node/folder/node_config.hpp"
 
 namespace hanse::cli {
 
@@ -27,7 +27,7 @@ struct Finding {
 using Findings = std::vector<Finding>;
 
 struct Patient {
-  node::AirConfig config;
+  node::NodeConfig config;
   std::optional<pid_t> pid;                  // set: a node runs in the folder
   std::vector<std::string> stopped_peers;    // host:port of nodes of the same chain folder that do not run
 };

@@ -25,7 +25,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-void look_at_validity(const node::AirConfig& config, std::int64_t now_s, Findings& out) {
+void look_at_validity(const node::NodeConfig& config, std::int64_t now_s, Findings& out) {
   const auto all = node::certificates_of(config);
   if (!all)
     return out.push_back({true, "certificate", all.error().text,
@@ -43,7 +43,7 @@ void look_at_mode(const std::string& path, Findings& out) {
                  "chmod 600 " + path});
 }
 
-Result<Genesis> load_genesis(const node::AirConfig& config, const node::AirGroup& group) {
+Result<Genesis> load_genesis(const node::NodeConfig& config, const node::GroupFolder& group) {
   auto genesis = Genesis::load(group.genesis_file);
   if (!genesis) return genesis;
   if (genesis->config.group_id != group.id || genesis->config.chain_id != config.chain_id)
@@ -52,7 +52,7 @@ Result<Genesis> load_genesis(const node::AirConfig& config, const node::AirGroup
   return genesis;
 }
 
-void look_at_group_key(const node::AirGroup& group, const Result<Genesis>& genesis, Findings& out) {
+void look_at_group_key(const node::GroupFolder& group, const Result<Genesis>& genesis, Findings& out) {
   const auto key = load_key_file(group.key_file);
   if (!key) return out.push_back({true, "key", key.error().text, "put node.key back: without it this node is another one"});
   const std::string id = to_hex(key->public_key);
@@ -140,7 +140,7 @@ void look_at_certificates(const Patient& node, std::chrono::system_clock::time_p
 }
 
 void look_at_keys(const Patient& node, Findings& out) {
-  for (const node::AirGroup& group : node.config.groups) {
+  for (const node::GroupFolder& group : node.config.groups) {
     const auto genesis = load_genesis(node.config, group);
     if (!genesis) out.push_back({true, "genesis", genesis.error().text, "copy the genesis of another member"});
     look_at_mode(group.key_file, out);
@@ -151,7 +151,7 @@ void look_at_keys(const Patient& node, Findings& out) {
 
 void look_at_data(const Patient& node, Findings& out) {
   if (node.config.storage == node::StorageEngine::memory) return;
-  for (const node::AirGroup& group : node.config.groups) look_at_store(group.data_folder, node, out);
+  for (const node::GroupFolder& group : node.config.groups) look_at_store(group.data_folder, node, out);
 }
 
 }  // namespace hanse::cli

@@ -39,7 +39,7 @@ void look_at_clock(const Patient& node, std::chrono::system_clock::time_point no
   std::error_code ignored;
   auto newest = fs::file_time_type::min();
   std::string which;
-  for (const node::AirGroup& group : node.config.groups)
+  for (const node::GroupFolder& group : node.config.groups)
     for (const auto& folder : {fs::path(group.data_folder), fs::path(group.genesis_file).parent_path()})
       for (const auto& entry : fs::directory_iterator(folder, ignored))
         if (const auto written = entry.last_write_time(ignored); !ignored && written > newest)
@@ -72,7 +72,7 @@ std::optional<Finding> disk_kind_problem(const std::string& folder, std::uint64_
 
 void look_at_disk(const Patient& node, Findings& out) {
   if (node.config.storage == node::StorageEngine::memory) return;
-  for (const node::AirGroup& group : node.config.groups) {
+  for (const node::GroupFolder& group : node.config.groups) {
     std::error_code ignored;
     const std::string folder = fs::exists(group.data_folder, ignored) ? group.data_folder : fs::path(group.genesis_file).parent_path().string();
     struct statvfs space{};

@@ -76,7 +76,7 @@ struct Port {
   std::uint16_t number;
 };
 
-std::vector<Port> ports_of(const node::AirConfig& config) {
+std::vector<Port> ports_of(const node::NodeConfig& config) {
   std::vector<Port> ports{{"[p2p] listen_port", config.gateway.listen_host, config.gateway.listen_port}};
   const auto add = [&](const char* key, const std::optional<std::uint16_t>& port) {
     if (port) ports.push_back({fmt::format("[rpc] {}", key), config.rpc.listen_host, *port});
@@ -90,7 +90,7 @@ std::vector<Port> ports_of(const node::AirConfig& config) {
 
 // What the node itself finds wrong. Its certificates are looked at as files, which may be newer than those that it
 // read.
-void ask_health(const node::AirConfig& config, Findings& out) {
+void ask_health(const node::NodeConfig& config, Findings& out) {
   const auto problems = ask_problems(config);
   if (!problems)
     return out.push_back({problems.error().code != Code::not_supported, "health", problems.error().text,

@@ -57,7 +57,7 @@ struct Chain {
   std::string folder(std::size_t i) const { return fmt::format("{}/node{}", dir(), i); }
   std::string group() const { return folder(0) + "/groups/group0"; }
   Patient load(std::size_t i) const {
-    auto config = node::load_air_config(folder(i));
+    auto config = node::load_node_config(folder(i));
     EXPECT_TRUE(config) << config.error().text;
     config->gateway.listen_port = 0;                     // nothing of the machine's decides here
     config->rpc.native_port = config->rpc.web3_port = config->rpc.console_port = std::nullopt;

@@ -256,7 +256,7 @@ Result<NumberedProposal> ask_proposal(GroupClient& group, const Committee& commi
   return read ? Result<NumberedProposal>(std::move(found)) : pass(read);
 }
 
-std::string governance_key_file(const node::AirGroup& group) {
+std::string governance_key_file(const node::GroupFolder& group) {
   return (std::filesystem::path(group.genesis_file).parent_path() / "governor.pem").string();
 }
 
@@ -271,7 +271,7 @@ Result<std::vector<KeyPair>> keys_of(const Signers& signers, const std::string& 
   }
   std::error_code failed;
   for (const LocalNode& node : signers.nodes)
-    for (const node::AirGroup& each : node.config.groups) {
+    for (const node::GroupFolder& each : node.config.groups) {
       const std::string file = governance_key_file(each);
       if (each.id != group || !std::filesystem::exists(file, failed)) continue;
       const auto key = load_key_file(file);

@@ -38,7 +38,7 @@ struct Signers {
 // Errors: not_found, which names the governors.
 Result<std::vector<KeyPair>> keys_of(const Signers& signers, const std::string& group, Suite suite,
                                      const Committee& committee);
-std::string governance_key_file(const node::AirGroup& group);
+std::string governance_key_file(const node::GroupFolder& group);
 
 struct WantedProposal {
   std::vector<ProposedChange> changes;

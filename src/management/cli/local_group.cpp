@@ -9,8 +9,8 @@
 
 namespace hanse::cli {
 
-const node::AirGroup* LocalGroup::part_of(const LocalNode& node) const {
-  const auto found = std::ranges::find(node.config.groups, id, &node::AirGroup::id);
+const node::GroupFolder* LocalGroup::part_of(const LocalNode& node) const {
+  const auto found = std::ranges::find(node.config.groups, id, &node::GroupFolder::id);
   return found == node.config.groups.end() ? nullptr : &*found;
 }
 
@@ -41,7 +41,7 @@ Result<LocalGroup> find_local_group(const std::string& folder, const std::string
 Result<std::vector<KeyPair>> keys_of_sealers(const LocalGroup& group) {
   std::vector<KeyPair> keys;
   for (const LocalNode& node : group.nodes) {
-    const node::AirGroup* part = group.part_of(node);
+    const node::GroupFolder* part = group.part_of(node);
     const auto url = native_url(node.config);
     if (part == nullptr || node.pid == 0 || !url) continue;
     const auto client = connect_native(*url, group.id);

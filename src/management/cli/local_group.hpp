@@ -17,7 +17,7 @@ struct LocalGroup {
   GroupMembers members;
   BlockNumber head = 0;
 
-  const node::AirGroup* part_of(const LocalNode& node) const;  // null: the node has none
+  const node::GroupFolder* part_of(const LocalNode& node) const;  // null: the node has none
   bool has_sealer(const NodeId& node) const;
 };
 

@@ -17,11 +17,11 @@ namespace hanse::cli {
 namespace {
 
 namespace fs = std::filesystem;
-using Configs = std::vector<node::AirConfig>;
+using Configs = std::vector<node::NodeConfig>;
 
 std::set<std::uint16_t> ports_of(const Configs& nodes) {
   std::set<std::uint16_t> taken;
-  for (const node::AirConfig& node : nodes) {
+  for (const node::NodeConfig& node : nodes) {
     taken.insert(node.gateway.listen_port);
     for (const auto& port : {node.rpc.native_port, node.rpc.web3_port, node.rpc.console_port})
       if (port) taken.insert(*port);
@@ -36,9 +36,9 @@ Result<std::uint16_t> free_port(std::set<std::uint16_t>& taken, std::uint16_t la
   return fail(Code::bad_config, "no port is left above {}", last);
 }
 
-Result<void> choose_ports(const Configs& nodes, node::AirConfig& own) {
+Result<void> choose_ports(const Configs& nodes, node::NodeConfig& own) {
   std::set<std::uint16_t> taken = ports_of(nodes);
-  const node::AirConfig& last = nodes.back();
+  const node::NodeConfig& last = nodes.back();
   const auto p2p = free_port(taken, last.gateway.listen_port);
   if (!p2p) return pass(p2p);
   own.gateway.listen_port = *p2p;
@@ -54,7 +54,7 @@ Result<void> choose_ports(const Configs& nodes, node::AirConfig& own) {
 // Everybody whom node0 knows, and the chain's own nodes.
 std::vector<std::string> peers_for(const Configs& nodes) {
   std::vector<std::string> peers = nodes.front().gateway.peers;
-  for (const node::AirConfig& node : nodes)
+  for (const node::NodeConfig& node : nodes)
     peers.push_back(net::to_text({net::reachable_host(node.gateway.listen_host), node.gateway.listen_port}));
   std::ranges::sort(peers);
   peers.erase(std::ranges::unique(peers).begin(), peers.end());
@@ -67,11 +67,12 @@ std::string name_beside(const std::string& first, const std::string& own) {
   return first.ends_with(end) ? first.substr(0, first.size() - end.size()) + own : own;
 }
 
-Result<node::AirConfig> config_for(const Configs& nodes, const std::string& folder) {
-  node::AirConfig own = nodes.front();
+Result<node::NodeConfig> config_for(const Configs& nodes, const std::string& folder) {
+  node::NodeConfig own = nodes.front();
   own.folder = folder;
   own.name = name_beside(own.name, fs::path(folder).filename().string());
-  for (node::AirGroup& group : own.groups) group.genesis_file = fmt::format("{}/groups/{}/genesis", folder, group.id);
+  for (node::GroupFolder& group : own.groups)
+    group.genesis_file = fmt::format("{}/groups/{}/genesis", folder, group.id);
   own.gateway.peers = peers_for(nodes);
   own.gateway.ca_file = folder + "/conf/ca.crt";
   own.gateway.cert_file = folder + "/conf/tls.crt";
@@ -84,7 +85,7 @@ Result<node::AirConfig> config_for(const Configs& nodes, const std::string& fold
   return own;
 }
 
-Result<void> write_group(FolderWriter& writer, const node::AirGroup& of_node0) {
+Result<void> write_group(FolderWriter& writer, const node::GroupFolder& of_node0) {
   const auto genesis = Genesis::load(of_node0.genesis_file);
   if (!genesis) return pass(genesis);
   const std::string at = "groups/" + of_node0.id;
@@ -96,8 +97,8 @@ Result<void> write_group(FolderWriter& writer, const node::AirGroup& of_node0) {
   return {};
 }
 
-Result<void> write_all(FolderWriter& writer, const std::string& chain_folder, const node::AirConfig& node0,
-                       const node::AirConfig& own) {
+Result<void> write_all(FolderWriter& writer, const std::string& chain_folder, const node::NodeConfig& node0,
+                       const node::NodeConfig& own) {
   const auto authority = load_authority(chain_folder);
   if (!authority) return pass(authority);
   const auto trusted = read_pem_file(node0.gateway.ca_file);
@@ -115,7 +116,7 @@ Result<void> write_all(FolderWriter& writer, const std::string& chain_folder, co
     if (!of_clients) return pass(of_clients);
     writer.file(kClientAuthority, *of_clients, kPublicMode);
   }
-  for (const node::AirGroup& group : node0.groups)
+  for (const node::GroupFolder& group : node0.groups)
     if (auto good = write_group(writer, group); !good) return good;
   writer.file("config.ini", to_text(own), kPublicMode);
   return {};
@@ -129,7 +130,7 @@ Result<std::string> write_new_node(const std::string& chain_folder) {
   if (folders->size() >= kNodeCountMax) return fail(Code::bad_config, "{} holds {} nodes already", chain_folder, folders->size());
   Configs nodes;
   for (const std::string& folder : *folders) {
-    auto config = node::load_air_config(folder);
+    auto config = node::load_node_config(folder);
     if (!config) return pass(config);
     nodes.push_back(std::move(*config));
   }

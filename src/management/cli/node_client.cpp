@@ -17,7 +17,7 @@ using Json = nlohmann::json;
 
 constexpr std::uint32_t kAnswerWithinMs = 2'000;    // a node on this machine that takes longer hangs
 
-std::optional<std::string> url_of(const node::AirConfig& config, const std::optional<std::uint16_t>& port) {
+std::optional<std::string> url_of(const node::NodeConfig& config, const std::optional<std::uint16_t>& port) {
   if (!port) return std::nullopt;
   return fmt::format("http://{}", net::to_text({net::reachable_host(config.rpc.listen_host), *port}));
 }
@@ -46,10 +46,10 @@ NodeId node_in(const Json& text) {
 
 }  // namespace
 
-std::optional<std::string> native_url(const node::AirConfig& config) { return url_of(config, config.rpc.native_port); }
-std::optional<std::string> web3_url(const node::AirConfig& config) { return url_of(config, config.rpc.web3_port); }
+std::optional<std::string> native_url(const node::NodeConfig& config) { return url_of(config, config.rpc.native_port); }
+std::optional<std::string> web3_url(const node::NodeConfig& config) { return url_of(config, config.rpc.web3_port); }
 
-std::string client_urls(const node::AirConfig& config) {
+std::string client_urls(const node::NodeConfig& config) {
   return fmt::format("Web3 {}  FISCO BCOS {}", web3_url(config).value_or("-"), native_url(config).value_or("-"));
 }
 

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "base/result.hpp"
-#include "node/folder/air_config.hpp"
+#include "node/folder/node_config.hpp"
 #include "protocol/group_config.hpp"
 
 namespace hanse::cli {
@@ -32,9 +32,9 @@ struct GroupMembers {
 };
 
 // "http://host:port"; none: the node serves no such port.
-std::optional<std::string> native_url(const node::AirConfig& config);
-std::optional<std::string> web3_url(const node::AirConfig& config);
-std::string client_urls(const node::AirConfig& config);  // both, for people
+std::optional<std::string> native_url(const node::NodeConfig& config);
+std::optional<std::string> web3_url(const node::NodeConfig& config);
+std::string client_urls(const node::NodeConfig& config);  // both, for people
 
 bool answers(const std::string& native_url, const std::string& group_id);
 Result<NodeStatus> ask_status(const std::string& native_url, const std::string& group_id);

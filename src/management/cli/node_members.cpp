@@ -57,7 +57,7 @@ Result<Subject> find_subject(const std::vector<LocalNode>& nodes, const std::str
 
 Result<NodeId> id_in(const Subject& subject, const std::string& group) {
   if (!subject.local) return subject.id;
-  for (const node::AirGroup& each : subject.local->config.groups) {
+  for (const node::GroupFolder& each : subject.local->config.groups) {
     if (each.id != group) continue;
     const auto key = load_key_file(each.key_file);
     return key ? Result<NodeId>(key->public_key) : pass(key);
@@ -80,7 +80,7 @@ Result<std::vector<Place>> places_of(const Options& options, const std::vector<L
   const auto url = url_of_another(nodes, subject);
   if (!url) return pass(url);
   std::vector<Place> places;
-  for (const node::AirGroup& group : nodes.front().config.groups) {
+  for (const node::GroupFolder& group : nodes.front().config.groups) {
     if (!options.group.empty() && options.group != group.id) continue;
     const auto id = id_in(subject, group.id);
     if (!id) return pass(id);

@@ -44,7 +44,7 @@ std::vector<NodeProblem> parse_problems(const std::string& page) {
   return out;
 }
 
-Result<std::vector<NodeProblem>> ask_problems(const node::AirConfig& config) {
+Result<std::vector<NodeProblem>> ask_problems(const node::NodeConfig& config) {
   if (!config.rpc.console_port || *config.rpc.console_port == 0)
     return fail(Code::not_supported, "without [rpc] console_port nobody can ask the node what it finds wrong");
   net::IoPool io(1);

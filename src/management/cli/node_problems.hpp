@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "node/folder/air_config.hpp"
+#include "node/folder/node_config.hpp"
 
 namespace hanse::cli {
 
@@ -19,7 +19,7 @@ struct NodeProblem {
 };
 
 // Errors: not_supported (it serves no such port), unreachable, timeout.
-Result<std::vector<NodeProblem>> ask_problems(const node::AirConfig& config);
+Result<std::vector<NodeProblem>> ask_problems(const node::NodeConfig& config);
 // Of the page's text. One of another version may have more or less in it.
 std::vector<NodeProblem> parse_problems(const std::string& page);
 

@@ -7,8 +7,8 @@
 #include "management/cli/command.hpp"
 #include "management/cli/node_process.hpp"
 #include "management/cli/sd_notify.hpp"
-#include "node/process/air.hpp"
 #include "node/folder/folder_access.hpp"
+#include "node/process/node_process.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -21,22 +21,22 @@ void tell(std::string_view state) {
 }
 
 // Runs until a signal ends it (true), or until a store can only go on when the node begins again (false).
-Result<bool> run_once(const node::AirConfig& config, const StopSignals& stop, NodeLock& lock) {
-  const auto air = node::Air::start(config);
-  if (!air) return pass(air);
+Result<bool> run_once(const node::NodeConfig& config, const StopSignals& stop, NodeLock& lock) {
+  const auto process = node::NodeProcess::start(config);
+  if (!process) return pass(process);
   if (const auto told = lock.tell_serving(); !told) return pass(told);
   tell("READY=1");
-  while (!(*air)->must_begin_again()) {
+  while (!(*process)->must_begin_again()) {
     const auto signal = stop.wait_for(kLookEvery);
-    (*air)->answer_copy_requests();
-    if (signal == SIGHUP) (*air)->reload();
+    (*process)->answer_copy_requests();
+    if (signal == SIGHUP) (*process)->reload();
     else if (signal) return tell("STOPPING=1"), true;
   }
   return false;
 }
 
 Result<Answer> node_run(const std::string& folder) {
-  auto config = node::load_air_config(folder);
+  auto config = node::load_node_config(folder);
   if (!config) return std::unexpected(node::explain(config.error(), folder));
   auto lock = NodeLock::take(config->folder);
   if (!lock) return std::unexpected(node::explain(lock.error(), folder));

@@ -124,7 +124,7 @@ bool gone_within(const std::string& folder, std::chrono::seconds limit) {
 }  // namespace
 
 Result<LocalNode> load_node(const std::string& folder) {
-  auto config = node::load_air_config(folder);
+  auto config = node::load_node_config(folder);
   if (!config) return pass(config);
   const auto pid = running_process(folder);
   return LocalNode{folder_name(folder), folder, std::move(*config), pid.value_or(0), pid.has_value()};

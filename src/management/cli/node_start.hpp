@@ -10,14 +10,14 @@
 #include <vector>
 
 #include "base/result.hpp"
-#include "node/folder/air_config.hpp"
+#include "node/folder/node_config.hpp"
 
 namespace hanse::cli {
 
 struct LocalNode {
   std::string name;  // of its folder: node0
   std::string folder;
-  node::AirConfig config;
+  node::NodeConfig config;
   pid_t pid = 0;              // 0: does not run
   bool was_running = false;   // when it was loaded
 };

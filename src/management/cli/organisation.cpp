@@ -46,9 +46,9 @@ Result<std::size_t> next_index(const std::string& folder) {
   return index;
 }
 
-node::AirConfig config_of(const Organisation& organisation, const ChainPlan& plan, const std::string& folder,
-                          std::size_t index, const std::string& host) {
-  node::AirConfig config = planned_config(plan, folder, index);
+node::NodeConfig config_of(const Organisation& organisation, const ChainPlan& plan, const std::string& folder,
+                           std::size_t index, const std::string& host) {
+  node::NodeConfig config = planned_config(plan, folder, index);
   config.name = fmt::format("{}-{}", organisation.name, node_name(index));
   config.gateway.listen_host = listen_host(host);
   config.gateway.peers = {};                             // known when the chain is assembled
@@ -56,7 +56,7 @@ node::AirConfig config_of(const Organisation& organisation, const ChainPlan& pla
   return config;
 }
 
-Result<void> write_node(FolderWriter& writer, const Organisation& organisation, const node::AirConfig& config,
+Result<void> write_node(FolderWriter& writer, const Organisation& organisation, const node::NodeConfig& config,
                         const NodeRequest& request, const std::vector<GroupKeys>& keys) {
   const std::string& trusted = organisation.authority.certificate;
   const auto written = write_node_identity(writer, "", organisation.authority, config.name, trusted,
@@ -134,7 +134,7 @@ Result<RequestedNode> request_node(const Organisation& organisation, ChainPlan p
   if (!text) return pass(text);
   const fs::path root = fs::absolute(organisation.folder).lexically_normal();
   const std::string folder = (root / request.node).string();
-  const node::AirConfig config = config_of(organisation, plan, folder, *index, host);
+  const node::NodeConfig config = config_of(organisation, plan, folder, *index, host);
   const auto written = write_folder(
       folder, true, [&](FolderWriter& writer) { return write_node(writer, organisation, config, request, keys); });
   if (!written) return pass(written);

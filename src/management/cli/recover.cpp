@@ -25,21 +25,21 @@ struct Options {
 };
 
 struct StoppedNode {
-  node::AirConfig config;
+  node::NodeConfig config;
   NodeLock lock;
 };
 
 Result<StoppedNode> take_node(const std::string& folder) {
-  auto config = node::load_air_config(folder);
+  auto config = node::load_node_config(folder);
   if (!config) return pass(config);
   auto lock = NodeLock::take(folder);
   if (!lock) return pass(lock);
   return StoppedNode{std::move(*config), std::move(*lock)};
 }
 
-Result<node::AirGroup> group_of(const node::AirConfig& config, const std::string& id) {
+Result<node::GroupFolder> group_of(const node::NodeConfig& config, const std::string& id) {
   std::string all;
-  for (const node::AirGroup& group : config.groups) {
+  for (const node::GroupFolder& group : config.groups) {
     if (group.id == id || (id.empty() && config.groups.size() == 1)) return group;
     all += (all.empty() ? "" : ", ") + group.id;
   }
@@ -127,8 +127,8 @@ Result<Answer> apply(const Options& options) {
 // ------------------------------------------------------------------------------------------- all nodes of one folder
 
 struct Member {
-  const node::AirConfig* config = nullptr;
-  node::AirGroup group;
+  const node::NodeConfig* config = nullptr;
+  node::GroupFolder group;
   std::optional<pbft::LostLog> lost;
 };
 struct GroupOfChain {
@@ -203,7 +203,7 @@ Result<Answer> recover_chain(const Options& options) {
   Answer answer;
   JsonWriter json;
   json.begin_object().key("groups").begin_array();
-  for (const node::AirGroup& group : nodes.front().config.groups) {
+  for (const node::GroupFolder& group : nodes.front().config.groups) {
     if (!options.group.empty() && group.id != options.group) continue;
     const auto done = recover_group(nodes, group.id, options.request.loses_blocks);
     if (!done) return pass(done);

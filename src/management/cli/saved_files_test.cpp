@@ -79,8 +79,8 @@ TEST(SavedFiles, GiveTheSameResultWhoeverSavedThem) {
   const Chain chain;
   const std::string key_file = chain.path("groups/group0/node.key"), tls = chain.path("conf/tls.crt");
   const auto config = [&](const std::string&) {
-    return text_of<node::AirConfig>(node::load_air_config(chain.folder + "/node0"),
-                                    [](const auto& read) { return to_text(read); });
+    return text_of<node::NodeConfig>(node::load_node_config(chain.folder + "/node0"),
+                                     [](const auto& read) { return to_text(read); });
   };
   const auto tls_of_node = [&](const std::string&) {
     return text_of<std::shared_ptr<const net::TlsContext>>(

@@ -20,7 +20,7 @@ Development::Development(std::unique_ptr<DevelopmentChain> chain, Runtime& runti
       interval_ms_(interval_ms),
       next_block_at_ms_(runtime.steady_ms() + interval_ms),
       jobs_(std::numeric_limits<std::size_t>::max()) {
-  jobs_.start(runtime, LaneKind::group, [this] { return turn(); });
+  jobs_.start(runtime, StrandKind::group, [this] { return turn(); });
 }
 
 Development::~Development() {
@@ -33,7 +33,7 @@ std::chrono::milliseconds Development::turn() {
   jobs_.take_all(jobs);
   for (Job& job : jobs) job();
   const TimeMs now = runtime_.steady_ms();
-  TimeMs next = chain_->expire_followers();
+  TimeMs next = chain_->expire_subscribers();
   if (interval_ms_ > 0 && now >= next_block_at_ms_) {
     next_block_at_ms_ = now + interval_ms_;
     if (const auto made = chain_->mine({}); !made) log_.error("no block was made: {}", made.error().text);

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A developer's chain behind the ports: what changes it, and what its pool knows, is done on one lane, in the order in
-// which it was asked for; what the ledger alone answers goes past it. The lane also makes the blocks that are due by
-// the clock.
+// A developer's chain behind the ports: what changes it, and what its pool knows, is done on one strand, in the order
+// in which it was asked for; what the ledger alone answers goes past it. The strand also makes the blocks that are due
+// by the clock.
 #pragma once
 
 #include "node/development/development_chain.hpp"
-#include "node/runtime/lane_queue.hpp"
+#include "node/runtime/strand_queue.hpp"
 
 namespace hanse::node {
 
@@ -14,7 +14,7 @@ class Development {
  public:
   // `interval_ms`: between blocks by the clock; 0: there are none.
   Development(std::unique_ptr<DevelopmentChain> chain, Runtime& runtime, Log log, TimeMs interval_ms);
-  // Asked of the lane, from any other thread.
+  // Asked of the strand, from any other thread.
   Result<std::string> dump();
   ~Development();
 
@@ -66,7 +66,7 @@ class Development {
   }
   // Clients bound it: each has few requests under way.
   void post(Job job) { jobs_.push_answer(std::move(job)); }
-  // A way back ends the host that followers wait at, though not the chain: `then` answers them instead. That happens
+  // A way back ends the host that subscribers wait at, though not the chain: `then` answers them instead. That happens
   // before the next host has a block.
   template <class Request>
   void follow(Request request, port::ReplyTo<Request> reply, Result<typename Request::Reply> then) {
@@ -75,7 +75,7 @@ class Development {
       reply(went_back ? std::move(then) : std::move(news));
     };
     chain_->read([&](NodeService& service) { service.handle(request, std::move(answer)); });
-    post([] {});  // the lane looks when its time will be over
+    post([] {});  // the strand looks when its time will be over
   }
   std::chrono::milliseconds turn();
   void answer_waiters();
@@ -91,10 +91,10 @@ class Development {
     port::ReplyTo<port::WaitReceipt> reply;
   };
 
-  std::atomic<TimeMs> interval_ms_;  // of blocks by the clock; 0: none. The lane writes it
-  TimeMs next_block_at_ms_;          // the lane's
+  std::atomic<TimeMs> interval_ms_;  // of blocks by the clock; 0: none. The strand writes it
+  TimeMs next_block_at_ms_;          // the strand's
   std::vector<Waiter> waiters_;      // the same
-  LaneQueue<Job> jobs_;
+  StrandQueue<Job> jobs_;
 };
 
 }  // namespace hanse::node

@@ -11,8 +11,8 @@
 #include "computing/tracing/console.hpp"
 #include "computing/vm/evm.hpp"
 #include "node/development/known_contracts.hpp"
-#include "node/queries/state_point.hpp"
 #include "node/group/summarize.hpp"
+#include "node/queries/state_point.hpp"
 #include "protocol/any_sender.hpp"
 #include "protocol/settings.hpp"
 #include "protocol/status.hpp"
@@ -163,7 +163,7 @@ Result<Hash> DevelopmentChain::admit(Transaction transaction) {
   if (const auto refused = pool_->add(summary->front(), threads_.wall_ms(), true, false))
     return fail(*refused, "{}", refusal_sentence(*refused));
   life_->host->bodies().add({&body, 1});
-  life_->host->tell_followers({&body, 1});
+  life_->host->tell_subscribers({&body, 1});
   waiting_.push_back(body);
   if (const auto made = make_due_blocks(); !made) return pass(made);
   return body->hash;

@@ -69,8 +69,8 @@ class DevelopmentChain {
   Result<std::int64_t> set_time(const port::SetTime& request);
   Result<void> set_next_block(const port::SetNextBlock& request);
 
-  // Answers followers for whom nothing came in time, and when to do so again.
-  TimeMs expire_followers() { return life_->host->expire_followers(); }
+  // Answers subscribers for whom nothing came in time, and when to do so again.
+  TimeMs expire_subscribers() { return life_->host->expire_subscribers(); }
 
   std::uint64_t take_snapshot();
   Result<bool> revert(std::optional<std::uint64_t> snapshot);

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "crypto/suite.hpp"
-#include "node/queries/run_report.hpp"
 #include "node/development/state_file.hpp"
+#include "node/queries/run_report.hpp"
 
 namespace hanse::node {
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A developer's chain as a test framework uses it, mostly without its lane.
+// A developer's chain as a test framework uses it, mostly without its strand.
 #include "node/development/development.hpp"
 
 #include <gtest/gtest.h>
@@ -109,7 +109,7 @@ TEST_F(DevelopmentTest, IndexersBeginWithTheGenesisInWhichNothingRan) {
   EXPECT_EQ(ask(port::TraceBlock{BlockNumber{0}}), "[]");
 }
 
-TEST_F(DevelopmentTest, FollowersHearWhatThePoolTook) {
+TEST_F(DevelopmentTest, SubscribersHearWhatThePoolTook) {
   const std::uint64_t place = ask(port::WaitTransactions{}).place;
   const auto hash = chain->submit(pay(sender, 1));
   ASSERT_TRUE(hash);
@@ -117,7 +117,7 @@ TEST_F(DevelopmentTest, FollowersHearWhatThePoolTook) {
 }
 
 // Nobody else keeps the time for them: the host of this chain is stopped.
-TEST_F(DevelopmentTest, FollowersAreAnsweredWhenNothingComesInTime) {
+TEST_F(DevelopmentTest, SubscribersAreAnsweredWhenNothingComesInTime) {
   std::promise<Result<std::vector<Hash>>> blocks;
   std::promise<Result<port::WaitTransactions::Reply>> transactions;
   Development development(std::move(chain), threads, Log(), 0);

@@ -84,7 +84,8 @@ BackedUpGroup last_block_of(const std::string& id, const ledger::Ledger& ledger)
   return {id, ledger.view()->head().number, ledger.view()->head().header, false};
 }
 
-Result<BackedUpGroup> back_up(const AirConfig& config, const AirGroup& group, const fs::path& to, std::string& facts) {
+Result<BackedUpGroup> back_up(const NodeConfig& config, const GroupFolder& group, const fs::path& to,
+                              std::string& facts) {
   std::error_code error;
   fs::create_directories(to, error);
   if (const auto made = done(error, to, "made"); !made) return pass(made);
@@ -103,7 +104,7 @@ Result<BackedUpGroup> back_up(const AirConfig& config, const AirGroup& group, co
   return out;
 }
 
-Result<void> check_belongs(ConfigFile& facts, const fs::path& from, const AirConfig& config, const AirGroup& group,
+Result<void> check_belongs(ConfigFile& facts, const fs::path& from, const NodeConfig& config, const GroupFolder& group,
                            const NodeId& self) {
   const std::string chain = facts.text_or("backup", "chain", ""), node = facts.text_or(group.id, "node", "");
   if (chain != config.chain_id)
@@ -122,10 +123,10 @@ Result<void> check_belongs(ConfigFile& facts, const fs::path& from, const AirCon
 }
 
 // Beside its place, under a name that nothing reads, until all groups are there.
-std::string unfinished(const AirGroup& group) { return group.data_folder + ".restoring"; }
+std::string unfinished(const GroupFolder& group) { return group.data_folder + ".restoring"; }
 
-Result<BackedUpGroup> restore(ConfigFile& facts, const fs::path& from, const AirConfig& config, const AirGroup& group,
-                              bool votes) {
+Result<BackedUpGroup> restore(ConfigFile& facts, const fs::path& from, const NodeConfig& config,
+                              const GroupFolder& group, bool votes) {
   const auto own = identity_of(group, group.genesis_file);
   if (!own) return pass(own);
   if (const auto belongs = check_belongs(facts, from, config, group, own->key.public_key); !belongs)
@@ -151,7 +152,7 @@ Result<BackedUpGroup> restore(ConfigFile& facts, const fs::path& from, const Air
 
 }  // namespace
 
-Result<void> copy_closed_store(const AirGroup& group) {
+Result<void> copy_closed_store(const GroupFolder& group) {
   std::error_code ignored;
   fs::remove_all(copy_folder(group.data_folder), ignored);
   if (!fs::exists(group.data_folder + "/CURRENT", ignored))
@@ -160,15 +161,15 @@ Result<void> copy_closed_store(const AirGroup& group) {
   return store ? (*store)->copy_to(copy_folder(group.data_folder)) : pass(store);
 }
 
-Result<BackedUpGroups> write_backup(const AirConfig& config, const std::string& to,
-                                    const std::function<Result<void>(const AirGroup&)>& copy_store) {
+Result<BackedUpGroups> write_backup(const NodeConfig& config, const std::string& to,
+                                    const std::function<Result<void>(const GroupFolder&)>& copy_store) {
   std::error_code error;
   if (fs::exists(to, error)) return fail(Code::bad_config, "{} is there already: name a folder that is not", to);
   const auto write_all = [&]() -> Result<BackedUpGroups> {
     BackedUpGroups out;
     std::string facts = fmt::format("# What `hanse backup` wrote; `sha256sum -c {}` checks it.\n[backup]\nchain = {}\n",
                                     kSums, config.chain_id);
-    for (const AirGroup& group : config.groups) {
+    for (const GroupFolder& group : config.groups) {
       if (const auto copied = copy_store(group); !copied) return pass(copied);
       const auto one = back_up(config, group, fs::path(to) / "groups" / group.id, facts);
       fs::remove_all(copy_folder(group.data_folder), error);
@@ -187,13 +188,13 @@ Result<BackedUpGroups> write_backup(const AirConfig& config, const std::string& 
   return written;
 }
 
-Result<BackedUpGroups> restore_backup(const std::string& from, const AirConfig& config, bool votes) {
+Result<BackedUpGroups> restore_backup(const std::string& from, const NodeConfig& config, bool votes) {
   if (const auto whole = check_sums(from); !whole) return pass(whole);
   auto facts = ConfigFile::load(from + "/" + kFacts);
   if (!facts) return pass(facts);
   const auto restore_all = [&]() -> Result<BackedUpGroups> {
     BackedUpGroups out;
-    for (const AirGroup& group : config.groups) {
+    for (const GroupFolder& group : config.groups) {
       auto one = restore(*facts, from, config, group, votes);
       if (!one) return pass(one);
       out.push_back(std::move(*one));
@@ -202,7 +203,7 @@ Result<BackedUpGroups> restore_backup(const std::string& from, const AirConfig& 
   };
   auto restored = restore_all();
   std::error_code error, ignored;
-  for (const AirGroup& group : config.groups) {
+  for (const GroupFolder& group : config.groups) {
     if (!restored) {
       fs::remove_all(unfinished(group), ignored);
       continue;

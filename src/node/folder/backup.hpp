@@ -15,7 +15,7 @@
 #include <string>
 #include <vector>
 
-#include "node/folder/air_config.hpp"
+#include "node/folder/node_config.hpp"
 
 namespace hanse::node {
 
@@ -29,15 +29,15 @@ using BackedUpGroups = std::vector<BackedUpGroup>;
 
 // `copy_store` puts a copy of a group's store into copy_folder(). Each copy is opened before it counts. Errors: io
 // (`to` exists, the disk is full), and what opening a store says.
-Result<BackedUpGroups> write_backup(const AirConfig& config, const std::string& to,
-                                    const std::function<Result<void>(const AirGroup&)>& copy_store);
+Result<BackedUpGroups> write_backup(const NodeConfig& config, const std::string& to,
+                                    const std::function<Result<void>(const GroupFolder&)>& copy_store);
 
 // Into the folder of a node that does not run and has no stores. `votes`: at once, because every member of the group is
 // restored and nobody remembers what was voted. Errors: corrupt (names the file), bad_config (it is of another chain,
 // group or node, or there is a store), and what opening a store says; then nothing has changed.
-Result<BackedUpGroups> restore_backup(const std::string& from, const AirConfig& config, bool votes);
+Result<BackedUpGroups> restore_backup(const std::string& from, const NodeConfig& config, bool votes);
 
 // Of a store that nobody has open.
-Result<void> copy_closed_store(const AirGroup& group);
+Result<void> copy_closed_store(const GroupFolder& group);
 
 }  // namespace hanse::node

@@ -49,7 +49,7 @@ struct Node {
   TemporaryFolder folder{"backup"};
   KeyPair key = KeyPair::generate(Suite::standard);
   Genesis genesis;
-  AirConfig config;
+  NodeConfig config;
 };
 
 std::string refusal(const Result<BackedUpGroups>& result) { return result ? "it was taken" : result.error().text; }
@@ -118,7 +118,7 @@ TEST(CopyRequest, IsAnsweredByTheNodeOrSaysWhyNot) {
     while (!stop.stop_requested()) EXPECT_TRUE(answer_copy_request(node.path("data"), copy) || !has_room);
   });
   const auto request = [&] { return request_copy(node.path("data"), std::chrono::seconds(20)); };
-  const auto written = write_backup(node.config, node.path("backup"), [&](const AirGroup&) { return request(); });
+  const auto written = write_backup(node.config, node.path("backup"), [&](const GroupFolder&) { return request(); });
   ASSERT_TRUE(written) << written.error().text;
   has_room = false;
   const auto refused = request();

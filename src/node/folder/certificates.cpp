@@ -31,7 +31,7 @@ Result<void> add_lists(const std::string& file, const std::string& folder, std::
 
 }  // namespace
 
-Result<std::vector<Certificate>> certificates_of(const AirConfig& config) {
+Result<std::vector<Certificate>> certificates_of(const NodeConfig& config) {
   const rpc::RpcConfig clients = served_rpc(config);
   std::vector<Certificate> out;
   const auto is_new = [&](const std::string& file) {

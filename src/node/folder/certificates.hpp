@@ -4,12 +4,12 @@
 // lists. The node tells it as it read the files last, `hanse doctor` as they are.
 #pragma once
 
-#include "node/folder/air_config.hpp"
+#include "node/folder/node_config.hpp"
 #include "node/group/network.hpp"
 
 namespace hanse::node {
 
 // In the order of the files. Errors: a file that cannot be read, which is named.
-Result<std::vector<NetworkFacts::Certificate>> certificates_of(const AirConfig& config);
+Result<std::vector<NetworkFacts::Certificate>> certificates_of(const NodeConfig& config);
 
 }  // namespace hanse::node

@@ -6,7 +6,7 @@
 
 namespace hanse::node {
 
-Result<GroupIdentity> identity_of(const AirGroup& group, const std::string& genesis_file) {
+Result<GroupIdentity> identity_of(const GroupFolder& group, const std::string& genesis_file) {
   auto genesis = Genesis::load(genesis_file);
   if (!genesis) return pass(genesis);
   const auto key = load_key_file(group.key_file);

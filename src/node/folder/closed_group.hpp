@@ -6,7 +6,7 @@
 #include <memory>
 #include <string>
 
-#include "node/folder/air_config.hpp"
+#include "node/folder/node_config.hpp"
 #include "protocol/genesis.hpp"
 #include "storage/ledger/ledger.hpp"
 
@@ -17,7 +17,7 @@ struct GroupIdentity {
   KeyPair key;
 };
 
-Result<GroupIdentity> identity_of(const AirGroup& group, const std::string& genesis_file);
+Result<GroupIdentity> identity_of(const GroupFolder& group, const std::string& genesis_file);
 
 // Shows that the store is whole and of this genesis.
 Result<std::unique_ptr<ledger::Ledger>> open_ledger(const std::string& data, const Genesis& genesis,

@@ -7,7 +7,7 @@
 
 #include <vector>
 
-#include "node/folder/air_config.hpp"
+#include "node/folder/node_config.hpp"
 #include "storage/kv/access_check.hpp"
 
 namespace hanse::node {
@@ -23,12 +23,12 @@ uid_t user_of(const std::string& folder) {
   return ::geteuid() == 0 && ::stat(folder.c_str(), &found) == 0 ? found.st_uid : ::geteuid();
 }
 
-std::vector<Part> parts_of(const AirConfig& config) {
+std::vector<Part> parts_of(const NodeConfig& config) {
   std::vector<Part> parts{{config.folder + "/node.pid", true}, {config.log.file, true}};
   for (const std::string& file : {config.gateway.ca_file, config.gateway.cert_file, config.gateway.key_file,
                                   config.rpc.ca_file, config.rpc.cert_file, config.rpc.key_file})
     parts.push_back({file});
-  for (const AirGroup& group : config.groups)
+  for (const GroupFolder& group : config.groups)
     for (const std::string& path :
          {group.genesis_file, group.key_file, group.data_folder, group.data_folder + ".initialised"})
       parts.push_back({path});
@@ -41,7 +41,7 @@ std::vector<Part> parts_of(const AirConfig& config) {
 Result<void> check_folder_access(const std::string& folder) {
   const uid_t user = user_of(folder);
   if (auto good = kv::check_access(folder + "/config.ini", user, folder, false); !good) return good;
-  const auto config = load_air_config(folder);
+  const auto config = load_node_config(folder);
   if (!config) return {};  // for another reason
   for (const Part& part : parts_of(*config))
     if (auto good = kv::check_access(part.path, user, folder, part.is_written); !good) return good;

@@ -1,19 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// How the memory of a node process (config.ini, memory_budget_mb) is divided among what grows with use. A value. Each part is
-// a bound that its holder keeps by itself, so that their sum is one:
+// How the memory of a node process (config.ini, memory_budget_mb) is divided among what grows with use. A value. Each
+// part is a bound that its holder keeps by itself, so that their sum is one:
 //
-//   rest      the program, its threads and their stacks, what is under way between them, what the allocator holds back; for
-//             each group a few lanes more. Not given to anybody.
+//   rest      the program, its threads and their stacks, what is under way between them, what the allocator holds back;
+//   for
+//             each group a few strands more. Not given to anybody.
 //   code      analysed contract code, of all threads that execute together: a sixteenth. Code is shared by many
 //             transactions, and what does not fit is analysed again in microseconds.
-//   groups    what is left in equal shares: a group must not live from what another one leaves. Of a share a quarter each
-//             goes to the store's blocks (a read that misses them costs a look at the disk), the store's write buffers (the
-//             larger, the less often a row is written again), transactions that wait (a full pool refuses), and what was
-//             used not long ago: bodies that are in the ledger already (for members a few blocks behind, and clients that ask
-//             for what they just sent), and a quarter as much for accounts and slots (the next block reads many of them again).
+//   groups    what is left in equal shares: a group must not live from what another one leaves. Of a share a quarter
+//   each
+//             goes to the store's blocks (a read that misses them costs a look at the disk), the store's write buffers
+//             (the larger, the less often a row is written again), transactions that wait (a full pool refuses), and
+//             what was used not long ago: bodies that are in the ledger already (for members a few blocks behind, and
+//             clients that ask for what they just sent), and a quarter as much for accounts and slots (the next block
+//             reads many of them again).
 //
-// Outgoing messages are bounded by [p2p] queue_bytes_max of each peer and stand outside: they are there while a line is slow.
+// Outgoing messages are bounded by [p2p] queue_bytes_max of each peer and stand outside: they are there while a line is
+// slow.
 #pragma once
 
 #include "scheduling/txpool/txpool.hpp"

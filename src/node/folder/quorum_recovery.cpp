@@ -15,13 +15,13 @@ constexpr std::size_t kDigits = 16;
 
 std::string digits(const NodeId& node) { return to_hex(node).substr(0, kDigits); }
 
-Result<GroupIdentity> identify(const AirConfig& config, const AirGroup& group) {
+Result<GroupIdentity> identify(const NodeConfig& config, const GroupFolder& group) {
   if (config.storage != StorageEngine::memory) return identity_of(group, group.genesis_file);
   return fail(Code::not_supported, "{} keeps its blocks and votes in memory: it has none that others could need",
               config.folder);
 }
 
-Result<std::unique_ptr<StoppedGroup>> open(const AirConfig& config, const AirGroup& group) {
+Result<std::unique_ptr<StoppedGroup>> open(const NodeConfig& config, const GroupFolder& group) {
   const auto own = identify(config, group);
   if (!own) return pass(own);
   if (is_given_up(group.data_folder))
@@ -82,7 +82,7 @@ std::string to_text(const pbft::LostLog& lost) {
   return lost.question == 0 ? digits(lost.node) : fmt::format("{}-{:016x}", digits(lost.node), lost.question);
 }
 
-Result<std::optional<pbft::LostLog>> find_lost_log(const AirConfig& config, const AirGroup& group) {
+Result<std::optional<pbft::LostLog>> find_lost_log(const NodeConfig& config, const GroupFolder& group) {
   const auto own = identify(config, group);
   if (!own) return pass(own);
   const StorePlace place{group.data_folder, own->genesis, own->key.public_key};
@@ -99,7 +99,7 @@ Result<std::optional<pbft::LostLog>> find_lost_log(const AirConfig& config, cons
   return pbft::LostLog{own->key.public_key, *question};
 }
 
-Result<SignedStatement> make_statement(const AirConfig& config, const AirGroup& group,
+Result<SignedStatement> make_statement(const NodeConfig& config, const GroupFolder& group,
                                        const StatementRequest& request) {
   const auto stopped = open(config, group);
   if (!stopped) return pass(stopped);
@@ -115,7 +115,7 @@ Result<SignedStatement> make_statement(const AirConfig& config, const AirGroup& 
   return (*stopped)->make_statement(config.name, std::move(*lost), request.view);
 }
 
-Result<pbft::RecoveryPoint> take_statements(const AirConfig& config, const AirGroup& group,
+Result<pbft::RecoveryPoint> take_statements(const NodeConfig& config, const GroupFolder& group,
                                             std::span<const SignedStatement> statements) {
   const auto stopped = open(config, group);
   return stopped ? (*stopped)->take_statements(statements) : pass(stopped);

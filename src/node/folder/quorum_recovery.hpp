@@ -4,14 +4,14 @@
 // log, the statements of the others, and what the first make of them (statements.hpp).
 #pragma once
 
-#include "node/folder/air_config.hpp"
+#include "node/folder/node_config.hpp"
 #include "node/group/statements.hpp"
 
 namespace hanse::node {
 
 // The log of this node as the others have to name it; none: the node knows what it voted for. Where there is no store,
 // one is begun that fetches all blocks.
-Result<std::optional<pbft::LostLog>> find_lost_log(const AirConfig& config, const AirGroup& group);
+Result<std::optional<pbft::LostLog>> find_lost_log(const NodeConfig& config, const GroupFolder& group);
 
 // "0a1b2c3d4e5f6071-8899aabbccddeeff"; the first half alone names a sealer that is away for good.
 std::string to_text(const pbft::LostLog& lost);
@@ -21,9 +21,10 @@ struct StatementRequest {
   std::optional<View> view;       // that others go on in; none: this node finds it
   bool loses_blocks = false;      // allowed, where those who lost their logs are a quorum
 };
-Result<SignedStatement> make_statement(const AirConfig& config, const AirGroup& group, const StatementRequest& request);
+Result<SignedStatement> make_statement(const NodeConfig& config, const GroupFolder& group,
+                                       const StatementRequest& request);
 
-Result<pbft::RecoveryPoint> take_statements(const AirConfig& config, const AirGroup& group,
+Result<pbft::RecoveryPoint> take_statements(const NodeConfig& config, const GroupFolder& group,
                                             std::span<const SignedStatement> statements);
 
 }  // namespace hanse::node

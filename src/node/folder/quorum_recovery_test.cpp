@@ -34,7 +34,7 @@ class QuorumRecovery : public testing::Test {
     write(1, pbft::ViewRecord{0, 2, {}});
   }
 
-  const AirGroup& group(std::size_t i) const { return configs[i].groups[0]; }
+  const GroupFolder& group(std::size_t i) const { return configs[i].groups[0]; }
   std::unique_ptr<ledger::Ledger> open(std::size_t i) const {
     return std::move(*open_ledger(group(i).data_folder, genesis, 0));
   }
@@ -98,7 +98,7 @@ class QuorumRecovery : public testing::Test {
     return out;
   }();
   Genesis genesis;
-  std::vector<AirConfig> configs{4};
+  std::vector<NodeConfig> configs{4};
 };
 
 TEST_F(QuorumRecovery, WhoLostItsLogGetsWhatOneOfTheOthersHasCommittedTo) {

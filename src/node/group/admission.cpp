@@ -61,7 +61,7 @@ Admission::Admission(Suite suite, const ledger::Ledger& ledger, BodyStore& bodie
                      GroupMetrics& metrics, AdmissionRoutes routes, Log log)
     : suite_(suite), ledger_(ledger), bodies_(bodies), runtime_(runtime), metrics_(metrics), routes_(std::move(routes)),
       log_(std::move(log)), jobs_(kPeerJobsMax + kClientJobsMax) {
-  jobs_.start(runtime, LaneKind::admission, [this] { return turn(); });
+  jobs_.start(runtime, StrandKind::admission, [this] { return turn(); });
 }
 
 Admission::~Admission() {
@@ -100,7 +100,7 @@ std::chrono::milliseconds Admission::turn() {
       jobs.push_back(std::move(waiting.front()));
     }
   };
-  const std::size_t batch_max = kBatchPerThread * std::clamp<std::size_t>(runtime_.crew().threads, 2, 16);
+  const std::size_t batch_max = kBatchPerThread * std::clamp<std::size_t>(runtime_.worker_limits().threads, 2, 16);
   const std::size_t client_share = batch_max / kClientPart;
   take_from(from_peers_waiting_, batch_max - client_share);
   peer_jobs_ -= jobs.size();

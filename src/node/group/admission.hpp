@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The admission lane of a group: turns encoded transactions into checked bodies. It takes what waits as one batch,
-// decodes it on the arena, in pieces whose signers are recovered together, puts the bodies into the store and tells the core
-// their summaries. Blocks from other nodes pass here too, so that their bodies are in the store before the core sees them.
+// The admission strand of a group: turns encoded transactions into checked bodies. It takes what waits as one batch,
+// decodes it on the arena, in pieces whose signers are recovered together, puts the bodies into the store and tells the
+// core their summaries. Blocks from other nodes pass here too, so that their bodies are in the store before the core
+// sees them.
 #pragma once
 
 #include <atomic>
@@ -14,9 +15,9 @@
 #include "base/log.hpp"
 #include "node/group/body_store.hpp"
 #include "node/group/group_metrics.hpp"
-#include "node/runtime/lane_queue.hpp"
 #include "node/group/likely_sender.hpp"
 #include "node/group/saturation.hpp"
+#include "node/runtime/strand_queue.hpp"
 #include "scheduling/group/events.hpp"
 #include "storage/ledger/ledger.hpp"
 
@@ -44,7 +45,7 @@ using AdmissionJob = std::variant<AdmitFromClient, AdmitFromPeer, AdmitBlocks, A
 inline constexpr TimeMs kRoomPatienceMs = 500;
 Error node_is_busy();                        // pool_full
 
-struct AdmissionRoutes {                                   // on the admission lane
+struct AdmissionRoutes {                                   // on the admission strand
   std::function<bool()> core_is_behind;                    // nothing is taken meanwhile
   std::function<bool()> pool_is_full;                      // nothing of clients is even looked at meanwhile
   std::function<void(group::Event)> to_core;               // in the order of arrival
@@ -90,7 +91,7 @@ class Admission {
   std::vector<TxSummary> from_clients_;  // of the batch, not yet told to the core
   std::deque<AdmissionJob> from_clients_waiting_, from_peers_waiting_;
   std::atomic<std::size_t> client_jobs_{0}, peer_jobs_{0}, bytes_{0};    // that wait
-  LaneQueue<AdmissionJob> jobs_;
+  StrandQueue<AdmissionJob> jobs_;
 };
 
 }  // namespace hanse::node

@@ -6,7 +6,7 @@
 #include "base/check.hpp"
 #include "base/hex.hpp"
 #include "codec/tars.hpp"
-#include "node/group/group_parts.hpp"
+#include "node/group/group_host_private.hpp"
 #include "protocol/status.hpp"
 #include "scheduling/group/payload.hpp"
 #include "scheduling/sync/sources.hpp"
@@ -29,7 +29,7 @@ std::shared_ptr<const GroupConfig> config_after(const ExecutedProposal& parent) 
 
 }  // namespace
 
-void GroupHost::Parts::carry_out() {
+void GroupHost::Impl::carry_out() {
   group::Effects asked;
   asked.swap(effects);
   for (group::Effect& effect : asked) std::visit([this](auto& one) { on(one); }, effect);
@@ -37,7 +37,7 @@ void GroupHost::Parts::carry_out() {
   if (effects.empty()) effects.swap(asked);            // keeps its memory
 }
 
-void GroupHost::Parts::on(group::SendVote& effect) {
+void GroupHost::Impl::on(group::SendVote& effect) {
   Bytes signature = sign(config.key, pbft::digest_of(name, effect.message));
   auto bytes = std::make_shared<const Bytes>(encode_vote(effect.message, signature));
   Outgoing outgoing{effect.to, std::move(bytes), {}, true};
@@ -45,14 +45,14 @@ void GroupHost::Parts::on(group::SendVote& effect) {
   send(std::move(outgoing), effect.needs_bound_alone ? bound_ticket : held.last_ticket());
 }
 
-void GroupHost::Parts::on(group::SendPeer& effect) {
+void GroupHost::Impl::on(group::SendPeer& effect) {
   if (auto* request = std::get_if<group::BodyRequest>(&effect.message); request && effect.to)
     return ask_for_missing(*effect.to, std::move(*request));
   send({effect.to, std::make_shared<const Bytes>(encode_peer(effect.message)), {}, false});
 }
 
 // Under load most bodies that a proposal waits for are here and wait to be checked: a second copy would only add to that.
-void GroupHost::Parts::ask_for_missing(const NodeId& from, group::BodyRequest request) {
+void GroupHost::Impl::ask_for_missing(const NodeId& from, group::BodyRequest request) {
   if (to_ask.size() >= kToAskMax) return;                // the core asks again
   to_ask.emplace_back(from, std::move(request));
   if (to_ask.size() > 1) return;                         // with the first
@@ -60,7 +60,7 @@ void GroupHost::Parts::ask_for_missing(const NodeId& from, group::BodyRequest re
   if (!admission->push(AfterAdmission{after})) ask_for_still_missing();
 }
 
-void GroupHost::Parts::ask_for_still_missing() {
+void GroupHost::Impl::ask_for_still_missing() {
   std::unordered_set<Hash> asked;
   for (auto& [from, request] : std::exchange(to_ask, {})) {
     request.hashes = core->still_missing(request.hashes);
@@ -69,31 +69,31 @@ void GroupHost::Parts::ask_for_still_missing() {
   }
 }
 
-void GroupHost::Parts::send(Outgoing outgoing) { send(std::move(outgoing), held.last_ticket()); }
-void GroupHost::Parts::send(Outgoing outgoing, std::uint64_t after_ticket) {
+void GroupHost::Impl::send(Outgoing outgoing) { send(std::move(outgoing), held.last_ticket()); }
+void GroupHost::Impl::send(Outgoing outgoing, std::uint64_t after_ticket) {
   if (!held.send(std::move(outgoing), after_ticket, [this](Outgoing one) { leave(std::move(one)); })) metrics.dropped_messages.add();
 }
 
-void GroupHost::Parts::leave(Outgoing outgoing) {
+void GroupHost::Impl::leave(Outgoing outgoing) {
   if (outgoing.own) own_votes.push_back(std::move(*outgoing.own));
   if (outgoing.to) network.send(*outgoing.to, std::move(outgoing.bytes));
   else if (outgoing.to_sealers) send_to_sealers(outgoing.bytes);
   else network.broadcast(std::move(outgoing.bytes));
 }
 
-void GroupHost::Parts::send_to_sealers(const SharedBytes& bytes) {
+void GroupHost::Impl::send_to_sealers(const SharedBytes& bytes) {
   const auto config_now = ledger->view()->shared_config();
   for (const Sealer& sealer : config_now->sealers)
     if (sealer.node != self) network.send(sealer.node, bytes);
 }
 
-void GroupHost::Parts::send_to_listeners(const SharedBytes& bytes) {
+void GroupHost::Impl::send_to_listeners(const SharedBytes& bytes) {
   const auto config_now = ledger->view()->shared_config();
   for (const NodeId& observer : sync::listeners_of(*config_now, self)) network.send(observer, bytes);
 }
 
 // Bodies need not wait for the disk: they promise nothing.
-void GroupHost::Parts::on(group::Gossip& effect) {
+void GroupHost::Impl::on(group::Gossip& effect) {
   const std::vector<Body> found = bodies.find_all(effect.hashes);
   for (std::size_t first = 0; first < found.size();) {
     std::size_t last = first, bytes = 0;
@@ -104,7 +104,7 @@ void GroupHost::Parts::on(group::Gossip& effect) {
   }
 }
 
-void GroupHost::Parts::on(group::ServeBlocks& effect) {
+void GroupHost::Impl::on(group::ServeBlocks& effect) {
   if (serving >= kServingMax || !is_member(effect.to)) return;
   ++serving;
   jobs->post([this, effect, view = ledger->view()] {
@@ -127,7 +127,7 @@ void GroupHost::Parts::on(group::ServeBlocks& effect) {
 }
 
 // The payload is written apart from the record, once for all records and the block that may come of it.
-void GroupHost::Parts::on(group::Persist& effect) {
+void GroupHost::Impl::on(group::Persist& effect) {
   WriteRecord job{.ticket = held.next_ticket()};
   if (std::holds_alternative<group::VoteBound>(effect.record)) bound_ticket = job.ticket;
   if (auto* prepared = std::get_if<group::PreparedRecord>(&effect.record)) {
@@ -140,7 +140,7 @@ void GroupHost::Parts::on(group::Persist& effect) {
   writer->write(std::move(job));
 }
 
-void GroupHost::Parts::on(group::Verify& effect) {
+void GroupHost::Impl::on(group::Verify& effect) {
   jobs->post([this, effect = std::move(effect)] {
     std::vector<SignedBy> signatures;
     for (const group::SignatureCheck& check : effect.checks) signatures.push_back({check.signer, check.digest, check.signature});
@@ -154,9 +154,9 @@ void GroupHost::Parts::on(group::Verify& effect) {
   });
 }
 
-void GroupHost::Parts::on(group::Execute& effect) { execute(effect.proposal); }
+void GroupHost::Impl::on(group::Execute& effect) { execute(effect.proposal); }
 
-void GroupHost::Parts::execute(const Proposal& proposal) {
+void GroupHost::Impl::execute(const Proposal& proposal) {
   const Hash hash = proposal_hash(name.suite, name.chain_id, name.group_id, proposal.head);
   if (const auto done = executed.find(hash); done != executed.end()) {
     executing.try_emplace(hash, std::make_shared<std::atomic<bool>>());   // given up before it is told, it is not told
@@ -181,8 +181,8 @@ void GroupHost::Parts::execute(const Proposal& proposal) {
                     std::move(discarded)});
 }
 
-std::optional<std::vector<ExecutedPtr>> GroupHost::Parts::ancestors_above(const ledger::LedgerView& view,
-                                                                          const Proposal& proposal) const {
+std::optional<std::vector<ExecutedPtr>> GroupHost::Impl::ancestors_above(const ledger::LedgerView& view,
+                                                                         const Proposal& proposal) const {
   std::vector<ExecutedPtr> ancestors;
   Hash parent = proposal.head.parent;
   while (parent != view.head().proposal) {
@@ -197,7 +197,7 @@ std::optional<std::vector<ExecutedPtr>> GroupHost::Parts::ancestors_above(const 
 // Newer blocks that were fetched pushed them out before their turn came. Others may have forgotten them as well, but
 // not the block: one of them is asked for it, and another one if it does not come. Where nobody has decided it, one was
 // dropped while it arrived once more, and those that prepared the proposal have it.
-void GroupHost::Parts::ask_for_block(BlockNumber number, std::span<const Hash> transactions) {
+void GroupHost::Impl::ask_for_block(BlockNumber number, std::span<const Hash> transactions) {
   if (number == asked_for.number && ticked_ms - asked_for.at_ms < kAskAgainMs) return;
   const std::vector<PeerHead>& peers = core_status.peers;
   std::vector<NodeId> have_it;
@@ -218,13 +218,13 @@ void GroupHost::Parts::ask_for_block(BlockNumber number, std::span<const Hash> t
   send({asked, std::make_shared<const Bytes>(encode_peer(std::move(question))), {}, false});
 }
 
-void GroupHost::Parts::execute_those_that_waited() {
+void GroupHost::Impl::execute_those_that_waited() {
   std::vector<Proposal> waited;
   waited.swap(waiting_for_bodies);
   for (const Proposal& proposal : waited) execute(proposal);
 }
 
-void GroupHost::Parts::on(group::Discard& effect) {
+void GroupHost::Impl::on(group::Discard& effect) {
   if (const auto at = executing.find(effect.proposal); at != executing.end()) {
     *at->second = true;
     executing.erase(at);
@@ -235,7 +235,7 @@ void GroupHost::Parts::on(group::Discard& effect) {
   });
 }
 
-void GroupHost::Parts::on(group::Append& effect) {
+void GroupHost::Impl::on(group::Append& effect) {
   const auto found = executed.find(effect.certificate.proposal);
   CHECK(found != executed.end() && found->second->block.header_hash == effect.certificate.header);
   appending[effect.certificate.number] = found->second;
@@ -243,9 +243,9 @@ void GroupHost::Parts::on(group::Append& effect) {
   writer->write(WriteBlock{ticket, found->second, std::move(effect.certificate)});
 }
 
-void GroupHost::Parts::on(group::DropBodies& effect) { bodies.drop(effect.hashes); }
+void GroupHost::Impl::on(group::DropBodies& effect) { bodies.drop(effect.hashes); }
 
-void GroupHost::Parts::on(group::Verdict& effect) {
+void GroupHost::Impl::on(group::Verdict& effect) {
   metrics.refused_transactions.add();
   const Error error{effect.code, std::string(refusal_sentence(effect.code))};
   waiters.refused(effect.hash, error);
@@ -255,17 +255,17 @@ void GroupHost::Parts::on(group::Verdict& effect) {
   if (const Body body = bodies.find(effect.hash); body && body->hash != effect.hash) waiters.refused(body->hash, error);
 }
 
-void GroupHost::Parts::on(group::Accepted& effect) {
+void GroupHost::Impl::on(group::Accepted& effect) {
   if (effect.from_client) waiters.accepted(effect.hashes);
-  if (followers.pool_is_followed()) give(followers.took(bodies.find_all(effect.hashes)));
+  if (subscribers.pool_is_followed()) give(subscribers.took(bodies.find_all(effect.hashes)));
 }
 
-void GroupHost::Parts::on(group::Decided& effect) {
+void GroupHost::Impl::on(group::Decided& effect) {
   log.debug("decided block {} with {} transactions, header {}", effect.number, effect.hashes.size(),
             to_hex(effect.header).substr(0, 16));
 }
 
-void GroupHost::Parts::on(group::Halt& effect) { log.error("halted, a person is needed: {}", effect.reason); }
-void GroupHost::Parts::on(group::Note& effect) { log.info("{}", effect.text); }
+void GroupHost::Impl::on(group::Halt& effect) { log.error("halted, a person is needed: {}", effect.reason); }
+void GroupHost::Impl::on(group::Note& effect) { log.info("{}", effect.text); }
 
 }  // namespace hanse::node

@@ -101,10 +101,10 @@ ExecutionSummary summary_of(const ExecutedProposal& executed) {
 
 Execution::Execution(Runtime& runtime, std::function<void(ExecutedPtr)> done, Log log)
     : done_(std::move(done)), log_(std::move(log)), rows_jobs_(runtime.jobs()), jobs_(kJobsMax) {
-  const auto [threads, few] = runtime.crew();
+  const auto [threads, few] = runtime.worker_limits();
   spreading_ = {.threads = threads, .few = few};
   spreading_.for_each = [&runtime](std::size_t count, const auto& each) { runtime.at_once(count, each); };
-  jobs_.start(runtime, LaneKind::execution, [this] { return turn(); });
+  jobs_.start(runtime, StrandKind::execution, [this] { return turn(); });
 }
 
 Execution::~Execution() {

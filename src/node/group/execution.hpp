@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The execution lane of a group: runs proposals one after the other, each on the state of its parent, which is the
+// The execution strand of a group: runs proposals one after the other, each on the state of its parent, which is the
 // ledger's view with the diffs of undecided ancestors on top. Jobs are values in, executed proposals out.
 #pragma once
 
@@ -12,8 +12,8 @@
 #include "base/log.hpp"
 #include "computing/executor/execute_block.hpp"
 #include "node/group/body_store.hpp"
-#include "node/runtime/lane_queue.hpp"
 #include "node/group/rows_in_advance.hpp"
+#include "node/runtime/strand_queue.hpp"
 #include "protocol/scheduling.hpp"
 #include "storage/ledger/ledger_view.hpp"
 
@@ -46,7 +46,7 @@ ExecutionSummary summary_of(const ExecutedProposal& executed);
 
 class Execution {
  public:
-  // `done` is called on the execution lane, once for each job that was not discarded.
+  // `done` is called on the execution strand, once for each job that was not discarded.
   Execution(Runtime& runtime, std::function<void(ExecutedPtr)> done, Log log);
   ~Execution();   // waits for the job that runs; those that wait are dropped
 
@@ -63,7 +63,7 @@ class Execution {
   std::unique_ptr<Jobs> rows_jobs_;
   std::deque<ExecutionJob> in_hand_;
   std::atomic<bool> stopping_{false};
-  LaneQueue<ExecutionJob> jobs_;
+  StrandQueue<ExecutionJob> jobs_;
 };
 
 }  // namespace hanse::node

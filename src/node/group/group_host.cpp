@@ -10,7 +10,7 @@
 #include "base/plant.hpp"
 #include "codec/tars.hpp"
 #include "computing/executor/code_caches.hpp"
-#include "node/group/group_parts.hpp"
+#include "node/group/group_host_private.hpp"
 #include "node/group/restore.hpp"
 #include "scheduling/sync/sources.hpp"
 
@@ -40,8 +40,8 @@ bool confirms_rest(const group::PeerMessage& message, const group::GroupStatus& 
 
 }  // namespace
 
-GroupHost::Parts::Parts(GroupHostConfig given, std::unique_ptr<ledger::Ledger> opened, Runtime& runtime,
-                        Registry& registry, Log log)
+GroupHost::Impl::Impl(GroupHostConfig given, std::unique_ptr<ledger::Ledger> opened, Runtime& runtime,
+                      Registry& registry, Log log)
     : config(std::move(given)),
       name{config.genesis.config.suite, config.genesis.config.chain_id, config.genesis.config.group_id},
       self(config.key.public_key),
@@ -58,7 +58,7 @@ GroupHost::Parts::Parts(GroupHostConfig given, std::unique_ptr<ledger::Ledger> o
       client_jobs(runtime.client_jobs()),
       news_jobs(runtime.client_jobs()) {}
 
-void GroupHost::Parts::start(Network given) {
+void GroupHost::Impl::start(Network given) {
   network = std::move(given);
   writer = std::make_unique<Writer>(
       *ledger, runtime,
@@ -72,11 +72,11 @@ void GroupHost::Parts::start(Network given) {
       log);
   execution = std::make_unique<Execution>(runtime, [this](ExecutedPtr one) { inbox.push_answer(std::move(one)); }, log);
   start_incoming();
-  inbox.start(runtime, LaneKind::group, [this] { return turn(); });
+  inbox.start(runtime, StrandKind::group, [this] { return turn(); });
 }
 
 // What these two bring was paid for: they wait while the group thread is behind, and drop what comes when they are full.
-void GroupHost::Parts::start_incoming() {
+void GroupHost::Impl::start_incoming() {
   const auto core_is_behind = [this] { return inbox.full() || peer_bytes > kPeerBytesMax; };
   const auto pool_full = [this] { return pool_is_full.load(); };
   const auto to_core = [this](group::Event event) { tell_core(std::move(event)); };
@@ -100,7 +100,7 @@ void GroupHost::Parts::start_incoming() {
       runtime, metrics.dropped_messages, log);
 }
 
-void GroupHost::Parts::stop() {
+void GroupHost::Impl::stop() {
   incoming.reset();
   if (admission) admission->stop();          // the group thread still gives it work
   inbox.stop();
@@ -117,7 +117,7 @@ void GroupHost::Parts::stop() {
   news_jobs->wait();
 }
 
-milliseconds GroupHost::Parts::turn() {
+milliseconds GroupHost::Impl::turn() {
   bool stepped = tick_if_due();
   if (!std::exchange(core_started, true)) {
     core->start(effects);
@@ -134,7 +134,7 @@ milliseconds GroupHost::Parts::turn() {
   return milliseconds(ticked_ms - active_ms < kActiveForMs ? kTickMs : kIdleTickMs);
 }
 
-bool GroupHost::Parts::tick_if_due() {
+bool GroupHost::Impl::tick_if_due() {
   const TimeMs now = clock.now(runtime.steady_ms(), runtime.wall_ms());
   if (now - ticked_ms < kFreshMs) return false;
   ticked_ms = now;
@@ -146,7 +146,7 @@ bool GroupHost::Parts::tick_if_due() {
     if (now - looked_at_disk_ms >= kDiskEveryMs) looked_at_disk_ms = now, look_at_disk();
     if (now - told_health_ms >= kHealthEveryMs) told_health_ms = now, tell_health();
     waiters.expire(runtime.steady_ms());
-    give(followers.expire(runtime.steady_ms()));
+    give(subscribers.expire(runtime.steady_ms()));
     execute_those_that_waited();
     exchange_header_signatures();
     index_logs();
@@ -154,7 +154,7 @@ bool GroupHost::Parts::tick_if_due() {
   return true;
 }
 
-void GroupHost::Parts::note_damage() {
+void GroupHost::Impl::note_damage() {
   const auto broken = damage_noted ? std::nullopt : ledger->broken();
   if (!broken || broken->code != Code::corrupt) return;      // of failed writes the writer tells
   damage_noted = true;
@@ -162,19 +162,19 @@ void GroupHost::Parts::note_damage() {
   log.error("the store is damaged, what cannot be read is not answered: {}", broken->text);
 }
 
-void GroupHost::Parts::step(const group::Event& event) {
+void GroupHost::Impl::step(const group::Event& event) {
   core->step(event, effects);
   carry_out();
 }
 
-void GroupHost::Parts::take(group::Event& event) {
+void GroupHost::Impl::take(group::Event& event) {
   const auto* from_peer = std::get_if<group::PeerReceived>(&event);
   if (!from_peer || !confirms_rest(from_peer->message, core_status, ledger->view()->config())) active_ms = ticked_ms;
   step(event);
   if (from_peer && std::holds_alternative<group::BlockReply>(from_peer->message)) execute_those_that_waited();
 }
 
-void GroupHost::Parts::take(Durable& durable) {
+void GroupHost::Impl::take(Durable& durable) {
   if (durable.ticket != 0) held.durable_up_to(durable.ticket, [this](Outgoing outgoing) { leave(std::move(outgoing)); });
   while (!appending.empty() && appending.begin()->first <= durable.appended) {
     const ExecutedPtr block = std::move(appending.begin()->second);
@@ -189,16 +189,16 @@ void GroupHost::Parts::take(Durable& durable) {
   }
 }
 
-void GroupHost::Parts::take(ExecutedPtr& done) {
+void GroupHost::Impl::take(ExecutedPtr& done) {
   if (executing.erase(done->hash) == 0) return;   // given up meanwhile
   executed[done->hash] = done;
   if (PLANTED(told_at_execution)) waiters.published(*done);
   step(group::Executed{summary_of(*done)});
 }
 
-void GroupHost::Parts::take(PoolQuestion& question) { question(*core); }
+void GroupHost::Impl::take(PoolQuestion& question) { question(*core); }
 
-void GroupHost::Parts::take(HeadersReceived& received) {
+void GroupHost::Impl::take(HeadersReceived& received) {
   const BlockNumber appended = ledger->view()->head().number;
   std::vector<HeaderSignature>& signatures = received.headers.signatures;
   const bool are_passed_on =
@@ -208,7 +208,7 @@ void GroupHost::Parts::take(HeadersReceived& received) {
     header_signatures.keep(one.number, one.sealer.value_or(received.from), std::move(one.signature), appended);
 }
 
-void GroupHost::Parts::take(CheckedHeaders& checked) {
+void GroupHost::Impl::take(CheckedHeaders& checked) {
   const BlockNumber appended = ledger->view()->head().number;
   std::map<BlockNumber, std::vector<IndexedSignature>> lists;
   for (const CheckedHeaderSignature& one : checked)
@@ -216,12 +216,12 @@ void GroupHost::Parts::take(CheckedHeaders& checked) {
   for (auto& [number, list] : lists) writer->write(WriteHeaderSignatures{number, std::move(list)});
 }
 
-bool GroupHost::Parts::is_member(const NodeId& node) const {
+bool GroupHost::Impl::is_member(const NodeId& node) const {
   const auto view = ledger->view();
   return members.contains(view->config(), view->head().number, node);
 }
 
-void GroupHost::Parts::publish_memory() {
+void GroupHost::Impl::publish_memory() {
   const kv::StoreMemory store = ledger->memory();
   const BodyStore::Memory of_bodies = bodies.memory();
   metrics.latest_row_bytes.set(static_cast<double>(ledger->latest_bytes()));
@@ -232,7 +232,7 @@ void GroupHost::Parts::publish_memory() {
   metrics.code_bytes.set(static_cast<double>(executor::code_cache_bytes()));
 }
 
-void GroupHost::Parts::publish_status() {
+void GroupHost::Impl::publish_status() {
   group::GroupStatus status = core->status();
   metrics.block_number.set(static_cast<double>(status.appended));
   if (status.view != core_status.view) metrics.view_changes.add();   // core_status is written by this thread alone
@@ -255,7 +255,7 @@ void GroupHost::Parts::publish_status() {
 
 // ---------------------------------------------------------------------------------------------------------- GroupHost
 
-GroupHost::GroupHost(std::unique_ptr<Parts> parts) : parts_(std::move(parts)) {}
+GroupHost::GroupHost(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 GroupHost::~GroupHost() { stop(); }
 
 Result<std::unique_ptr<GroupHost>> GroupHost::open(GroupHostConfig config, std::unique_ptr<kv::KvStore> store,
@@ -263,125 +263,126 @@ Result<std::unique_ptr<GroupHost>> GroupHost::open(GroupHostConfig config, std::
   auto opened = ledger::Ledger::open(std::move(store), config.genesis, config.history_blocks,
                                      config.latest_rows_bytes_max, runtime.wall_ms());
   if (!opened) return pass(opened);
-  auto parts = std::make_unique<Parts>(std::move(config), std::move(*opened), runtime, metrics, std::move(log));
-  auto restored = restore(*parts->ledger, parts->self, parts->bodies);
+  auto impl = std::make_unique<Impl>(std::move(config), std::move(*opened), runtime, metrics, std::move(log));
+  auto restored = restore(*impl->ledger, impl->self, impl->bodies);
   if (!restored) return pass(restored);
-  parts->core = std::make_unique<group::GroupCore>(std::move(*restored), parts->config.limits);
-  parts->core_status = parts->core->status();
-  return std::unique_ptr<GroupHost>(new GroupHost(std::move(parts)));
+  impl->core = std::make_unique<group::GroupCore>(std::move(*restored), impl->config.limits);
+  impl->core_status = impl->core->status();
+  return std::unique_ptr<GroupHost>(new GroupHost(std::move(impl)));
 }
 
-void GroupHost::start(Network network) { parts_->start(std::move(network)); }
-void GroupHost::stop() { parts_->stop(); }
+void GroupHost::start(Network network) { impl_->start(std::move(network)); }
+void GroupHost::stop() { impl_->stop(); }
 
 void GroupHost::on_message(const NodeId& from, Bytes message) {
-  CHECK(parts_->incoming);
-  parts_->incoming->push(from, std::move(message));
+  CHECK(impl_->incoming);
+  impl_->incoming->push(from, std::move(message));
 }
 void GroupHost::on_peer(const NodeId& peer, bool connected) {
-  parts_->metrics.peers.add(connected ? 1 : -1);
-  parts_->log.info("{} {}", to_hex(peer).substr(0, 16), connected ? "connected" : "disconnected");
-  parts_->tell_core(group::PeerChanged{peer, connected});   // beyond the bound: a session was paid for by its handshake
+  impl_->metrics.peers.add(connected ? 1 : -1);
+  impl_->log.info("{} {}", to_hex(peer).substr(0, 16), connected ? "connected" : "disconnected");
+  impl_->tell_core(group::PeerChanged{peer, connected});  // beyond the bound: a session was paid for by its handshake
 }
 
 bool GroupHost::is_member(const NodeId& node) const {
-  return parts_->is_member(node) || parts_->is_behind || !hanse::is_member(view()->config(), parts_->self);
+  return impl_->is_member(node) || impl_->is_behind || !hanse::is_member(view()->config(), impl_->self);
 }
 
 void GroupHost::submit(EncodedTransaction transaction, ClientWaiters::SubmitReply reply) {
-  const TimeMs now_ms = parts_->runtime.steady_ms(), until_ms = now_ms + kSubmitPatienceMs;
+  const TimeMs now_ms = impl_->runtime.steady_ms(), until_ms = now_ms + kSubmitPatienceMs;
   // Shared by the two ends of admission, of which exactly one uses it.
   auto shared = std::make_shared<ClientWaiters::SubmitReply>(std::move(reply));
   auto decoded = [this, until_ms, shared](Result<Body> body) {
     if (!body) (*shared)(std::unexpected(body.error()));
-    else parts_->waiters.wait_for_pool((*body)->identity, (*body)->hash, until_ms, std::move(*shared));
+    else impl_->waiters.wait_for_pool((*body)->identity, (*body)->hash, until_ms, std::move(*shared));
   };
   AdmissionJob job = AdmitFromClient{std::move(transaction), now_ms + kRoomPatienceMs, std::move(decoded)};
-  if (!parts_->admission->push(std::move(job))) (*shared)(std::unexpected(node_is_busy()));
+  if (!impl_->admission->push(std::move(job))) (*shared)(std::unexpected(node_is_busy()));
 }
 
 void GroupHost::wait_receipt(const Hash& hash, std::uint32_t timeout_ms, ClientWaiters::ReceiptReply reply) {
   const TimeMs patience_ms = std::min<TimeMs>(timeout_ms, kPatienceMsMax);
-  parts_->waiters.wait_for_receipt(hash, parts_->runtime.steady_ms() + patience_ms, std::move(reply));
+  impl_->waiters.wait_for_receipt(hash, impl_->runtime.steady_ms() + patience_ms, std::move(reply));
 }
 
 bool GroupHost::wait_blocks(const port::WaitBlocks& request, port::ReplyTo<port::WaitBlocks>& reply) {
   const TimeMs patience_ms = std::min<TimeMs>(request.timeout_ms, kPatienceMsMax);
-  return parts_->followers.wait_for_blocks(request.above, parts_->runtime.steady_ms() + patience_ms, reply);
+  return impl_->subscribers.wait_for_blocks(request.above, impl_->runtime.steady_ms() + patience_ms, reply);
 }
 
 void GroupHost::wait_transactions(const port::WaitTransactions& request, port::ReplyTo<port::WaitTransactions> reply) {
-  const TimeMs now = parts_->runtime.steady_ms(), patience_ms = std::min<TimeMs>(request.timeout_ms, kPatienceMsMax);
-  parts_->followers.wait_for_transactions(request.after, now, now + patience_ms, std::move(reply));
+  const TimeMs now = impl_->runtime.steady_ms(), patience_ms = std::min<TimeMs>(request.timeout_ms, kPatienceMsMax);
+  impl_->subscribers.wait_for_transactions(request.after, now, now + patience_ms, std::move(reply));
 }
 
 void GroupHost::pending_nonce(const Address& sender, std::uint64_t account_nonce,
                               std::move_only_function<void(std::uint64_t)> reply) {
-  if (parts_->inbox.full()) return reply(account_nonce);  // what waits in the pool is anybody's guess
-  parts_->ask(PoolQuestion([=, reply = std::move(reply)](const group::GroupCore& core) mutable {
+  if (impl_->inbox.full()) return reply(account_nonce);  // what waits in the pool is anybody's guess
+  impl_->ask(PoolQuestion([=, reply = std::move(reply)](const group::GroupCore& core) mutable {
     reply(core.pending_nonce(sender, account_nonce));
   }));
 }
 
 void GroupHost::waiting(const std::optional<Address>& sender, WaitingReply reply) {
-  const auto known = [&parts = *parts_, sender] {
-    return sender ? nullptr : parts.all_that_waits.find(parts.runtime.steady_ms());
+  const auto known = [&impl = *impl_, sender] {
+    return sender ? nullptr : impl.all_that_waits.find(impl.runtime.steady_ms());
   };
   if (auto all = known()) return reply(std::move(all));
-  if (parts_->inbox.full()) return reply(fail(Code::rate_limited, "this node is busy: try again later"));
-  parts_->ask(PoolQuestion([&parts = *parts_, known, sender, reply = std::move(reply)](const group::GroupCore& core) mutable {
-    if (sender) return reply(std::make_shared<const txpool::Waiting>(core.waiting(sender)));
-    auto all = known();                                   // who asked just before had it made
-    reply(all ? std::move(all) : parts.all_that_waits.keep(core.waiting({}), parts.runtime.steady_ms()));
-  }));
+  if (impl_->inbox.full()) return reply(fail(Code::rate_limited, "this node is busy: try again later"));
+  impl_->ask(
+      PoolQuestion([&impl = *impl_, known, sender, reply = std::move(reply)](const group::GroupCore& core) mutable {
+        if (sender) return reply(std::make_shared<const txpool::Waiting>(core.waiting(sender)));
+        auto all = known();  // who asked just before had it made
+        reply(all ? std::move(all) : impl.all_that_waits.keep(core.waiting({}), impl.runtime.steady_ms()));
+      }));
 }
 
-std::shared_ptr<const ledger::LedgerView> GroupHost::view() const { return parts_->ledger->view(); }
-TimeMs GroupHost::wall_ms() const { return parts_->runtime.wall_ms(); }
-const BodyStore& GroupHost::bodies() const { return parts_->bodies; }
-const GroupHostConfig& GroupHost::config() const { return parts_->config; }
-Jobs& GroupHost::client_jobs() { return *parts_->client_jobs; }
-Jobs& GroupHost::news_jobs() { return *parts_->news_jobs; }
-ledger::Ledger& GroupHost::ledger() { return *parts_->ledger; }
-BodyStore& GroupHost::bodies() { return parts_->bodies; }
+std::shared_ptr<const ledger::LedgerView> GroupHost::view() const { return impl_->ledger->view(); }
+TimeMs GroupHost::wall_ms() const { return impl_->runtime.wall_ms(); }
+const BodyStore& GroupHost::bodies() const { return impl_->bodies; }
+const GroupHostConfig& GroupHost::config() const { return impl_->config; }
+Jobs& GroupHost::client_jobs() { return *impl_->client_jobs; }
+Jobs& GroupHost::news_jobs() { return *impl_->news_jobs; }
+ledger::Ledger& GroupHost::ledger() { return *impl_->ledger; }
+BodyStore& GroupHost::bodies() { return impl_->bodies; }
 
 Result<void> GroupHost::append(const ExecutedPtr& block) {
   const BlockNumber number = block->block.header.number;
   kv::WriteBatch batch;
-  add_block(*parts_->ledger, batch, *block,
+  add_block(*impl_->ledger, batch, *block,
             {block->proposal.head.epoch, 0, number, block->hash, block->block.header_hash, {}});
   const std::vector<IndexedSignature> own{
-      {block->proposal.head.proposer, sign(parts_->config.key, block->block.header_hash)}};
+      {block->proposal.head.proposer, sign(impl_->config.key, block->block.header_hash)}};
   batch.put(ledger::key_of(ledger::Tag::header_signatures, number), tars::encode(own));
-  if (const auto written = parts_->ledger->write(batch, true); !written) return written;
-  parts_->ledger->publish();
-  parts_->let_go_of_bodies(*block);
-  parts_->metrics.block_number.set(static_cast<double>(number));
-  parts_->published({&block, 1});
+  if (const auto written = impl_->ledger->write(batch, true); !written) return written;
+  impl_->ledger->publish();
+  impl_->let_go_of_bodies(*block);
+  impl_->metrics.block_number.set(static_cast<double>(number));
+  impl_->published({&block, 1});
   return {};
 }
 
-void GroupHost::tell_followers(std::span<const Body> taken_by_the_pool) {
-  if (parts_->followers.pool_is_followed()) parts_->give(parts_->followers.took(taken_by_the_pool));
+void GroupHost::tell_subscribers(std::span<const Body> taken_by_the_pool) {
+  if (impl_->subscribers.pool_is_followed()) impl_->give(impl_->subscribers.took(taken_by_the_pool));
 }
 
-TimeMs GroupHost::expire_followers() {
-  parts_->give(parts_->followers.expire(parts_->runtime.steady_ms()));
-  return parts_->followers.next_expiry_ms();
+TimeMs GroupHost::expire_subscribers() {
+  impl_->give(impl_->subscribers.expire(impl_->runtime.steady_ms()));
+  return impl_->subscribers.next_expiry_ms();
 }
 
 GroupHost::Status GroupHost::status() const {
   Status status;
-  const std::lock_guard lock(parts_->status_mutex);
-  status.core = parts_->core_status;
-  status.disk_trouble = parts_->disk_trouble;
+  const std::lock_guard lock(impl_->status_mutex);
+  status.core = impl_->core_status;
+  status.disk_trouble = impl_->disk_trouble;
   if (const auto broken = broken_store()) status.disk_trouble = broken->text;
   return status;
 }
 
-std::vector<port::Problem> GroupHost::problems() const { return parts_->health().problems; }
+std::vector<port::Problem> GroupHost::problems() const { return impl_->health().problems; }
 
-std::optional<Error> GroupHost::broken_store() const { return parts_->ledger->broken(); }
-Result<void> GroupHost::copy_store(const std::string& to) const { return parts_->ledger->copy_to(to); }
+std::optional<Error> GroupHost::broken_store() const { return impl_->ledger->broken(); }
+Result<void> GroupHost::copy_store(const std::string& to) const { return impl_->ledger->copy_to(to); }
 
 }  // namespace hanse::node

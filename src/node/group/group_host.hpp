@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Runs the GroupCore of one group for real. One group lane takes events from a bounded inbox, steps the core and carries
-// its effects out in order; everything that takes time is on another lane and comes back as an event:
+// Runs the GroupCore of one group for real. One group strand takes events from a bounded inbox, steps the core and
+// carries its effects out in order; everything that takes time is on another strand and comes back as an event:
 //
-//   gateway ──▶ incoming ──▶ inbox ──▶ group lane ──▶ writer ──▶ inbox          (durable, appended)
+//   gateway ──▶ incoming ──▶ inbox ──▶ group strand ──▶ writer ──▶ inbox          (durable, appended)
 //   clients ──▶ admission ──▶ inbox        │      └───▶ execution ──▶ inbox     (executed)
 //                                          └───▶ jobs ──▶ inbox, network        (verified, blocks served)
 //
-// The group lane never blocks and never reads the disk. Reads of clients go past it: view() and bodies(). In a process
-// each lane is a thread (threads.hpp); "thread" in this room means a lane.
+// The group strand never blocks and never reads the disk. Reads of clients go past it: view() and bodies(). In a
+// process each strand is a thread (threads.hpp); "thread" in this room means a strand.
 #pragma once
 
 #include <functional>
@@ -84,13 +84,13 @@ class GroupHost {
   ledger::Ledger& ledger();
   BodyStore& bodies();
   Result<void> append(const ExecutedPtr& block);  // into the ledger; who waits for it is told
-  void tell_followers(std::span<const Body> taken_by_the_pool);
-  TimeMs expire_followers();  // answers when to do so again
+  void tell_subscribers(std::span<const Body> taken_by_the_pool);
+  TimeMs expire_subscribers();  // answers when to do so again
 
  private:
-  struct Parts;
-  explicit GroupHost(std::unique_ptr<Parts> parts);
-  std::unique_ptr<Parts> parts_;
+  struct Impl;
+  explicit GroupHost(std::unique_ptr<Impl> impl);
+  std::unique_ptr<Impl> impl_;
 };
 
 }  // namespace hanse::node

@@ -28,10 +28,14 @@ bool is_of_the_past(const Settled& settled, const pbft::Message& message) {
 }  // namespace
 
 Incoming::Incoming(pbft::GroupName group, IncomingRoutes routes, Runtime& runtime, Counter& dropped, Log log)
-    : group_(std::move(group)), routes_(std::move(routes)), runtime_(runtime), dropped_(dropped), log_(std::move(log)),
-      lane_(runtime.lane(LaneKind::incoming, [this] { return turn(); })) {}
+    : group_(std::move(group)),
+      routes_(std::move(routes)),
+      runtime_(runtime),
+      dropped_(dropped),
+      log_(std::move(log)),
+      strand_(runtime.strand(StrandKind::incoming, [this] { return turn(); })) {}
 
-Incoming::~Incoming() { lane_->stop(); }
+Incoming::~Incoming() { strand_->stop(); }
 
 void Incoming::push(const NodeId& from, Bytes message) {
   bool first = false;
@@ -41,7 +45,7 @@ void Incoming::push(const NodeId& from, Bytes message) {
     first = inbox_.empty();
     dropped = inbox_.push(from, std::move(message));
   }
-  if (first) lane_->wake();
+  if (first) strand_->wake();
   if (dropped > 0) dropped_.add(dropped);
 }
 

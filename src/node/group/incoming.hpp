@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The lane of a group that takes what other members sent: decodes it, verifies the outer signatures of votes that still
-// matter (several at once on the arena), and sorts it. Votes and peer messages go to the core, transactions and blocks
-// to admission, requests for bodies are answered here. What does not decode or verify is counted and dropped.
+// The strand of a group that takes what other members sent: decodes it, verifies the outer signatures of votes that
+// still matter (several at once on the arena), and sorts it. Votes and peer messages go to the core, transactions and
+// blocks to admission, requests for bodies are answered here. What does not decode or verify is counted and dropped.
 #pragma once
 
 #include <functional>
@@ -25,7 +25,7 @@ struct Settled {
   BlockNumber prepared = 0;  // in that view
 };
 
-struct IncomingRoutes {                                    // on the incoming lane
+struct IncomingRoutes {                                    // on the incoming strand
   std::function<bool()> core_is_behind;                    // nothing is taken meanwhile
   std::function<Settled()> settled;
   std::function<void(std::size_t bytes)> taking;           // so many at once, of all that follows
@@ -59,7 +59,7 @@ class Incoming {
   std::mutex mutex_;                    // inbox_
   PeerInbox inbox_;
   std::vector<PeerMessageBytes> messages_;   // of a turn
-  std::unique_ptr<Lane> lane_;
+  std::unique_ptr<Strand> strand_;
 };
 
 }  // namespace hanse::node

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Messages of other members that wait for the incoming lane. All together they have one bound; when it is reached, room is
-// made at the expense of whoever holds the most, so that a member that floods this node loses its own messages and not
-// those of others. They are taken a few of each member at a time. A value; the incoming lane locks it.
+// Messages of other members that wait for the incoming strand. All together they have one bound; when it is reached,
+// room is made at the expense of whoever holds the most, so that a member that floods this node loses its own messages
+// and not those of others. They are taken a few of each member at a time. A value; the incoming strand locks it.
 #pragma once
 
 #include <deque>

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <limits>
 
-#include "node/group/group_parts.hpp"
+#include "node/group/group_host_private.hpp"
 
 namespace hanse::node {
 namespace {
@@ -24,7 +24,7 @@ Weight quorum_weight(const std::vector<std::int64_t>& weights) {
 
 }  // namespace
 
-void GroupHost::Parts::answer_bodies(const NodeId& from, const group::BodyRequest& request) {
+void GroupHost::Impl::answer_bodies(const NodeId& from, const group::BodyRequest& request) {
   if (!is_member(from)) return;
   std::vector<Body> found = bodies.find_all(request.hashes);
   std::size_t count = 0, bytes = 0;
@@ -43,7 +43,7 @@ void GroupHost::Parts::answer_bodies(const NodeId& from, const group::BodyReques
   });
 }
 
-void GroupHost::Parts::published(std::span<const ExecutedPtr> blocks) {
+void GroupHost::Impl::published(std::span<const ExecutedPtr> blocks) {
   const TimeMs now = runtime.wall_ms();
   for (const ExecutedPtr& executed_block : blocks) {
     const executor::ExecutedBlock& block = executed_block->block;
@@ -56,23 +56,23 @@ void GroupHost::Parts::published(std::span<const ExecutedPtr> blocks) {
     metrics.block_seconds.observe(static_cast<double>(now - block.header.timestamp_ms) / 1000);
     waiters.published(*executed_block);
   }
-  give(followers.written(blocks));
+  give(subscribers.written(blocks));
 }
 
 // What the block's gas left out waits again: the pool counts on it.
-void GroupHost::Parts::let_go_of_bodies(const ExecutedProposal& stored) {
+void GroupHost::Impl::let_go_of_bodies(const ExecutedProposal& stored) {
   std::vector<Body> ran;
   for (const std::uint32_t place : stored.block.run) ran.push_back(stored.bodies[place]);
   bodies.stored(ran);
 }
 
-void GroupHost::Parts::give(Followers::Answers answers) {
+void GroupHost::Impl::give(Subscribers::Answers answers) {
   for (auto& answer : answers) news_jobs->post(std::move(answer));
 }
 
 // One job for all that came together since the last time: it is off the critical path, and a job a signature would cost
 // more in waking threads than in curve operations.
-void GroupHost::Parts::exchange_header_signatures() {
+void GroupHost::Impl::exchange_header_signatures() {
   const BlockNumber appended = ledger->view()->head().number;
   headers_to_sign.erase(headers_to_sign.begin(), headers_to_sign.upper_bound(appended - HeaderSignatures::kWindow));
   auto kept = header_signatures.take_kept(appended);
@@ -93,7 +93,7 @@ void GroupHost::Parts::exchange_header_signatures() {
 }
 
 // Those of all blocks together, which takes less time.
-void GroupHost::Parts::check_header_signatures(const HeaderSignatures::Kept& kept) {
+void GroupHost::Impl::check_header_signatures(const HeaderSignatures::Kept& kept) {
   CheckedHeaders good, others;
   std::vector<SignedBy> signed_by;
   const auto view = ledger->view();
@@ -130,7 +130,7 @@ void GroupHost::Parts::check_header_signatures(const HeaderSignatures::Kept& kep
   if (!good.empty()) inbox.push_answer(std::move(good));
 }
 
-void GroupHost::Parts::pass_on(const SignedHeaders& headers) {
+void GroupHost::Impl::pass_on(const SignedHeaders& headers) {
   for (auto rest = std::span(headers.signatures); !rest.empty();
        rest = rest.subspan(std::min(rest.size(), kSignedHeadersCountMax))) {
     const auto some = rest.first(std::min(rest.size(), kSignedHeadersCountMax));
@@ -140,7 +140,7 @@ void GroupHost::Parts::pass_on(const SignedHeaders& headers) {
 
 // Among the jobs of clients, for whom it is done. A chain that is behind with it makes a section each time that this is
 // asked.
-void GroupHost::Parts::index_logs() {
+void GroupHost::Impl::index_logs() {
   if (ledger->view()->head().number < index_logs_at) return;
   index_logs_at = kNever;
   client_jobs->post([this, view = ledger->view()] {
@@ -150,7 +150,7 @@ void GroupHost::Parts::index_logs() {
   });
 }
 
-void GroupHost::Parts::take(LogsIndexed& indexed) {
+void GroupHost::Impl::take(LogsIndexed& indexed) {
   index_logs_at = indexed.section ? 0 : ledger->view()->head().number + kIndexLogsEvery;
   if (indexed.section) writer->write(WriteLogSection{std::move(*indexed.section)});
 }

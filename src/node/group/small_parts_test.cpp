@@ -1,21 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The values that a group host is made of.
-#include <gtest/gtest.h>
-
 #include <fmt/format.h>
+#include <gtest/gtest.h>
 
 #include <future>
 #include <thread>
 
 #include "node/group/body_store.hpp"
-#include "node/runtime/door.hpp"
-#include "node/runtime/for_a_moment.hpp"
 #include "node/group/header_signatures.hpp"
 #include "node/group/held_sends.hpp"
 #include "node/group/members.hpp"
-#include "node/runtime/node_clock.hpp"
 #include "node/group/serving.hpp"
+#include "node/runtime/lifetime_guard.hpp"
+#include "node/runtime/node_clock.hpp"
+#include "node/runtime/ttl_cache.hpp"
 
 namespace hanse::node {
 namespace {
@@ -179,29 +178,30 @@ TEST(BodyStore, AFetchedBodyThatThePoolAdmitsStays) {
   EXPECT_EQ(store.find(both->identity), both);
 }
 
-TEST(Door, LetsNobodyInBeforeItOpensAndAfterItShuts) {
-  Door<int> door;
+TEST(LifetimeGuard, LetsNobodyInBeforeItOpensAndAfterItShuts) {
+  LifetimeGuard<int> guard;
   int room = 0;
-  const auto enter = [&] { return door.use([](int& inside) { ++inside; }); };
+  const auto enter = [&] { return guard.use([](int& inside) { ++inside; }); };
   EXPECT_FALSE(enter());
-  door.open(room);
+  guard.open(room);
   EXPECT_TRUE(enter());
-  door.shut();
+  guard.close();
   EXPECT_FALSE(enter());
   EXPECT_EQ(room, 1);
 }
 
-TEST(Door, ShutsOnlyWhenNobodyIsInside) {
-  Door<std::unique_ptr<int>> door;
+TEST(LifetimeGuard, ShutsOnlyWhenNobodyIsInside) {
+  LifetimeGuard<std::unique_ptr<int>> guard;
   auto room = std::make_unique<int>(1);
-  door.open(room);
+  guard.open(room);
   std::promise<void> inside;
   std::jthread user([&] {
     inside.set_value();
-    while (door.use([](std::unique_ptr<int>& open) { EXPECT_EQ(*open, 1); })) {}
+    while (guard.use([](std::unique_ptr<int>& open) { EXPECT_EQ(*open, 1); })) {
+    }
   });
   inside.get_future().wait();
-  door.shut();
+  guard.close();
   room.reset();
 }
 
@@ -264,8 +264,8 @@ TEST(Members, WhoWasRemovedGetsTheBlockThatSaysSoAndAFewMore) {
   EXPECT_FALSE(members.contains(after, 7, stranger));
 }
 
-TEST(ForAMoment, OneAnswerServesAllWhoAskMeanwhile) {
-  ForAMoment<int> answer(100);
+TEST(TtlCache, OneAnswerServesAllWhoAskMeanwhile) {
+  TtlCache<int> answer(100);
   EXPECT_EQ(answer.find(5), nullptr);
   const auto made = answer.keep(7, 1'000);
   EXPECT_EQ(answer.find(1'099), made);

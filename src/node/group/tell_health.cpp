@@ -3,11 +3,11 @@
 // What the group thread gathers for the judge of its health, and whom it tells what that found.
 #include <algorithm>
 
-#include "node/group/group_parts.hpp"
+#include "node/group/group_host_private.hpp"
 
 namespace hanse::node {
 
-void GroupHost::Parts::look_at_disk() {
+void GroupHost::Impl::look_at_disk() {
   const auto room = ledger->disk_room();
   if (!room) return;
   metrics.disk_free_bytes.set(static_cast<double>(room->free_bytes));
@@ -16,7 +16,7 @@ void GroupHost::Parts::look_at_disk() {
   too_little_room = room->lacks(too_little_room.has_value()) ? room : std::nullopt;
 }
 
-Health GroupHost::Parts::health() const {
+Health GroupHost::Impl::health() const {
   const auto view = ledger->view();
   const auto broken = ledger->broken();
   std::unique_lock lock(status_mutex);
@@ -34,7 +34,7 @@ Health GroupHost::Parts::health() const {
                 .network = network.facts()});
 }
 
-void GroupHost::Parts::tell_health() {
+void GroupHost::Impl::tell_health() {
   const Health found = health();
   metrics.ready.set(found.ready ? 1 : 0);
   metrics.sealers_voting.set(static_cast<double>(found.voting));

@@ -32,10 +32,10 @@ Writer::Writer(ledger::Ledger& ledger, Runtime& runtime, WriterCallbacks callbac
     : ledger_(ledger),
       callbacks_(std::move(callbacks)),
       log_(std::move(log)),
-      syncs_(
-          runtime.lane(LaneKind::sync, [this] { return sync(std::unique_lock(syncing_)) ? kUntilWoken : kTryAgain; })),
+      syncs_(runtime.strand(StrandKind::sync,
+                            [this] { return sync(std::unique_lock(syncing_)) ? kUntilWoken : kTryAgain; })),
       jobs_(kJobsMax) {
-  jobs_.start(runtime, LaneKind::writer, [this] { return turn(); });
+  jobs_.start(runtime, StrandKind::writer, [this] { return turn(); });
 }
 
 Writer::~Writer() {
@@ -60,7 +60,7 @@ std::chrono::milliseconds Writer::turn() {
     ledger_.publish();
     callbacks_.published(batch_->blocks);
   }
-  const Unsynced unsynced = note_written(*batch_);  // from here on the other lane may tell that it is durable
+  const Unsynced unsynced = note_written(*batch_);  // from here on the other strand may tell that it is durable
   const bool is_large = batch_->rows.bytes() >= kLargeBytes;
   batch_.reset();
   if (unsynced.at_once && (is_large || jobs_.size() > 0 || !sync(std::unique_lock(syncing_, std::try_to_lock))))

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The writer lane of a group: the only one that writes to its store. It merges whatever waits into one batch, and a
+// The writer strand of a group: the only one that writes to its store. It merges whatever waits into one batch, and a
 // sync makes all durable that was written before it. Blocks become visible to readers between the two (docs/STORAGE.md
 // §4: they are decided, a quorum has them on disk), and where nothing waits for them they share the next sync. A write
 // that fails is tried again, the same batch, until it succeeds: nothing is lost, and what depends on it waits.
 //
 // The writer syncs small batches itself, which is quickest. After a large one, or while others wait to be written,
-// another lane does it, and the writer goes on.
+// another strand does it, and the writer goes on.
 #pragma once
 
 #include <functional>
@@ -44,7 +44,7 @@ using WriteJob = std::variant<WriteRecord, WriteBlock, WriteHeaderSignatures, Wr
 void add_block(ledger::Ledger& ledger, kv::WriteBatch& batch, const ExecutedProposal& executed,
                const Certificate& certificate);
 
-struct WriterCallbacks {                                                // on the writer's lanes
+struct WriterCallbacks {                                                // on the writer's strands
   std::function<void(std::span<const ExecutedPtr>)> published;          // visible through Ledger::view() now
   std::function<void(std::uint64_t ticket, BlockNumber appended)> durable;   // the highest of each; 0: none new
   std::function<void(const std::string& reason)> failing;               // empty: writes succeed again
@@ -80,7 +80,7 @@ class Writer {
   void add(const WriteHeaderSignatures& job, Batch& batch);
   void add(const WriteLogSection& job, Batch& batch);
   Unsynced note_written(const Batch& batch);                // with what was written before it
-  bool sync(std::unique_lock<std::mutex> one);              // either lane; false: it still has to be done
+  bool sync(std::unique_lock<std::mutex> one);              // either strand; false: it still has to be done
   bool write_rows(const kv::WriteBatch& rows, bool sync);   // false: the disk refuses
 
   ledger::Ledger& ledger_;
@@ -91,8 +91,8 @@ class Writer {
   std::mutex mutex_;                 // the two below
   Unsynced unsynced_;
   bool failing_ = false;
-  std::unique_ptr<Lane> syncs_;
-  LaneQueue<WriteJob> jobs_;
+  std::unique_ptr<Strand> syncs_;
+  StrandQueue<WriteJob> jobs_;
 };
 
 }  // namespace hanse::node

@@ -331,7 +331,7 @@ TEST(GroupHost, ReceiptsOfABlockDoNotWaitBehindLongCalls) {
   EXPECT_EQ(answer.get(), 1u);
 }
 
-TEST(GroupHost, FollowersHearOfEveryBlockOnEveryNode) {
+TEST(GroupHost, SubscribersHearOfEveryBlockOnEveryNode) {
   Cluster cluster(4);
   cluster.start();
   std::vector<std::vector<Hash>> heard(2);
@@ -355,7 +355,7 @@ TEST(GroupHost, FollowersHearOfEveryBlockOnEveryNode) {
   EXPECT_EQ(cluster.ask(0, port::WaitBlocks{18}), (std::vector{heard[0][18], heard[0][19]}));
 }
 
-TEST(GroupHost, FollowersOfThePoolHearOfWhatCameFromOthersToo) {
+TEST(GroupHost, SubscribersOfThePoolHearOfWhatCameFromOthersToo) {
   Cluster cluster(4);
   cluster.start();
   const auto start = cluster.ask(2, port::WaitTransactions{});

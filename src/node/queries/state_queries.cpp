@@ -189,7 +189,8 @@ void NodeService::handle(port::GetAccount request, port::ReplyTo<port::GetAccoun
   const auto abi = !account->code_hash ? Result<Bytes>() : value_at(state, state::table_key("abi", request.address));
   if (!abi) return reply(pass(abi));
   port::GetAccount::Reply answer{account->balance, account->nonce, account->nonce, std::move(*code), std::string(as_text(*abi))};
-  // Nothing of a contract waits, and nothing that waits belongs to an earlier block. The pool's lane writes short answers only.
+  // Nothing of a contract waits, and nothing that waits belongs to an earlier block. The pool's strand writes short
+  // answers only.
   const bool is_latest = std::holds_alternative<std::monostate>(request.at);
   if (!is_latest || answer.code.size() > kDelegationSize) return reply(std::move(answer));
   host_.pending_nonce(request.address, account->nonce,

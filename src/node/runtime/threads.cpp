@@ -29,20 +29,25 @@ using std::chrono::milliseconds;
 // thread gets less than half of the share that others get when all want the processor.
 void yield_to_consensus() { setpriority(PRIO_PROCESS, static_cast<id_t>(gettid()), 4); }
 
-const char* name_of(LaneKind kind) {     // as `top -H` shows it
+const char* name_of(StrandKind kind) {  // as `top -H` shows it
   switch (kind) {
-    case LaneKind::group: return "group";
-    case LaneKind::writer: return "writer";
-    case LaneKind::execution: return "execution";
-    case LaneKind::admission: return "admission";
-    case LaneKind::incoming: return "incoming";
-    case LaneKind::sync:
+    case StrandKind::group:
+      return "group";
+    case StrandKind::writer:
+      return "writer";
+    case StrandKind::execution:
+      return "execution";
+    case StrandKind::admission:
+      return "admission";
+    case StrandKind::incoming:
+      return "incoming";
+    case StrandKind::sync:
       return "sync";
   }
-  return "lane";
+  return "strand";
 }
 
-// The turns of one lane, taken by its own thread and by others in passing.
+// The turns of one strand, taken by its own thread and by others in passing.
 class Turns {
  public:
   explicit Turns(Turn turn) : turn_(std::move(turn)) {}
@@ -52,12 +57,12 @@ class Turns {
     return Clock::now().time_since_epoch().count() - ended_ > took_;
   }
 
-  void run(bool takes_others) {                         // the lane's own thread
+  void run(bool takes_others) {  // the strand's own thread
     for (bool last = false; !last;) {
       last = sleep();
       const Clock::time_point begun = Clock::now();
       for (bool again = true; again;) {
-        std::optional<InPassing> others;
+        std::optional<RunInline> others;
         if (takes_others) others.emplace();
         const std::lock_guard lock(taken_);
         const milliseconds wait = take();
@@ -77,7 +82,9 @@ class Turns {
     rest(wait, begun);
   }
 
-  void call() { change([this] { called_ = true; }); }   // the lane's own thread
+  void call() {
+    change([this] { called_ = true; });
+  }  // the strand's own thread
   void stop() { change([this] { stopping_ = true; }); }
 
  private:
@@ -122,20 +129,21 @@ class Turns {
   bool called_ = false, stopping_ = false;
 };
 
-// What InPassing collects on a thread.
+// What RunInline collects on a thread.
 thread_local bool is_passing = false;
 thread_local std::vector<std::shared_ptr<Turns>> woken_in_passing;
 
-class ThreadLane final : public Lane {
+class ThreadStrand final : public Strand {
  public:
-  ThreadLane(LaneKind kind, Turn turn)
-      : may_pass_(kind == LaneKind::group || kind == LaneKind::incoming || kind == LaneKind::admission),
-        turns_(std::make_shared<Turns>(std::move(turn))), thread_([kind, turns = turns_] {
+  ThreadStrand(StrandKind kind, Turn turn)
+      : may_pass_(kind == StrandKind::group || kind == StrandKind::incoming || kind == StrandKind::admission),
+        turns_(std::make_shared<Turns>(std::move(turn))),
+        thread_([kind, turns = turns_] {
           pthread_setname_np(pthread_self(), name_of(kind));
-          if (kind == LaneKind::admission) yield_to_consensus();
-          turns->run(kind != LaneKind::admission);
+          if (kind == StrandKind::admission) yield_to_consensus();
+          turns->run(kind != StrandKind::admission);
         }) {}
-  ~ThreadLane() override { stop(); }
+  ~ThreadStrand() override { stop(); }
 
   void wake() override {
     if (!turns_->wake()) return;
@@ -151,7 +159,7 @@ class ThreadLane final : public Lane {
 
  private:
   const bool may_pass_;
-  const std::shared_ptr<Turns> turns_;                  // a thread that passes may still hold them when the lane is gone
+  const std::shared_ptr<Turns> turns_;  // a thread that passes may still hold them when the strand is gone
   std::thread thread_;
 };
 
@@ -208,8 +216,8 @@ class ArenaJobs final : public Jobs {
 
 }  // namespace
 
-InPassing::InPassing() : outermost_(!std::exchange(is_passing, true)) {}
-InPassing::~InPassing() {
+RunInline::RunInline() : outermost_(!std::exchange(is_passing, true)) {}
+RunInline::~RunInline() {
   if (!outermost_) return;
   for (std::size_t i = 0; i < woken_in_passing.size(); ++i) std::shared_ptr(woken_in_passing[i])->take_in_passing();   // may add
   woken_in_passing.clear();
@@ -220,8 +228,8 @@ Threads::Threads()
     : threads_of_both_(tbb::global_control::max_allowed_parallelism,
                        2 * static_cast<std::size_t>(tbb::info::default_concurrency())) {}
 
-std::unique_ptr<Lane> Threads::lane(LaneKind kind, Turn turn) {
-  return std::make_unique<ThreadLane>(kind, std::move(turn));
+std::unique_ptr<Strand> Threads::strand(StrandKind kind, Turn turn) {
+  return std::make_unique<ThreadStrand>(kind, std::move(turn));
 }
 
 std::unique_ptr<Jobs> Threads::jobs() { return std::make_unique<ArenaJobs>(arena_); }
@@ -230,7 +238,9 @@ std::unique_ptr<Jobs> Threads::client_jobs() {
 }
 std::size_t Threads::client_threads() { return std::max<std::size_t>(1, core_count() / 2); }
 
-Runtime::Crew Threads::crew() const { return {.threads = static_cast<std::size_t>(arena_.max_concurrency())}; }
+Runtime::WorkerLimits Threads::worker_limits() const {
+  return {.threads = static_cast<std::size_t>(arena_.max_concurrency())};
+}
 
 TimeMs Threads::steady_ms() const {
   return duration_cast<milliseconds>(std::chrono::steady_clock::now().time_since_epoch()).count();

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The runtime of a process: a thread for each lane, one TBB arena for the CPU work of all groups and one for their
+// The runtime of a process: a thread for each strand, one TBB arena for the CPU work of all groups and one for their
 // blocks, which may run for seconds while votes and transactions are checked, the clocks of the operating system.
 // Outlives the hosts that use it.
 #pragma once
@@ -14,15 +14,15 @@
 
 namespace hanse::node {
 
-// While it lives, lanes that this thread wakes and that have little to do get their next turn from this thread, when this ends:
-// that takes less time than waking theirs, and a vote goes through a node on one thread. Lanes that keep files or execute are not
-// among them. Their turns never run inside one another.
-class InPassing {
+// While it lives, strands that this thread wakes and that have little to do get their next turn from this thread, when
+// this ends: that takes less time than waking theirs, and a vote goes through a node on one thread. Strands that keep
+// files or execute are not among them. Their turns never run inside one another.
+class RunInline {
  public:
-  InPassing();
-  ~InPassing();
-  InPassing(const InPassing&) = delete;
-  InPassing& operator=(const InPassing&) = delete;
+  RunInline();
+  ~RunInline();
+  RunInline(const RunInline&) = delete;
+  RunInline& operator=(const RunInline&) = delete;
 
  private:
   const bool outermost_;
@@ -31,11 +31,11 @@ class InPassing {
 class Threads final : public Runtime {
  public:
   Threads();
-  std::unique_ptr<Lane> lane(LaneKind kind, Turn turn) override;
+  std::unique_ptr<Strand> strand(StrandKind kind, Turn turn) override;
   std::unique_ptr<Jobs> jobs() override;
   std::unique_ptr<Jobs> client_jobs() override;
   static std::size_t client_threads();   // of each owner of client_jobs()
-  Crew crew() const override;
+  WorkerLimits worker_limits() const override;
   void at_once(std::size_t count, const std::function<void(std::size_t)>& each) override;
   TimeMs steady_ms() const override;
   TimeMs wall_ms() const override;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Lanes, their queues and jobs on real threads.
+// Strands, their queues and jobs on real threads.
 #include "node/runtime/threads.hpp"
 
 #include <gtest/gtest.h>
@@ -10,7 +10,7 @@
 #include <thread>
 
 #include "node/runtime/client_jobs.hpp"
-#include "node/runtime/lane_queue.hpp"
+#include "node/runtime/strand_queue.hpp"
 
 namespace hanse::node {
 namespace {
@@ -18,7 +18,7 @@ namespace {
 // Adds up what its turns take.
 struct Adder {
   explicit Adder(Runtime& runtime, std::size_t size_max = 16) : queue(size_max) {
-    queue.start(runtime, LaneKind::group, [this] {
+    queue.start(runtime, StrandKind::group, [this] {
       queue.take_all(items);
       for (const int item : items) sum += item;
       return kUntilWoken;
@@ -26,10 +26,10 @@ struct Adder {
   }
   std::atomic<int> sum{0};
   std::vector<int> items;
-  LaneQueue<int> queue;
+  StrandQueue<int> queue;
 };
 
-TEST(Lane, TakesEveryItemOfSeveralThreads) {
+TEST(Strand, TakesEveryItemOfSeveralThreads) {
   Threads threads;
   Adder adder(threads);
   {
@@ -44,7 +44,7 @@ TEST(Lane, TakesEveryItemOfSeveralThreads) {
   EXPECT_EQ(adder.sum, 3 * 500'500);
 }
 
-TEST(Lane, TakesEveryItemOfThreadsThatPass) {
+TEST(Strand, TakesEveryItemOfThreadsThatPass) {
   Threads threads;
   Adder adder(threads);
   {
@@ -52,7 +52,7 @@ TEST(Lane, TakesEveryItemOfThreadsThatPass) {
     for (int producer = 0; producer < 3; ++producer)
       producers.emplace_back([&adder] {
         for (int i = 1; i <= 1000; ++i) {
-          const InPassing here;
+          const RunInline here;
           EXPECT_TRUE(adder.queue.push_answer(int{i}));
         }
       });
@@ -61,7 +61,7 @@ TEST(Lane, TakesEveryItemOfThreadsThatPass) {
   adder.queue.stop();
 }
 
-TEST(Lane, TakesWhatWaitsWhenItIsStoppedAndNothingAfterwards) {
+TEST(Strand, TakesWhatWaitsWhenItIsStoppedAndNothingAfterwards) {
   Threads threads;
   Adder adder(threads);
   EXPECT_TRUE(adder.queue.push(1));
@@ -71,28 +71,28 @@ TEST(Lane, TakesWhatWaitsWhenItIsStoppedAndNothingAfterwards) {
   EXPECT_FALSE(adder.queue.push_answer(2));
 }
 
-TEST(Lane, GetsItsTurnFromAThreadThatWokeItInPassing) {
+TEST(Strand, GetsItsTurnFromAThreadThatWokeItRunInline) {
   Threads threads;
   std::vector<std::thread::id> turns;
-  const auto lane = threads.lane(LaneKind::group, [&] {
+  const auto strand = threads.strand(StrandKind::group, [&] {
     turns.push_back(std::this_thread::get_id());
     return kUntilWoken;
   });
-  const auto waker = threads.lane(LaneKind::incoming, [&] {
-    lane->wake();
+  const auto waker = threads.strand(StrandKind::incoming, [&] {
+    strand->wake();
     return kUntilWoken;
   });
   {
-    const InPassing here;
+    const RunInline here;
     waker->wake();
     EXPECT_TRUE(turns.empty());
   }
   EXPECT_EQ(turns, std::vector{std::this_thread::get_id()}) << "also where a turn in passing woke it";
   waker->stop();
   {
-    const InPassing here;
-    lane->wake();
-    lane->stop();
+    const RunInline here;
+    strand->wake();
+    strand->stop();
     turns.clear();
   }
   EXPECT_TRUE(turns.empty()) << "none after stop()";
@@ -113,7 +113,7 @@ TEST(ClientJobs, ThatTakeLongHoldNothingElseUp) {
 // A block of transactions that run for seconds, in parts: no vote was checked meanwhile.
 TEST(Runtime, ABlockThatRunsLongHoldsNothingElseUp) {
   Threads threads;
-  const std::size_t parts = threads.crew().threads;
+  const std::size_t parts = threads.worker_limits().threads;
   std::promise<void> open;
   const std::shared_future<void> gate(open.get_future());
   std::atomic<std::size_t> begun = 0;
@@ -150,34 +150,33 @@ TEST(ClientJobs, EndWithWhatHasBegun) {
   while (ran == 1) std::this_thread::yield();
 }
 
-TEST(Lane, HasAnotherTurnWhenItsTimeCame) {
+TEST(Strand, HasAnotherTurnWhenItsTimeCame) {
   Threads threads;
   std::promise<void> third;
   int turns = 0;
-  const auto lane = threads.lane(LaneKind::group, [&] {
+  const auto strand = threads.strand(StrandKind::group, [&] {
     if (++turns == 3) third.set_value();
     return turns < 3 ? std::chrono::milliseconds(1) : kUntilWoken;
   });
-  lane->wake();
+  strand->wake();
   third.get_future().wait();
-  lane->stop();
+  strand->stop();
   EXPECT_EQ(turns, 4) << "stop() takes a last turn";
 }
 
-TEST(Lane, StopsWhenItCannotGoOnAndFinishesWhatItCan) {
+TEST(Strand, StopsWhenItCannotGoOnAndFinishesWhatItCan) {
   Threads threads;
   int steps = 0;
-  const auto lane = threads.lane(LaneKind::writer, [&] {
-    return ++steps % 5 == 0 ? std::chrono::milliseconds::max() : kAtOnce;
-  });
-  lane->stop();
+  const auto strand =
+      threads.strand(StrandKind::writer, [&] { return ++steps % 5 == 0 ? std::chrono::milliseconds::max() : kAtOnce; });
+  strand->stop();
   EXPECT_EQ(steps, 5);
 }
 
-TEST(LaneQueue, RefusesWhenFullAndLeavesTheItem) {
+TEST(StrandQueue, RefusesWhenFullAndLeavesTheItem) {
   Threads threads;
-  LaneQueue<std::unique_ptr<int>> queue(1);
-  queue.start(threads, LaneKind::group, [] { return kUntilWoken; });
+  StrandQueue<std::unique_ptr<int>> queue(1);
+  queue.start(threads, StrandKind::group, [] { return kUntilWoken; });
   EXPECT_TRUE(queue.push(std::make_unique<int>(1)));
   EXPECT_TRUE(queue.full());
   auto second = std::make_unique<int>(2);

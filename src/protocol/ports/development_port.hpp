@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // What a developer may do to a chain of his own: make blocks, move its time, write its state, go back, and let the node
-// sign. Only `hanse dev` serves this port (node/development/development.hpp); behind a real node's façade there is nobody.
+// sign. Only `hanse dev` serves this port (node/development/development.hpp); behind a real node's façade there is
+// nobody.
 #pragma once
 
 #include <tuple>

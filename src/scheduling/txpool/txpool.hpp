@@ -22,8 +22,9 @@ struct PoolLimits {
   std::uint64_t nonce_gap_max = 1'000;         // web3: how far above the account nonce
 };
 
-// A block must fit one message to a node that catches up (node/group/envelope.hpp), with what stands beside each transaction in
-// it. Who proposes stays well below what others refuse: parts of a transaction that nobody signed may be longer elsewhere.
+// A block must fit one message to a node that catches up (node/group/envelope.hpp), with what stands beside each
+// transaction in it. Who proposes stays well below what others refuse: parts of a transaction that nobody signed may be
+// longer elsewhere.
 inline constexpr std::size_t kBesideBytes = 100;
 inline constexpr std::uint64_t kGasPerBlockSatOut = 75'000'000;
 inline constexpr std::size_t kProposedBytesMax = 16u << 20, kAcceptedBytesMax = 24u << 20;

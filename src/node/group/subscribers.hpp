@@ -3,7 +3,7 @@
 // Those who follow a group: they ask for what comes after the place that they know, and wait when there is nothing yet.
 // Few do, one of each kind for a façade that has listeners. While nobody follows the pool, nothing is kept of it.
 //
-// Any thread. Answers are handed back to be given in jobs: what is done with news must not hold up the lane that has
+// Any thread. Answers are handed back to be given in jobs: what is done with news must not hold up the strand that has
 // them.
 #pragma once
 
@@ -19,13 +19,13 @@
 
 namespace hanse::node {
 
-class Followers {
+class Subscribers {
  public:
   using BlocksReply = port::ReplyTo<port::WaitBlocks>;
   using PoolReply = port::ReplyTo<port::WaitTransactions>;
   using Answers = std::vector<std::move_only_function<void()>>;
 
-  ~Followers();  // those that still wait are told that the node stops
+  ~Subscribers();  // those that still wait are told that the node stops
 
   // `above` is the latest block that the caller saw. False: there is a later one, and `reply` was not taken.
   [[nodiscard]] bool wait_for_blocks(BlockNumber above, TimeMs until_ms, BlocksReply& reply);

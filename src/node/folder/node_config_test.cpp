@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "node/folder/air_config.hpp"
+#include "node/folder/node_config.hpp"
 
 #include <gtest/gtest.h>
 
@@ -21,8 +21,8 @@ certificate = conf/tls.crt
 key = conf/tls.key
 )";
 
-TEST(AirConfig, HasDefaultsForAllButGroupsAndCertificates) {
-  const auto config = parse_air_config(kSmallest, "/chain/node0");
+TEST(NodeConfig, HasDefaultsForAllButGroupsAndCertificates) {
+  const auto config = parse_node_config(kSmallest, "/chain/node0");
   ASSERT_TRUE(config.has_value()) << config.error().text;
   EXPECT_EQ(config->groups.at(0).genesis_file, "/chain/node0/groups/group0/genesis");
   EXPECT_EQ(config->groups.at(0).data_folder, "/chain/node0/groups/group0/data");
@@ -33,36 +33,37 @@ TEST(AirConfig, HasDefaultsForAllButGroupsAndCertificates) {
   EXPECT_EQ(config->memory_budget_mb, 384u);
 }
 
-TEST(AirConfig, AsksForAMemoryBudgetThatItsGroupsCanLiveWith) {
+TEST(NodeConfig, AsksForAMemoryBudgetThatItsGroupsCanLiveWith) {
   std::string text = kSmallest;
   for (int i = 1; i < 10; ++i) text.insert(text.find("[p2p]"), fmt::format("group{} = groups/group{}\n", i, i));
-  const auto by_itself = parse_air_config(text, "/n");
+  const auto by_itself = parse_node_config(text, "/n");
   ASSERT_TRUE(by_itself.has_value()) << by_itself.error().text;
   EXPECT_EQ(by_itself->memory_budget_mb, memory_budget_mb_default(10));
   EXPECT_GT(memory_budget_mb_default(10), 384u);
-  const auto too_little = parse_air_config(text + "[limits]\nmemory_budget_mb = 384\n", "/n");
+  const auto too_little = parse_node_config(text + "[limits]\nmemory_budget_mb = 384\n", "/n");
   ASSERT_FALSE(too_little.has_value());
   EXPECT_NE(too_little.error().text.find(fmt::format("10 group(s) need {} at least", memory_budget_mb_min(10))), std::string::npos)
       << too_little.error().text;
-  EXPECT_TRUE(parse_air_config(text + fmt::format("[limits]\nmemory_budget_mb = {}\n", memory_budget_mb_min(10)), "/n"));
+  EXPECT_TRUE(
+      parse_node_config(text + fmt::format("[limits]\nmemory_budget_mb = {}\n", memory_budget_mb_min(10)), "/n"));
 }
 
-TEST(AirConfig, TheNativePortShowsThePeersCertificateUnlessItHasItsOwn) {
-  const auto config = parse_air_config(kSmallest, "/chain/node0");
+TEST(NodeConfig, TheNativePortShowsThePeersCertificateUnlessItHasItsOwn) {
+  const auto config = parse_node_config(kSmallest, "/chain/node0");
   ASSERT_TRUE(config) << config.error().text;
   EXPECT_EQ(served_rpc(*config).cert_file, "/chain/node0/conf/tls.crt");
   EXPECT_EQ(config->rpc.plain, net::Plain::loopback);
   const auto own =
-      parse_air_config(std::string(kSmallest) + "[rpc]\ncertificate = conf/ssl.crt\nplain = none\n", "/chain/node0");
+      parse_node_config(std::string(kSmallest) + "[rpc]\ncertificate = conf/ssl.crt\nplain = none\n", "/chain/node0");
   ASSERT_TRUE(own) << own.error().text;
   EXPECT_EQ(served_rpc(*own).ca_file, "/chain/node0/conf/ca.crt");
   EXPECT_EQ(served_rpc(*own).cert_file, "/chain/node0/conf/ssl.crt");
   EXPECT_EQ(own->rpc.plain, net::Plain::none);
-  EXPECT_FALSE(parse_air_config(std::string(kSmallest) + "[rpc]\nplain = some\n", "/chain/node0"));
+  EXPECT_FALSE(parse_node_config(std::string(kSmallest) + "[rpc]\nplain = some\n", "/chain/node0"));
 }
 
-TEST(AirConfig, ReadsBackWhatItWrote) {
-  AirConfig config = parse_air_config(kSmallest, "/chain/node0").value();
+TEST(NodeConfig, ReadsBackWhatItWrote) {
+  NodeConfig config = parse_node_config(kSmallest, "/chain/node0").value();
   config.name = "node7";
   config.chain_id = "chain7";
   config.groups.push_back({"group1", "/elsewhere/g/genesis", "/elsewhere/g/node.key", "/elsewhere/g/data"});
@@ -77,7 +78,7 @@ TEST(AirConfig, ReadsBackWhatItWrote) {
   config.log.file = "/chain/node0/log/node.log";
   config.limits.pool.count_max = 77;
   config.memory_budget_mb = 500;
-  const auto read = parse_air_config(to_text(config), "/chain/node0");
+  const auto read = parse_node_config(to_text(config), "/chain/node0");
   ASSERT_TRUE(read.has_value()) << read.error().text;
   EXPECT_EQ(to_text(*read), to_text(config));
   EXPECT_EQ(read->groups.at(1).key_file, "/elsewhere/g/node.key");
@@ -88,8 +89,8 @@ TEST(AirConfig, ReadsBackWhatItWrote) {
 }
 
 // Every line that the program of commit 44a8218 wrote or took means the same.
-TEST(AirConfig, TakesEveryKeyThatWasReleased) {
-  const auto config = parse_air_config(R"(
+TEST(NodeConfig, TakesEveryKeyThatWasReleased) {
+  const auto config = parse_node_config(R"(
 [node]
 name = n1
 chain = c1
@@ -129,7 +130,7 @@ pool_count_max = 1
 pool_bytes_max = 68719476736
 view_timeout_ms = 60000
 )",
-                                       "/n");
+                                        "/n");
   ASSERT_TRUE(config) << config.error().text;
   EXPECT_EQ(config->name, "n1");
   EXPECT_EQ(config->chain_id, "c1");
@@ -162,8 +163,8 @@ view_timeout_ms = 60000
   EXPECT_EQ(config->limits.view_timeout_ms, 60'000);
 }
 
-TEST(AirConfig, TextAndPathsMayContainWhatBeginsAComment) {
-  const auto config = parse_air_config(R"(
+TEST(NodeConfig, TextAndPathsMayContainWhatBeginsAComment) {
+  const auto config = parse_node_config(R"(
 [node]
 name = n1 # the first
 [groups]
@@ -177,7 +178,7 @@ listen_host = localhost # no port is open
 [log]
 file = log ; 1/node.log # all
 )",
-                                       "/n");
+                                        "/n");
   ASSERT_TRUE(config) << config.error().text;
   EXPECT_EQ(config->name, "n1 # the first");
   EXPECT_EQ(config->groups.at(0).data_folder, "/n/groups/a ; b/data");
@@ -186,14 +187,14 @@ file = log ; 1/node.log # all
 }
 
 // The page is written from the table of keys; after a change: cp build/release/CONFIG.md docs/
-TEST(AirConfig, ThePageForPeopleIsThatOfTheTable) {
+TEST(NodeConfig, ThePageForPeopleIsThatOfTheTable) {
   std::ifstream file(std::string(kSourceDir) + "/docs/CONFIG.md");
   const std::string page((std::istreambuf_iterator<char>(file)), {});
   if (page != config_page()) std::ofstream("CONFIG.md") << config_page();
   EXPECT_TRUE(page == config_page()) << "docs/CONFIG.md is out of date; the new one is CONFIG.md in this folder";
 }
 
-TEST(AirConfig, NamesTheKeyThatIsWrong) {
+TEST(NodeConfig, NamesTheKeyThatIsWrong) {
   const std::pair<std::string, const char*> wrong[] = {
       {"[p2p]\nca = a\ncertificate = b\nkey = c\n", "no group"},
       {"[groups]\ng = g\n[p2p]\ncertificate = b\nkey = c\n", "ca"},
@@ -207,29 +208,29 @@ TEST(AirConfig, NamesTheKeyThatIsWrong) {
       {std::string(kSmallest) + "[limits]\nmemory_budget_mb = 100\n", "memory_budget_mb = 100"},
   };
   for (const auto& [text, name] : wrong) {
-    const auto config = parse_air_config(text, "/n");
+    const auto config = parse_node_config(text, "/n");
     ASSERT_FALSE(config.has_value()) << text;
     EXPECT_EQ(config.error().code, Code::bad_config);
     EXPECT_NE(config.error().text.find(name), std::string::npos) << config.error().text;
   }
 }
 
-TEST(AirConfig, SaysWhatANodesFolderIs) {
-  const auto config = load_air_config("/nowhere");
+TEST(NodeConfig, SaysWhatANodesFolderIs) {
+  const auto config = load_node_config("/nowhere");
   ASSERT_FALSE(config.has_value());
   EXPECT_EQ(config.error().code, Code::io);
 }
 
-TEST(AirConfig, AFlippedBitIsAnotherSettingOrRefusedByNameInOneLine) {
-  AirConfig config{.folder = "/node0", .chain_id = "chain0"};
+TEST(NodeConfig, AFlippedBitIsAnotherSettingOrRefusedByNameInOneLine) {
+  NodeConfig config{.folder = "/node0", .chain_id = "chain0"};
   config.groups.push_back({.id = "group0", .genesis_file = "/node0/groups/group0/genesis"});
   config.gateway.ca_file = config.gateway.cert_file = config.gateway.key_file = "/node0/conf/file";
   std::string text = to_text(config);
-  ASSERT_TRUE(parse_air_config(text, "/node0"));
+  ASSERT_TRUE(parse_node_config(text, "/node0"));
   int refused = 0;
   for (std::size_t bit = 0; bit < 8 * text.size(); ++bit) {
     text[bit / 8] = static_cast<char>(text[bit / 8] ^ (1 << bit % 8));
-    const auto read = parse_air_config(text, "/node0");
+    const auto read = parse_node_config(text, "/node0");
     if (!read) {
       ++refused;
       EXPECT_NE(read.error().text.find("/node0/config.ini"), std::string::npos) << read.error().text;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include "base/fuzz_target.hpp"
-#include "node/folder/air_config.hpp"
+#include "node/folder/node_config.hpp"
 
 // A config.ini that is accepted, written as a program writes it, is accepted as the same.
-FUZZ_TARGET(air_config, .per_byte = 1024) {
+FUZZ_TARGET(node_config, .per_byte = 1024) {
   using namespace hanse;
-  const auto config = node::parse_air_config(as_text(input), "/node0");
+  const auto config = node::parse_node_config(as_text(input), "/node0");
   if (!config) return;
   const std::string text = node::to_text(*config);
-  const auto again = node::parse_air_config(text, "/node0");
+  const auto again = node::parse_node_config(text, "/node0");
   CHECK(again && node::to_text(*again) == text);
 }

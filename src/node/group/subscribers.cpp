@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "node/group/followers.hpp"
+#include "node/group/subscribers.hpp"
 
 #include <algorithm>
 #include <limits>
@@ -22,20 +22,20 @@ std::vector<Waiter> take(std::vector<Waiter>& waiters, Due due) {
 
 }  // namespace
 
-Followers::~Followers() {
+Subscribers::~Subscribers() {
   for (BlocksWaiter& waiter : for_blocks_) waiter.reply(std::unexpected(kStopping));
   for (PoolWaiter& waiter : for_pool_) waiter.reply(std::unexpected(kStopping));
 }
 
-bool Followers::wait_for_blocks(BlockNumber above, TimeMs until_ms, BlocksReply& reply) {
+bool Subscribers::wait_for_blocks(BlockNumber above, TimeMs until_ms, BlocksReply& reply) {
   const std::lock_guard lock(mutex_);
   if (written_ > above) return false;
   for_blocks_.push_back({above, until_ms, std::move(reply)});
   return true;
 }
 
-void Followers::wait_for_transactions(std::optional<std::uint64_t> after, TimeMs now_ms, TimeMs until_ms,
-                                      PoolReply reply) {
+void Subscribers::wait_for_transactions(std::optional<std::uint64_t> after, TimeMs now_ms, TimeMs until_ms,
+                                        PoolReply reply) {
   port::WaitTransactions::Reply answer;
   {
     const std::lock_guard lock(mutex_);
@@ -55,7 +55,7 @@ void Followers::wait_for_transactions(std::optional<std::uint64_t> after, TimeMs
   reply(std::move(answer));
 }
 
-Followers::Answers Followers::written(std::span<const ExecutedPtr> blocks) {
+Subscribers::Answers Subscribers::written(std::span<const ExecutedPtr> blocks) {
   Answers answers;
   const std::lock_guard lock(mutex_);
   written_ = blocks.back()->block.header.number;
@@ -69,7 +69,7 @@ Followers::Answers Followers::written(std::span<const ExecutedPtr> blocks) {
   return answers;
 }
 
-Followers::Answers Followers::took(std::span<const Body> transactions) {
+Subscribers::Answers Subscribers::took(std::span<const Body> transactions) {
   port::WaitTransactions::Reply news;
   for (const Body& one : transactions) news.hashes.push_back(one->hash);
   Answers answers;
@@ -84,7 +84,7 @@ Followers::Answers Followers::took(std::span<const Body> transactions) {
   return answers;
 }
 
-Followers::Answers Followers::expire(TimeMs now_ms) {
+Subscribers::Answers Subscribers::expire(TimeMs now_ms) {
   const auto due = [now_ms](const auto& waiter) { return waiter.until_ms <= now_ms; };
   Answers answers;
   const std::lock_guard lock(mutex_);
@@ -101,7 +101,7 @@ Followers::Answers Followers::expire(TimeMs now_ms) {
   return answers;
 }
 
-TimeMs Followers::next_expiry_ms() const {
+TimeMs Subscribers::next_expiry_ms() const {
   const std::lock_guard lock(mutex_);
   TimeMs next = std::numeric_limits<TimeMs>::max();
   for (const BlocksWaiter& waiter : for_blocks_) next = std::min(next, waiter.until_ms);

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // What one node process in the Air form reads from its folder's config.ini. A value: nothing is opened here. Relative
 // paths in the file are relative to the folder; the paths in this struct are ready to open. The keys stand in one
-// table, for_each_key() in air_config.cpp, from which docs/CONFIG.md is written too. A key that is not there is
+// table, for_each_key() in node_config.cpp, from which docs/CONFIG.md is written too. A key that is not there is
 // refused, so that a misspelt one is noticed.
 #pragma once
 
@@ -19,18 +19,18 @@ namespace hanse::node {
 
 enum class StorageEngine : std::uint8_t { rocksdb, memory };
 
-struct AirGroup {
+struct GroupFolder {
   std::string id;
   std::string genesis_file;      // protocol/genesis.hpp
   std::string key_file;          // the consensus key, PEM (crypto/key_file.hpp)
   std::string data_folder;       // of the key-value store; made by the node
 };
 
-struct AirConfig {
+struct NodeConfig {
   std::string folder;
   std::string name = "node0";
   std::string chain_id = "chain0";
-  std::vector<AirGroup> groups;  // at least one; ids differ
+  std::vector<GroupFolder> groups;  // at least one; ids differ
   gateway::GatewayConfig gateway;
   rpc::RpcConfig rpc;  // certificates that it does not name are those of the gateway: served_rpc()
   StorageEngine storage = StorageEngine::rocksdb;
@@ -41,15 +41,15 @@ struct AirConfig {
 };
 
 // Reads folder/config.ini. Errors (io, bad_config) name file, line and key.
-Result<AirConfig> load_air_config(const std::string& folder);
-Result<AirConfig> parse_air_config(std::string_view text, const std::string& folder);
+Result<NodeConfig> load_node_config(const std::string& folder);
+Result<NodeConfig> parse_node_config(std::string_view text, const std::string& folder);
 
-// The text that parse_air_config reads back; paths inside the folder are written relative to it, so that the folder can
-// be moved.
-std::string to_text(AirConfig config);
+// The text that parse_node_config reads back; paths inside the folder are written relative to it, so that the folder
+// can be moved.
+std::string to_text(NodeConfig config);
 
-rpc::RpcConfig served_rpc(const AirConfig& config);              // as the RPC server takes it
-gateway::GatewayConfig served_gateway(const AirConfig& config);  // as the gateway takes it
+rpc::RpcConfig served_rpc(const NodeConfig& config);              // as the RPC server takes it
+gateway::GatewayConfig served_gateway(const NodeConfig& config);  // as the gateway takes it
 
 std::string config_page();  // docs/CONFIG.md
 

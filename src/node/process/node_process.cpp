@@ -1,26 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "node/process/air.hpp"
+#include "node/process/node_process.hpp"
 
 #include "access/amop/amop.hpp"
 #include "computing/executor/code_caches.hpp"
 #include "crypto/key_file.hpp"
 #include "crypto/x509.hpp"
+#include "node/development/development.hpp"
 #include "node/folder/certificates.hpp"
 #include "node/folder/copy_request.hpp"
-#include "node/development/development.hpp"
-#include "node/runtime/door.hpp"
 #include "node/folder/folder_access.hpp"
-#include "node/group/group_host.hpp"
 #include "node/folder/memory_budget.hpp"
-#include "node/queries/node_service.hpp"
 #include "node/folder/open_store.hpp"
+#include "node/group/group_host.hpp"
+#include "node/queries/node_service.hpp"
+#include "node/runtime/lifetime_guard.hpp"
 #include "node/runtime/threads.hpp"
 
 namespace hanse::node {
 namespace {
 
-Result<Genesis> read_genesis(const AirConfig& config, const AirGroup& group) {
+Result<Genesis> read_genesis(const NodeConfig& config, const GroupFolder& group) {
   auto genesis = Genesis::load(group.genesis_file);
   if (!genesis) return genesis;
   if (genesis->config.group_id != group.id)
@@ -34,7 +34,7 @@ Result<Genesis> read_genesis(const AirConfig& config, const AirGroup& group) {
 
 }  // namespace
 
-struct Air::Parts {
+struct NodeProcess::Impl {
   struct Group {
     std::string id;
     std::string data_folder;           // empty: in memory
@@ -47,9 +47,9 @@ struct Air::Parts {
     StorePlace place() const { return {data_folder, host->config().genesis, host->config().key.public_key}; }
   };
 
-  ~Parts() {
+  ~Impl() {
     rpc.reset();
-    to_gateway.shut();                 // the hosts still run and send: none of them may be inside when it goes
+    to_gateway.close();  // the hosts still run and send: none of them may be inside when it goes
     gateway.reset();
     amop.reset();
     for (Group& group : groups)
@@ -57,23 +57,24 @@ struct Air::Parts {
     log.info("stopped");
   }
 
-  Result<void> open_all(const AirConfig& config);
-  Result<void> divide_memory(const AirConfig& config);
-  Result<void> open_group(const AirConfig& config, const AirGroup& group);
-  Result<void> open_development(const AirConfig& config, const AirGroup& group, const GroupHostConfig& of_host);
-  Result<std::unique_ptr<GroupHost>> open_host(const AirConfig& config, const AirGroup& group, const GroupHostConfig& of_host);
+  Result<void> open_all(const NodeConfig& config);
+  Result<void> divide_memory(const NodeConfig& config);
+  Result<void> open_group(const NodeConfig& config, const GroupFolder& group);
+  Result<void> open_development(const NodeConfig& config, const GroupFolder& group, const GroupHostConfig& of_host);
+  Result<std::unique_ptr<GroupHost>> open_host(const NodeConfig& config, const GroupFolder& group,
+                                               const GroupHostConfig& of_host);
   void keep_newest_config(Group& group);
   bool give_up(const Group& group, const std::string& why);
-  void start_amop(const AirConfig& config);
-  Result<void> start_gateway(const AirConfig& config);
-  Result<void> start_rpc(const AirConfig& config);
+  void start_amop(const NodeConfig& config);
+  Result<void> start_gateway(const NodeConfig& config);
+  Result<void> start_rpc(const NodeConfig& config);
   void look_at_certificates();
   void reload_lists();
   void reload_certificates();
   Network network_of(std::string group_id);
   gateway::GroupMembership membership_of(GroupHost& host, std::string group_id);
 
-  AirConfig settings;
+  NodeConfig settings;
   std::optional<DevelopmentPlan> development;
   Log log;
   MemoryBudget memory;
@@ -83,26 +84,26 @@ struct Air::Parts {
   Registry metrics;
   Threads threads;
   std::vector<Group> groups;
-  Door<gateway::Gateway> to_gateway;
+  LifetimeGuard<gateway::Gateway> to_gateway;
   std::optional<amop::Amop> amop;
   std::unique_ptr<gateway::Gateway> gateway;
   std::unique_ptr<rpc::Server> rpc;
 };
 
-Result<void> Air::Parts::divide_memory(const AirConfig& config) {
+Result<void> NodeProcess::Impl::divide_memory(const NodeConfig& config) {
   const std::size_t count = config.groups.size(), total_mb = config.memory_budget_mb.value_or(memory_budget_mb_default(count));
   if (total_mb < memory_budget_mb_min(count))
     return fail(Code::bad_config, "memory_budget_mb = {}: {} group(s) need {} at least", total_mb, count, memory_budget_mb_min(count));
   memory = MemoryBudget::divide(total_mb, count);
-  // The arena's, and for each group its execution lane and those for its clients.
-  const std::size_t executing = threads.crew().threads + count * (1 + Threads::client_threads());
+  // The arena's, and for each group its execution strand and those for its clients.
+  const std::size_t executing = threads.worker_limits().threads + count * (1 + Threads::client_threads());
   executor::bound_code_caches(memory.code / executing);
   metrics.gauge("hanse_memory_budget_bytes", "What the parts of hanse_memory_bytes may take, and the rest of the process with them.")
       .set(static_cast<double>(memory.total));
   return {};
 }
 
-Result<void> Air::Parts::open_group(const AirConfig& config, const AirGroup& group) {
+Result<void> NodeProcess::Impl::open_group(const NodeConfig& config, const GroupFolder& group) {
   auto genesis = read_genesis(config, group);
   if (!genesis) return pass(genesis);
   const auto key = load_key_file(group.key_file);
@@ -129,8 +130,8 @@ Result<void> Air::Parts::open_group(const AirConfig& config, const AirGroup& gro
   return {};
 }
 
-Result<void> Air::Parts::open_development(const AirConfig& config, const AirGroup& group,
-                                          const GroupHostConfig& of_host) {
+Result<void> NodeProcess::Impl::open_development(const NodeConfig& config, const GroupFolder& group,
+                                                 const GroupHostConfig& of_host) {
   const Log of_group = log.with("group", group.id);
   auto chain = DevelopmentChain::open(of_host, config.name, *development, threads, metrics, of_group);
   if (!chain) return pass(chain);
@@ -145,8 +146,8 @@ Result<void> Air::Parts::open_development(const AirConfig& config, const AirGrou
 }
 
 // A store may open and still hold rows that cannot be read: it is given up like one that does not open.
-Result<std::unique_ptr<GroupHost>> Air::Parts::open_host(const AirConfig& config, const AirGroup& group,
-                                                         const GroupHostConfig& of_host) {
+Result<std::unique_ptr<GroupHost>> NodeProcess::Impl::open_host(const NodeConfig& config, const GroupFolder& group,
+                                                                const GroupHostConfig& of_host) {
   const Log of_group = log.with("group", group.id);
   if (config.storage == StorageEngine::memory)
     return GroupHost::open(of_host, kv::open_memory(), threads, metrics, of_group);
@@ -162,7 +163,7 @@ Result<std::unique_ptr<GroupHost>> Air::Parts::open_host(const AirConfig& config
 }
 
 // As the process reads them. One that cannot be read keeps the gateway from starting.
-void Air::Parts::look_at_certificates() {
+void NodeProcess::Impl::look_at_certificates() {
   auto read = certificates_of(settings);
   if (!read) return;
   using Kind = NetworkFacts::Certificate::Kind;
@@ -184,7 +185,7 @@ void Air::Parts::look_at_certificates() {
   certificates = std::move(*read);
 }
 
-Network Air::Parts::network_of(std::string id) {
+Network NodeProcess::Impl::network_of(std::string id) {
   return {[this, id](const NodeId& to, SharedBytes message) {
             to_gateway.use([&](gateway::Gateway& open) { open.send(id, to, std::move(message)); });
           },
@@ -200,13 +201,13 @@ Network Air::Parts::network_of(std::string id) {
           }};
 }
 
-gateway::GroupMembership Air::Parts::membership_of(GroupHost& host, std::string group_id) {
+gateway::GroupMembership NodeProcess::Impl::membership_of(GroupHost& host, std::string group_id) {
   gateway::GroupMembership membership;
   membership.group_id = std::move(group_id);
   membership.key = host.config().key;
   membership.is_member = [&host](const NodeId& node) { return host.is_member(node); };
   membership.on_message = [&host](const NodeId& from, Bytes message) {
-    const InPassing here;
+    const RunInline here;
     host.on_message(from, std::move(message));
   };
   membership.on_peer = [&host](const NodeId& peer, bool connected) { host.on_peer(peer, connected); };
@@ -214,7 +215,7 @@ gateway::GroupMembership Air::Parts::membership_of(GroupHost& host, std::string 
 }
 
 // Other nodes close a session on which a longer frame comes than they take: a client's message must not be one.
-void Air::Parts::start_amop(const AirConfig& config) {
+void NodeProcess::Impl::start_amop(const NodeConfig& config) {
   constexpr std::size_t kDataBytesMax = 16u << 20, kBesideData = 64u << 10;
   amop::Identity self{.chain_id = config.chain_id, .process = {}};
   if (!development)
@@ -228,7 +229,7 @@ void Air::Parts::start_amop(const AirConfig& config) {
       std::move(self), on_disk ? config.folder + "/amop" : "");
 }
 
-Result<void> Air::Parts::start_gateway(const AirConfig& config) {
+Result<void> NodeProcess::Impl::start_gateway(const NodeConfig& config) {
   std::vector<gateway::GroupMembership> memberships;
   for (Group& group : groups) memberships.push_back(membership_of(*group.host, group.id));
   auto started =
@@ -241,7 +242,7 @@ Result<void> Air::Parts::start_gateway(const AirConfig& config) {
   return {};
 }
 
-Result<void> Air::Parts::start_rpc(const AirConfig& config) {
+Result<void> NodeProcess::Impl::start_rpc(const NodeConfig& config) {
   std::vector<rpc::GroupEndpoint> endpoints;
   port::Caller<port::DevelopmentPort> development;
   for (Group& group : groups) {
@@ -263,7 +264,7 @@ Result<void> Air::Parts::start_rpc(const AirConfig& config) {
   return {};
 }
 
-void Air::Parts::keep_newest_config(Group& group) {
+void NodeProcess::Impl::keep_newest_config(Group& group) {
   const auto view = group.host->view();
   if (group.kept_epoch == view->config().epoch) return;
   const auto kept = keep_config(group.place(), view->config());
@@ -271,20 +272,20 @@ void Air::Parts::keep_newest_config(Group& group) {
   else log.error("{}", kept.error().text);
 }
 
-bool Air::Parts::give_up(const Group& group, const std::string& why) {
+bool NodeProcess::Impl::give_up(const Group& group, const std::string& why) {
   const auto given = give_up_store(group.data_folder, why);
   if (!given) log.error("{}", given.error().text);
   return given.has_value();
 }
 
-Air::Air(std::unique_ptr<Parts> parts) : parts_(std::move(parts)) {}
-Air::~Air() = default;
+NodeProcess::NodeProcess(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
+NodeProcess::~NodeProcess() = default;
 
-Result<void> Air::Parts::open_all(const AirConfig& config) {
+Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
   if (config.groups.empty()) return fail(Code::bad_config, "a node needs at least one group");
   if (const auto divided = divide_memory(config); !divided) return divided;
   if (!development) look_at_certificates();
-  for (const AirGroup& group : config.groups)
+  for (const GroupFolder& group : config.groups)
     if (const auto opened = open_group(config, group); !opened) return opened;
   start_amop(config);
   if (!development)  // else it is alone
@@ -292,32 +293,32 @@ Result<void> Air::Parts::open_all(const AirConfig& config) {
   return start_rpc(config);
 }
 
-Result<std::unique_ptr<Air>> Air::start(AirConfig config, std::optional<DevelopmentPlan> development) {
-  auto parts = std::make_unique<Parts>();
-  parts->development = std::move(development);
+Result<std::unique_ptr<NodeProcess>> NodeProcess::start(NodeConfig config, std::optional<DevelopmentPlan> development) {
+  auto impl = std::make_unique<Impl>();
+  impl->development = std::move(development);
   auto log = Log::open(config.log);
   if (!log) return pass(log);
-  parts->log = log->with("node");
-  parts->settings = config;
-  if (const auto opened = parts->open_all(config); !opened) {
+  impl->log = log->with("node");
+  impl->settings = config;
+  if (const auto opened = impl->open_all(config); !opened) {
     const Error why = explain(opened.error(), config.folder);
-    parts->log.error("cannot start: {}", why.text);
+    impl->log.error("cannot start: {}", why.text);
     return std::unexpected(why);
   }
-  parts->log.info("{} serves {} group(s) with {}: web3 {}, native {}, console {}", config.name, config.groups.size(),
-                  config.rpc.client_version, parts->rpc->web3_port(), parts->rpc->native_port(),
-                  parts->rpc->console_port());
-  return std::unique_ptr<Air>(new Air(std::move(parts)));
+  impl->log.info("{} serves {} group(s) with {}: web3 {}, native {}, console {}", config.name, config.groups.size(),
+                 config.rpc.client_version, impl->rpc->web3_port(), impl->rpc->native_port(),
+                 impl->rpc->console_port());
+  return std::unique_ptr<NodeProcess>(new NodeProcess(std::move(impl)));
 }
 
-void Air::Parts::reload_lists() {
-  const auto read = load_air_config(settings.folder);
+void NodeProcess::Impl::reload_lists() {
+  const auto read = load_node_config(settings.folder);
   const auto taken = read ? gateway->set_lists(read->gateway.allow, read->gateway.deny) : pass(read);
   if (!taken) return log.error("the lists stay as they are: {}", taken.error().text);
   log.info("lists read again: {} allowed (0: all), {} denied", read->gateway.allow.size(), read->gateway.deny.size());
 }
 
-void Air::Parts::reload_certificates() {
+void NodeProcess::Impl::reload_certificates() {
   auto taken = gateway->reload_certificates();
   if (taken) taken = rpc->reload_certificates();
   {
@@ -329,38 +330,38 @@ void Air::Parts::reload_certificates() {
   log.info("certificates, authorities and revocation lists read again");
 }
 
-void Air::reload() {
-  parts_->log.flush();
-  parts_->reload_lists();
-  parts_->reload_certificates();
+void NodeProcess::reload() {
+  impl_->log.flush();
+  impl_->reload_lists();
+  impl_->reload_certificates();
 }
 
-bool Air::must_begin_again() {
+bool NodeProcess::must_begin_again() {
   bool must = false;
-  for (Parts::Group& group : parts_->groups) {
+  for (Impl::Group& group : impl_->groups) {
     if (group.data_folder.empty()) continue;
-    parts_->keep_newest_config(group);
+    impl_->keep_newest_config(group);
     const auto broken = group.host->broken_store();
     if (!broken || (broken->code == Code::corrupt && !can_fetch_again(group.place()))) continue;
     if (!takes_writes(group.data_folder)) continue;            // neither a new store nor the old one would open
-    must |= broken->code != Code::corrupt || parts_->give_up(group, broken->text);
+    must |= broken->code != Code::corrupt || impl_->give_up(group, broken->text);
   }
   return must;
 }
 
-void Air::answer_copy_requests() {
-  for (const Parts::Group& group : parts_->groups) {
+void NodeProcess::answer_copy_requests() {
+  for (const Impl::Group& group : impl_->groups) {
     if (group.data_folder.empty()) continue;
     const auto copy = [&](const std::string& to) { return group.host->copy_store(to); };
     if (const auto answered = answer_copy_request(group.data_folder, copy); !answered)
-      parts_->log.error("no copy for a backup: {}", answered.error().text);
+      impl_->log.error("no copy for a backup: {}", answered.error().text);
   }
 }
 
-Result<std::string> Air::dump_state() { return parts_->groups.front().development->dump(); }
+Result<std::string> NodeProcess::dump_state() { return impl_->groups.front().development->dump(); }
 
-std::uint16_t Air::native_port() const { return parts_->rpc->native_port(); }
-std::uint16_t Air::web3_port() const { return parts_->rpc->web3_port(); }
-std::uint16_t Air::console_port() const { return parts_->rpc->console_port(); }
+std::uint16_t NodeProcess::native_port() const { return impl_->rpc->native_port(); }
+std::uint16_t NodeProcess::web3_port() const { return impl_->rpc->web3_port(); }
+std::uint16_t NodeProcess::console_port() const { return impl_->rpc->console_port(); }
 
 }  // namespace hanse::node

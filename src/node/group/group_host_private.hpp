@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The inside of a group host: its lanes, each a thread in a process, and what the group thread keeps. Members are in the
-// order in which they may be needed by those below them; stop() ends the threads from the outside in.
+// The inside of a group host: its strands, each a thread in a process, and what the group thread keeps. Members are in
+// the order in which they may be needed by those below them; stop() ends the threads from the outside in.
 #pragma once
 
 #include <atomic>
@@ -10,8 +10,6 @@
 #include <mutex>
 #include <unordered_map>
 
-#include "node/group/followers.hpp"
-#include "node/runtime/for_a_moment.hpp"
 #include "node/group/group_host.hpp"
 #include "node/group/group_metrics.hpp"
 #include "node/group/header_signatures.hpp"
@@ -19,9 +17,11 @@
 #include "node/group/held_sends.hpp"
 #include "node/group/incoming.hpp"
 #include "node/group/members.hpp"
-#include "node/runtime/node_clock.hpp"
 #include "node/group/serving.hpp"
+#include "node/group/subscribers.hpp"
 #include "node/group/writer.hpp"
+#include "node/runtime/node_clock.hpp"
+#include "node/runtime/ttl_cache.hpp"
 #include "storage/ledger/log_index.hpp"
 
 namespace hanse::node {
@@ -45,9 +45,8 @@ struct Outgoing {
   bool to_sealers = false;                  // without `to`: to the sealers, else to every connected member
 };
 
-struct GroupHost::Parts {
-  Parts(GroupHostConfig config, std::unique_ptr<ledger::Ledger> ledger, Runtime& runtime, Registry& registry,
-        Log log);
+struct GroupHost::Impl {
+  Impl(GroupHostConfig config, std::unique_ptr<ledger::Ledger> ledger, Runtime& runtime, Registry& registry, Log log);
 
   // ---- group_host.cpp
   void start(Network network);
@@ -67,7 +66,7 @@ struct GroupHost::Parts {
   void step(const group::Event& event);
   void start_incoming();
   void tell_core(group::Event event) { inbox.push_answer(std::move(event)); }
-  // Once the lane has stopped nothing moves: the core is asked here.
+  // Once the strand has stopped nothing moves: the core is asked here.
   void ask(PoolQuestion question) {
     if (Input input = std::move(question); !inbox.push_answer(std::move(input))) std::get<PoolQuestion>(input)(*core);
   }
@@ -115,7 +114,7 @@ struct GroupHost::Parts {
   void answer_bodies(const NodeId& from, const group::BodyRequest& request);
   void published(std::span<const ExecutedPtr> blocks);                    // on the writer thread
   void let_go_of_bodies(const ExecutedProposal& stored);
-  void give(Followers::Answers answers);
+  void give(Subscribers::Answers answers);
   void exchange_header_signatures();
   void check_header_signatures(const HeaderSignatures::Kept& kept);       // on the arena
   void pass_on(const SignedHeaders& headers);
@@ -134,10 +133,10 @@ struct GroupHost::Parts {
   std::unique_ptr<ledger::Ledger> ledger;
   BodyStore bodies;
   ClientWaiters waiters;
-  Followers followers;
-  ForAMoment<txpool::Waiting> all_that_waits{100};
+  Subscribers subscribers;
+  TtlCache<txpool::Waiting> all_that_waits{100};
   Members members;
-  LaneQueue<Input> inbox;                   // of the group thread
+  StrandQueue<Input> inbox;                 // of the group thread
   std::atomic<std::size_t> peer_bytes{0};   // taken from peers since it looked
   std::atomic<int> serving{0};              // blocks being read for other nodes
   Serving serving_bodies;

@@ -7,19 +7,19 @@
 #include <cstdint>
 #include <memory>
 
-#include "node/folder/air_config.hpp"
 #include "node/development/development_plan.hpp"
+#include "node/folder/node_config.hpp"
 
 namespace hanse::node {
 
-class Air {
+class NodeProcess {
  public:
   // Serving when it returns. Errors: bad_config, io (a taken port, named), in_use, wrong_genesis, corrupt,
   // newer_data, older_data.
   // With a plan it is a developer's node: alone, in memory, signing with the plan's keys, and it serves the development
   // port (development.hpp).
-  static Result<std::unique_ptr<Air>> start(AirConfig config, std::optional<DevelopmentPlan> development = {});
-  ~Air();   // stops RPC, gateway, groups, stores, in this order; what was acknowledged is durable
+  static Result<std::unique_ptr<NodeProcess>> start(NodeConfig config, std::optional<DevelopmentPlan> development = {});
+  ~NodeProcess();  // stops RPC, gateway, groups, stores, in this order; what was acknowledged is durable
 
   // Reads the folder's config.ini again and takes its allow and deny lists; everything else there needs a restart.
   // Reads the files of TLS again: certificates, authorities, revocation lists. Sessions that the new ones do not let in
@@ -42,9 +42,9 @@ class Air {
   std::uint16_t console_port() const;
 
  private:
-  struct Parts;
-  explicit Air(std::unique_ptr<Parts> parts);
-  std::unique_ptr<Parts> parts_;
+  struct Impl;
+  explicit NodeProcess(std::unique_ptr<Impl> impl);
+  std::unique_ptr<Impl> impl_;
 };
 
 }  // namespace hanse::node

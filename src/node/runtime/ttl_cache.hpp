@@ -11,9 +11,9 @@
 namespace hanse::node {
 
 template <class Answer>
-class ForAMoment {
+class TtlCache {
  public:
-  explicit ForAMoment(TimeMs moment_ms) : moment_ms_(moment_ms) {}
+  explicit TtlCache(TimeMs moment_ms) : moment_ms_(moment_ms) {}
 
   std::shared_ptr<const Answer> find(TimeMs now_ms) const {   // null: none is young enough
     const std::lock_guard lock(mutex_);

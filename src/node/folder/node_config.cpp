@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "node/folder/air_config.hpp"
+#include "node/folder/node_config.hpp"
 
 #include <algorithm>
 #include <concepts>
@@ -183,13 +183,13 @@ void for_each_key(auto& config, auto&& key) {
 }
 // clang-format on
 
-AirGroup group_in(const std::string& id, const std::string& folder) {
+GroupFolder group_in(const std::string& id, const std::string& folder) {
   return {
       .id = id, .genesis_file = folder + "/genesis", .key_file = folder + "/node.key", .data_folder = folder + "/data"};
 }
 
-Result<AirConfig> read_config(ConfigFile& file, const std::string& folder) {
-  AirConfig config{.folder = folder};
+Result<NodeConfig> read_config(ConfigFile& file, const std::string& folder) {
+  NodeConfig config{.folder = folder};
   std::optional<Error> error;  // the first one
   const auto refuse = [&](std::string_view section, std::string_view key, std::string_view why) {
     if (!error) error = file.error_at(section, key, why);
@@ -221,13 +221,13 @@ Result<AirConfig> read_config(ConfigFile& file, const std::string& folder) {
 
 }  // namespace
 
-Result<AirConfig> parse_air_config(std::string_view text, const std::string& folder) {
+Result<NodeConfig> parse_node_config(std::string_view text, const std::string& folder) {
   auto file = ConfigFile::parse(text, folder + "/config.ini");
   if (!file) return pass(file);
   return read_config(*file, folder);
 }
 
-Result<AirConfig> load_air_config(const std::string& folder) {
+Result<NodeConfig> load_node_config(const std::string& folder) {
   const fs::path path = fs::path(folder) / "config.ini";
   std::error_code ignored;
   if (!fs::exists(path, ignored))
@@ -237,11 +237,11 @@ Result<AirConfig> load_air_config(const std::string& folder) {
   return read_config(*file, fs::absolute(folder).lexically_normal().string());
 }
 
-std::string to_text(AirConfig config) {
+std::string to_text(NodeConfig config) {
   if (!config.memory_budget_mb) config.memory_budget_mb = memory_budget_mb_default(config.groups.size());
   const Path path{config.folder};
   std::string text = "[groups]\n";
-  for (const AirGroup& group : config.groups)
+  for (const GroupFolder& group : config.groups)
     text += fmt::format("{} = {}\n", group.id, *path.write(fs::path(group.genesis_file).parent_path().string()));
   std::string_view last;
   const auto write = [&](std::string_view section, std::string_view key, auto& member, const auto& form,
@@ -253,14 +253,14 @@ std::string to_text(AirConfig config) {
   return text;
 }
 
-gateway::GatewayConfig served_gateway(const AirConfig& config) {
+gateway::GatewayConfig served_gateway(const NodeConfig& config) {
   gateway::GatewayConfig gateway = config.gateway;
   gateway.chain_id = config.chain_id;
   gateway.client_ca_file = served_rpc(config).ca_file;
   return gateway;
 }
 
-rpc::RpcConfig served_rpc(const AirConfig& config) {
+rpc::RpcConfig served_rpc(const NodeConfig& config) {
   rpc::RpcConfig rpc = config.rpc;
   if (rpc.ca_file.empty()) rpc.ca_file = config.gateway.ca_file;
   if (rpc.cert_file.empty()) rpc.cert_file = config.gateway.cert_file;
@@ -270,7 +270,7 @@ rpc::RpcConfig served_rpc(const AirConfig& config) {
 }
 
 std::string config_page() {
-  AirConfig config;
+  NodeConfig config;
   config.memory_budget_mb = memory_budget_mb_default(1);
   std::string text =
       "# config.ini\n\nEvery key that a node's `config.ini` may have; `OPERATIONS.md` says how to use it. A key that "
