@@ -121,4 +121,19 @@ bool Considering::clear_of_ancestor(const pbft::Pbft& pbft, const txpool::TxPool
   });
 }
 
+void drop_nonces_of_unheld_ancestors(const pbft::Pbft& pbft, const txpool::TxPool& pool,
+                                     std::span<const Hash> ancestors, std::vector<Hash>& sealed) {
+  const auto is_native = [&pool](const Hash& hash) { return pool.find(hash)->kind == TransactionKind::native; };
+  if (ancestors.empty() || std::ranges::none_of(sealed, is_native)) return;
+  for (const Hash& ancestor : ancestors) {
+    if (pool.missing(hashes_of(pbft.find(ancestor)->payload)).empty()) continue;
+    const auto* summary = pbft.executed(ancestor);
+    boost::unordered_flat_set<Hash, std::hash<Hash>> used;
+    if (summary) used.insert(summary->nonce_keys.begin(), summary->nonce_keys.end());
+    std::erase_if(sealed, [&](const Hash& hash) {
+      return is_native(hash) && (!summary || used.contains(pool.find(hash)->nonce_key));
+    });
+  }
+}
+
 }  // namespace hanse::group

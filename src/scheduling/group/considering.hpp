@@ -42,4 +42,10 @@ class Considering {
   std::map<Hash, Waiting> waiting_;       // bounded by the proposals that consensus knows
 };
 
+// A leader's own proposal is not checked like those of others: the pool seals no nonce that a live proposal lists. But
+// the pool knows only the nonces of what it holds, and a proposal that was restored or proposed again may list more.
+// This removes the native transactions whose nonce such an ancestor used, and all of them until it has been executed.
+void drop_nonces_of_unheld_ancestors(const pbft::Pbft& pbft, const txpool::TxPool& pool,
+                                     std::span<const Hash> ancestors, std::vector<Hash>& sealed);
+
 }  // namespace hanse::group

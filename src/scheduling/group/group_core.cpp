@@ -373,6 +373,7 @@ bool GroupCore::Parts::seal() {
   auto sealable = pool.seal(*number, config.tx_count_limit, config.block_gas_limit);
   auto ancestors = pbft.undecided_ancestors(pbft.tip().value_or(pbft.decided().proposal));
   std::ranges::reverse(ancestors);  // oldest first
+  drop_nonces_of_unheld_ancestors(pbft, pool, ancestors, sealable);
   const auto hashes = pool.that_follow(ancestors, std::move(sealable));
   if (hashes.empty()) return seal_empty_block();
   pbft.propose(payload_of(hashes), asked);
