@@ -85,10 +85,10 @@ TEST_F(BeginBlock, PartsOfABlockAndATraceFindTheSame) {
   std::vector<Transaction> transactions{reading(0)};
   for (std::uint32_t i = 0; i < 20; ++i)
     transactions.push_back(web3(executor::address(100 + 2 * i), executor::address(101 + 2 * i), 0, {}, 0));
-  Spreading spreading{.threads = 2, .for_each = [](std::size_t count, const auto& each) {
-                        while (count > 0) each(--count);
-                      }};
-  const auto serial = execute(transactions), parts = execute(transactions, &spreading);
+  ParallelExecution parallel{.threads = 2, .for_each = [](std::size_t count, const auto& each) {
+                               while (count > 0) each(--count);
+                             }};
+  const auto serial = execute(transactions), parts = execute(transactions, &parallel);
   ASSERT_TRUE(serial && parts);
   EXPECT_EQ(serial->header, parts->header);
   const BlockContext where = context();

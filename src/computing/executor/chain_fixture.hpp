@@ -44,10 +44,11 @@ struct Chain {
     return {.kind = TransactionKind::native, .hash = U256(++tx_count).to_be(), .sender = from, .to = to,
             .input = std::move(input)};
   }
-  Result<ExecutedBlock> execute(const std::vector<Transaction>& transactions, Spreading* spreading = nullptr) const {
+  Result<ExecutedBlock> execute(const std::vector<Transaction>& transactions,
+                                ParallelExecution* parallel = nullptr) const {
     std::vector<const Transaction*> list;
     for (const Transaction& tx : transactions) list.push_back(&tx);
-    return execute_block(context(), list, state, spreading);
+    return execute_block(context(), list, state, parallel);
   }
   ExecutedBlock append(const std::vector<Transaction>& transactions) {
     auto block = execute(transactions);

@@ -11,10 +11,11 @@ namespace hanse::executor {
 
 // With three threads as with one. Answers how many parts ran.
 inline std::size_t parts_as_in_order(const Chain& chain, const std::vector<Transaction>& transactions) {
-  Spreading spreading{.threads = 3, .for_each = [](std::size_t count, const std::function<void(std::size_t)>& each) {
-                        while (count > 0) each(--count);
-                      }};
-  const auto serial = chain.execute(transactions), parts = chain.execute(transactions, &spreading);
+  ParallelExecution parallel{.threads = 3,
+                             .for_each = [](std::size_t count, const std::function<void(std::size_t)>& each) {
+                               while (count > 0) each(--count);
+                             }};
+  const auto serial = chain.execute(transactions), parts = chain.execute(transactions, &parallel);
   CHECK(serial && parts);
   EXPECT_EQ(serial->receipts, parts->receipts);
   EXPECT_EQ(*serial->diff, *parts->diff);

@@ -211,9 +211,11 @@ TEST_F(Configuration, PartsOfABlockGiveWhatOrderGives) {
   for (const Address& through : {kSystemConfig, kContract}) {
     for (Transaction& tx : transactions)
       if (!tx.input.empty()) tx.to = through;
-    Spreading spreading{.threads = 4, .few = 1};
-    spreading.for_each = [](std::size_t count, const auto& each) { for (std::size_t i = count; i-- > 0;) each(i); };
-    const auto in_order = execute(transactions), in_parts = execute(transactions, &spreading);
+    ParallelExecution parallel{.threads = 4, .few_transactions = 1};
+    parallel.for_each = [](std::size_t count, const auto& each) {
+      for (std::size_t i = count; i-- > 0;) each(i);
+    };
+    const auto in_order = execute(transactions), in_parts = execute(transactions, &parallel);
     EXPECT_EQ(in_order->next_config->tx_count_limit, 51u);
     EXPECT_EQ(in_parts->header_hash, in_order->header_hash);
     EXPECT_EQ(in_parts->next_config, in_order->next_config);

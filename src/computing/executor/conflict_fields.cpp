@@ -22,8 +22,8 @@ std::uint64_t number_in(simdjson::simdjson_result<element> item) {
   return std::move(item).get(number) == simdjson::SUCCESS ? number : 0;
 }
 
-void mix(Meeting& meeting, BytesView bytes) {
-  for (std::size_t i = 0; i < bytes.size(); ++i) meeting.bytes[i % meeting.bytes.size()] ^= bytes[i];
+void mix(ConflictKey& key, BytesView bytes) {
+  for (std::size_t i = 0; i < bytes.size(); ++i) key.bytes[i % key.bytes.size()] ^= bytes[i];
 }
 
 }  // namespace
@@ -56,9 +56,9 @@ ConflictFields::Functions ConflictFields::parse(Suite suite, BytesView abi) {
 
 // The contract, the field's slot and what tells one thing in it from another. A parameter of dynamic length is known by its
 // offset, so that all calls meet in it.
-std::optional<Meeting> ConflictFields::meeting(const Field& field, const Transaction& call) {
+std::optional<ConflictKey> ConflictFields::key_of(const Field& field, const Transaction& call) {
   if (field.kind == Kind::none) return std::nullopt;
-  Meeting place = *call.to;
+  ConflictKey place = *call.to;
   for (int i = 0; i < 8; ++i) place.bytes[12 + i] ^= static_cast<std::uint8_t>((field.slot + 1) >> 8 * i);   // where small words leave room
   const std::uint64_t first = field.value.empty() ? 0 : field.value[0];
   if (field.kind == Kind::env && (first == kCaller || first == kOrigin)) mix(place, U256::from_be(call.sender).to_be());
@@ -69,7 +69,8 @@ std::optional<Meeting> ConflictFields::meeting(const Field& field, const Transac
   return place;
 }
 
-std::optional<std::vector<Meeting>> ConflictFields::of(Suite suite, const Transaction& call, const state::StateReader& state) {
+std::optional<std::vector<ConflictKey>> ConflictFields::of(Suite suite, const Transaction& call,
+                                                           const state::StateReader& state) {
   if (!call.to || call.input.size() < kSelector) return std::nullopt;
   auto known = contracts_.find(*call.to);
   if (known == contracts_.end()) {
@@ -84,9 +85,9 @@ std::optional<std::vector<Meeting>> ConflictFields::of(Suite suite, const Transa
   }
   const auto function = known->second.find(read_be<std::uint32_t>(call.input.data()));
   if (function == known->second.end()) return std::nullopt;
-  std::vector<Meeting> places;
+  std::vector<ConflictKey> places;
   for (const Field& field : function->second)
-    if (const auto place = meeting(field, call)) places.push_back(*place);
+    if (const auto place = key_of(field, call)) places.push_back(*place);
   return places;
 }
 

@@ -15,13 +15,13 @@
 namespace hanse::executor {
 
 // Something that calls share. Two with the same bytes are one thing.
-using Meeting = Address;
+using ConflictKey = Address;
 
 class ConflictFields {
  public:
   // Where this call meets others; none: its contract declares nothing about that function.
   // The ABI is read from `state` once, since a deployed contract keeps it.
-  std::optional<std::vector<Meeting>> of(Suite suite, const Transaction& call, const state::StateReader& state);
+  std::optional<std::vector<ConflictKey>> of(Suite suite, const Transaction& call, const state::StateReader& state);
 
  private:
   enum class Kind : std::uint8_t { all, len, env, params, constant, none };   // as the JSON numbers them
@@ -33,7 +33,7 @@ class ConflictFields {
   using Functions = std::map<std::uint32_t, std::vector<Field>>;   // by selector
 
   static Functions parse(Suite suite, BytesView abi);
-  static std::optional<Meeting> meeting(const Field& field, const Transaction& call);
+  static std::optional<ConflictKey> key_of(const Field& field, const Transaction& call);
 
   std::unordered_map<Address, Functions> contracts_;
   std::size_t held_ = 0;                 // contracts, functions and fields

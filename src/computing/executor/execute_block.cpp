@@ -42,9 +42,9 @@ Hash root_of_receipts(Suite suite, std::span<const Receipt> receipts) {
 }
 
 // The jobs, at once where there are threads for `count` transactions.
-void do_all(Spreading* spreading, std::size_t count, std::initializer_list<std::function<void()>> jobs) {
+void do_all(ParallelExecution* parallel, std::size_t count, std::initializer_list<std::function<void()>> jobs) {
   const auto do_one = [&](std::size_t i) { jobs.begin()[i](); };
-  if (spreading != nullptr && spreading->pays_off(count)) return spreading->for_each(jobs.size(), do_one);
+  if (parallel != nullptr && parallel->pays_off(count)) return parallel->for_each(jobs.size(), do_one);
   for (std::size_t i = 0; i < jobs.size(); ++i) do_one(i);
 }
 
@@ -59,11 +59,11 @@ void read_ahead(state::Journal& journal, std::span<const Transaction* const> tra
 }
 
 void add_roots(const BlockContext& context, std::span<const Transaction* const> run, state::StateDiff diff,
-               Spreading* spreading, ExecutedBlock& block) {
+               ParallelExecution* parallel, ExecutedBlock& block) {
   block.diff = std::make_shared<const state::StateDiff>(std::move(diff));
   place_receipts(context.head.number, block);
   const Suite suite = context.config->suite;
-  do_all(spreading, block.receipts.size(),
+  do_all(parallel, block.receipts.size(),
          {[&] { block.header.state_root = state::write_set_root(suite, *block.diff); },
           [&] { block.header.receipts_root = root_of_receipts(suite, block.receipts); },
           [&] { block.header.transactions_root = root_of_transactions(suite, run); }});
@@ -94,7 +94,7 @@ class Room {
 // Runs transactions in order until one would bring the block above a limit; that one is undone and ends the block.
 // The first runs whatever it takes, or it could never run.
 Result<void> run_in_order(const BlockContext& context, std::span<const Transaction* const> transactions,
-                          const state::StateReader& parent, Spreading* spreading, ExecutedBlock& block) {
+                          const state::StateReader& parent, ParallelExecution* parallel, ExecutedBlock& block) {
   Workspace workspace(context, parent);
   begin_block(context, workspace.journal);
   read_ahead(workspace.journal, transactions);
@@ -110,7 +110,7 @@ Result<void> run_in_order(const BlockContext& context, std::span<const Transacti
   }
   auto diff = workspace.journal.diff();
   if (!diff) return pass(diff);
-  add_roots(context, transactions.first(block.receipts.size()), std::move(*diff), spreading, block);
+  add_roots(context, transactions.first(block.receipts.size()), std::move(*diff), parallel, block);
   return {};
 }
 
@@ -156,22 +156,22 @@ state::StateDiff joined(std::span<Part> parts) {
 // Parts of the block at once. Where none changed what another one met, and all of it fits, that is what serial order gives;
 // where not, false: nothing of it is used. An error of a part counts: it ran upon a true state.
 Result<bool> run_in_parts(const BlockContext& context, std::span<const Transaction* const> transactions,
-                          const state::StateReader& parent, Spreading& spreading, ExecutedBlock& block) {
+                          const state::StateReader& parent, ParallelExecution& parallel, ExecutedBlock& block) {
   const BlockNumber number = context.head.number;
-  if (!spreading.pays_off(transactions.size()) || !spreading.contention.pays_off(number)) return false;
+  if (!parallel.pays_off(transactions.size()) || !parallel.contention.pays_off(number)) return false;
   const Suite suite = context.config->suite;
   // A part takes an EVM and a journal of its own, and is compared with every other one.
   const std::size_t parts_max =
-      std::clamp<std::size_t>(transactions.size() / (spreading.few + 1), 2, spreading.threads);
-  const auto places = partition(transactions, parts_max, spreading.contention, number, [&](const Transaction& call) {
-    auto rows = precompiled::meetings(suite, call);
-    return rows ? rows : spreading.conflict_fields.of(suite, call, parent);
+      std::clamp<std::size_t>(transactions.size() / (parallel.few_transactions + 1), 2, parallel.threads);
+  const auto places = partition(transactions, parts_max, parallel.contention, number, [&](const Transaction& call) {
+    auto rows = precompiled::conflict_keys(suite, call);
+    return rows ? rows : parallel.conflict_fields.of(suite, call, parent);
   });
   if (places.empty()) return false;
   std::vector<Part> parts(places.size() + 1);  // the last one begins the block
   Room room(*context.config);
   block.receipts.resize(transactions.size());
-  spreading.for_each(parts.size() + 1, [&](std::size_t i) {
+  parallel.for_each(parts.size() + 1, [&](std::size_t i) {
     if (i == parts.size()) {
       block.header.transactions_root = root_of_transactions(suite, transactions);
       return;
@@ -181,42 +181,42 @@ Result<bool> run_in_parts(const BlockContext& context, std::span<const Transacti
   });
   for (const Part& part : parts)
     if (!part.diff) return std::unexpected(part.diff.error());
-  const auto guessed_wrong = [&](std::optional<Address> met_in) {
-    spreading.contention.guessed_wrong(number, met_in);
+  const auto mispredicted = [&](std::optional<Address> met_in) {
+    parallel.contention.mispredicted(number, met_in);
     block = {};
     return false;
   };
-  if (room.is_exceeded()) return guessed_wrong({});
+  if (room.is_exceeded()) return mispredicted({});
   // They are joined while another thread finds out whether they may be. Leaves of the roots are hashed here and not
   // within the parts, which would take as much longer as joining would take less.
   std::optional<Address> met_in;
-  do_all(&spreading, transactions.size(), {
-    [&] {
-      block.diff = std::make_shared<const state::StateDiff>(joined(parts));
-      block.header.state_root = state::write_set_root(suite, *block.diff);
-    },
-    [&] {
-      place_receipts(number, block);
-      block.header.receipts_root = root_of_receipts(suite, block.receipts);
-    },
-    [&] {
-      met_in = shared_change(parts);
-      for (Part& part : parts) part.workspace.reset();
-    }});
+  do_all(&parallel, transactions.size(),
+         {[&] {
+            block.diff = std::make_shared<const state::StateDiff>(joined(parts));
+            block.header.state_root = state::write_set_root(suite, *block.diff);
+          },
+          [&] {
+            place_receipts(number, block);
+            block.header.receipts_root = root_of_receipts(suite, block.receipts);
+          },
+          [&] {
+            met_in = shared_change(parts);
+            for (Part& part : parts) part.workspace.reset();
+          }});
   block.parts = places.size();
-  if (met_in) return guessed_wrong(met_in);
-  spreading.contention.guessed_right();
+  if (met_in) return mispredicted(met_in);
+  parallel.contention.predicted();
   return true;
 }
 
-Result<void> run(const BlockContext& context, std::span<const Transaction* const> transactions, const state::StateReader& parent,
-                 Spreading* spreading, ExecutedBlock& block) {
-  if (spreading != nullptr && context.tracer == nullptr) {
-    const auto done = run_in_parts(context, transactions, parent, *spreading, block);
+Result<void> run(const BlockContext& context, std::span<const Transaction* const> transactions,
+                 const state::StateReader& parent, ParallelExecution* parallel, ExecutedBlock& block) {
+  if (parallel != nullptr && context.tracer == nullptr) {
+    const auto done = run_in_parts(context, transactions, parent, *parallel, block);
     if (!done) return pass(done);
     if (*done) return {};
   }
-  return run_in_order(context, transactions, parent, spreading, block);
+  return run_in_order(context, transactions, parent, parallel, block);
 }
 
 HeaderExtra header_extra(const BlockContext& context, const GroupConfig& next, std::size_t run_count,
@@ -257,9 +257,9 @@ void complete_block(const BlockContext& context, std::span<const Transaction* co
 }
 
 Result<ExecutedBlock> execute_block(const BlockContext& context, std::span<const Transaction* const> transactions,
-                                    const state::StateReader& parent, Spreading* spreading) {
+                                    const state::StateReader& parent, ParallelExecution* parallel) {
   ExecutedBlock block;
-  if (const auto ran = run(context, transactions, parent, spreading, block); !ran) return pass(ran);
+  if (const auto ran = run(context, transactions, parent, parallel, block); !ran) return pass(ran);
   block.run.resize(block.receipts.size());
   std::iota(block.run.begin(), block.run.end(), 0u);
   block.next_config = precompiled::next_config(*context.config, *block.diff);

@@ -36,14 +36,14 @@ struct BlockContext {
 };
 
 // The threads that a block may be spread over, and what earlier blocks taught about that.
-struct Spreading {
+struct ParallelExecution {
   std::size_t threads = 1;
-  std::size_t few = 0;                          // so many transactions are not worth it
+  std::size_t few_transactions = 0;  // so many transactions are not worth it
   std::function<void(std::size_t, const std::function<void(std::size_t)>&)> for_each;   // each(i), i < count, in any order
   Contention contention;
   ConflictFields conflict_fields;
 
-  bool pays_off(std::size_t count) const { return threads > 1 && count > few; }
+  bool pays_off(std::size_t count) const { return threads > 1 && count > few_transactions; }
 };
 
 struct ExecutedBlock {
@@ -56,11 +56,11 @@ struct ExecutedBlock {
   std::size_t parts = 1;                        // that ran beside each other; no part of the result
 };
 
-// `transactions` are those of the payload, in order; null `spreading`: one thread. Stops deterministically at
-// block_gas_limit, and before its receipts get too long (the first always runs); state-dependent failures are receipts. An
-// Error is this node's own trouble (disk), never a verdict on the block.
+// `transactions` are those of the payload, in order; null `parallel`: one thread. Stops deterministically at
+// block_gas_limit, and before its receipts get too long (the first always runs); state-dependent failures are receipts.
+// An Error is this node's own trouble (disk), never a verdict on the block.
 Result<ExecutedBlock> execute_block(const BlockContext& context, std::span<const Transaction* const> transactions,
-                                    const state::StateReader& parent, Spreading* spreading = nullptr);
+                                    const state::StateReader& parent, ParallelExecution* parallel = nullptr);
 
 struct CallRequest {
   Address from;

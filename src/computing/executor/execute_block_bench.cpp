@@ -18,14 +18,14 @@ constexpr std::uint32_t kBlockSize = 1000;
 void execute(benchmark::State& run, Chain& chain, const std::vector<Transaction>& transactions) {
   const auto threads = static_cast<std::size_t>(run.range(0));
   tbb::task_arena arena(static_cast<int>(threads));        // as a node has it
-  Spreading spreading{.threads = threads};
-  spreading.for_each = [&arena](std::size_t count, const auto& each) {
+  ParallelExecution parallel{.threads = threads};
+  parallel.for_each = [&arena](std::size_t count, const auto& each) {
     arena.execute([&] { tbb::parallel_for(std::size_t{0}, count, each, tbb::simple_partitioner()); });
   };
   std::size_t blocks_in_parts = 0;
   for (auto _ : run) {
     ++chain.number;                               // as blocks follow one another, for what is learnt from them
-    auto block = chain.execute(transactions, &spreading);
+    auto block = chain.execute(transactions, &parallel);
     CHECK(block && block->receipts.size() == transactions.size() && block->receipts.back().status == 0);
     blocks_in_parts += block->parts > 1;
     benchmark::DoNotOptimize(block);

@@ -70,10 +70,10 @@ TEST_F(Governance, VotesAmongOtherTransactionsCountAlikeOnManyThreads) {
   transactions[250] = vote(kBen, 1);
   transactions[350] = vote(kCarl, 1);
   const auto serial = execute(transactions);
-  Spreading spreading{.threads = 4, .for_each = [](std::size_t count, const auto& each) {
-                        for (std::size_t i = count; i-- > 0;) each(i);
-                      }};
-  const auto spread = execute(transactions, &spreading);
+  ParallelExecution parallel{.threads = 4, .for_each = [](std::size_t count, const auto& each) {
+                               for (std::size_t i = count; i-- > 0;) each(i);
+                             }};
+  const auto spread = execute(transactions, &parallel);
   ASSERT_TRUE(serial && spread);
   EXPECT_GT(spread->parts, 1u);
   EXPECT_EQ(serial->header_hash, spread->header_hash);
@@ -89,10 +89,10 @@ TEST_F(Governance, ASuspensionEndsAlikeOnManyThreads) {
   std::vector<Transaction> transactions;
   transactions.reserve(400);
   for (std::uint32_t i = 0; i < 400; ++i) transactions.push_back(native(address(100 + i), address(1000 + i)));
-  Spreading spreading{.threads = 4, .for_each = [](std::size_t count, const auto& each) {
-                        for (std::size_t i = count; i-- > 0;) each(i);
-                      }};
-  const auto serial = execute(transactions), spread = execute(transactions, &spreading);
+  ParallelExecution parallel{.threads = 4, .for_each = [](std::size_t count, const auto& each) {
+                               for (std::size_t i = count; i-- > 0;) each(i);
+                             }};
+  const auto serial = execute(transactions), spread = execute(transactions, &parallel);
   ASSERT_TRUE(serial && spread && serial->next_config);
   EXPECT_GT(spread->parts, 1u);
   EXPECT_EQ(serial->header_hash, spread->header_hash);

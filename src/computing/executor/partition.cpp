@@ -12,7 +12,7 @@ namespace {
 
 constexpr BlockNumber kRememberedBlocks = 1024;
 constexpr std::size_t kRememberedMax = 4096;      // contracts
-constexpr int kWrongMax = 10;                     // 2^10 blocks without a guess at most
+constexpr int kMispredictionsMax = 10;            // 2^10 blocks without a guess at most
 constexpr std::size_t kSelector = 4, kWord = 32, kWordsRead = 4;
 
 // Sets of parties that appear together in some transaction.
@@ -51,14 +51,14 @@ std::optional<Address> named_in(BytesView word) {
 
 std::uint32_t parties_of(const Transaction& tx, Parties& parties, const Contention& contention, BlockNumber number, const Declared& declared) {
   if (!tx.to) return parties.of(tx.sender);
-  const auto meetings = declared(tx);
+  const auto conflict_keys = declared(tx);
   // It has no nonce that its sender's others wait for: programs send all that they have with one key.
-  const bool is_apart = meetings && tx.kind == TransactionKind::native && tx.value.is_zero();
+  const bool is_apart = conflict_keys && tx.kind == TransactionKind::native && tx.value.is_zero();
   const std::uint32_t party = parties.of(is_apart ? Address::of(BytesView(tx.hash).last(Address::kSize)) : tx.sender);
-  if (tx.input.empty() || !tx.value.is_zero() || contention.meets_in(*tx.to, number))
+  if (tx.input.empty() || !tx.value.is_zero() || contention.is_contended(*tx.to, number))
     parties.join(party, parties.of(*tx.to));
-  if (meetings) {
-    for (const Meeting& meeting : *meetings) parties.join(party, parties.of(meeting));
+  if (conflict_keys) {
+    for (const ConflictKey& key : *conflict_keys) parties.join(party, parties.of(key));
     return party;
   }
   for (std::size_t word = 0; word < kWordsRead && kSelector + (word + 1) * kWord <= tx.input.size(); ++word)
@@ -69,17 +69,17 @@ std::uint32_t parties_of(const Transaction& tx, Parties& parties, const Contenti
 
 }  // namespace
 
-bool Contention::meets_in(const Address& contract, BlockNumber number) const {
-  if (meets_in_.empty()) return false;
-  const auto known = meets_in_.find(contract);
-  return known != meets_in_.end() && number < known->second;
+bool Contention::is_contended(const Address& contract, BlockNumber number) const {
+  if (contended_until_.empty()) return false;
+  const auto known = contended_until_.find(contract);
+  return known != contended_until_.end() && number < known->second;
 }
 
-void Contention::guessed_wrong(BlockNumber number, std::optional<Address> met_in) {
-  std::erase_if(meets_in_, [&](const auto& one) { return one.second <= number; });
-  if (met_in && meets_in_.size() < kRememberedMax) meets_in_[*met_in] = number + kRememberedBlocks;
-  again_at_ = number + (BlockNumber{1} << wrong_);
-  wrong_ = std::min(wrong_ + 1, kWrongMax);
+void Contention::mispredicted(BlockNumber number, std::optional<Address> met_in) {
+  std::erase_if(contended_until_, [&](const auto& one) { return one.second <= number; });
+  if (met_in && contended_until_.size() < kRememberedMax) contended_until_[*met_in] = number + kRememberedBlocks;
+  again_at_ = number + (BlockNumber{1} << mispredictions_);
+  mispredictions_ = std::min(mispredictions_ + 1, kMispredictionsMax);
 }
 
 std::vector<std::vector<std::uint32_t>> partition(std::span<const Transaction* const> transactions, std::size_t parts_max,

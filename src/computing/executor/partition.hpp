@@ -19,21 +19,23 @@ namespace hanse::executor {
 class Contention {
  public:
   bool pays_off(BlockNumber number) const { return number >= again_at_; }
-  bool meets_in(const Address& contract, BlockNumber number) const;
+  bool is_contended(const Address& contract, BlockNumber number) const;
   // The parts of this block touched one thing, of that account, or went beyond the block's limits.
-  void guessed_wrong(BlockNumber number, std::optional<Address> met_in);
-  void guessed_right() { if (wrong_ > 0) --wrong_; }
+  void mispredicted(BlockNumber number, std::optional<Address> met_in);
+  void predicted() {
+    if (mispredictions_ > 0) --mispredictions_;
+  }
 
  private:
-  std::unordered_map<Address, BlockNumber> meets_in_;   // until that block
+  std::unordered_map<Address, BlockNumber> contended_until_;  // until that block
   BlockNumber again_at_ = 0;
-  int wrong_ = 0;
+  int mispredictions_ = 0;
 };
 
 // Places in the block, rising within each part; at most `parts_max`, of about the same size. Transactions that name one
 // party stand in one part: who receives value, and where a call's contract declares that calls meet, or else the sender
 // and who is named in its first words. Empty when two parts would not be much quicker than one.
-using Declared = std::function<std::optional<std::vector<Meeting>>(const Transaction& call)>;
+using Declared = std::function<std::optional<std::vector<ConflictKey>>(const Transaction& call)>;
 std::vector<std::vector<std::uint32_t>> partition(std::span<const Transaction* const> transactions, std::size_t parts_max,
                                                   const Contention& contention, BlockNumber number, const Declared& declared);
 

@@ -56,7 +56,7 @@ TEST(Partition, AContractWhereCallsMetIsOneParty) {
   Contention contention;
   const std::vector<Transaction> calls{chain.web3(address(1), address(9), 0, Bytes(4)), chain.web3(address(2), address(9), 0, Bytes(4))};
   EXPECT_EQ(parts_of(calls, 2, contention, 7).size(), 2u);
-  contention.guessed_wrong(7, address(9));
+  contention.mispredicted(7, address(9));
   EXPECT_TRUE(parts_of(calls, 2, contention, 8).empty());
   EXPECT_EQ(parts_of(calls, 2, contention, 7 + 1024).size(), 2u);
 }
@@ -65,7 +65,7 @@ TEST(Contention, GuessesRarelyWhereGuessesAreWrong) {
   Contention contention;
   int guesses = 0;
   for (BlockNumber number = 1; number <= 2000; ++number)
-    if (contention.pays_off(number)) contention.guessed_wrong(number, std::nullopt), ++guesses;
+    if (contention.pays_off(number)) contention.mispredicted(number, std::nullopt), ++guesses;
   EXPECT_LE(guesses, 12);
   EXPECT_GE(guesses, 10);
 }
@@ -128,14 +128,14 @@ TEST(ExecuteInParts, IsBitEqualToSerialOrder) {
     Town town(seed);
     if (seed % 7 == 0) town.config.block_gas_limit = 900'000;
     if (seed % 11 == 0) town.config.gas_price = 1;
-    Spreading spreading{.threads = 2 + seed % 3, .for_each = seed % 4 == 0 ? on_threads : backwards};
+    ParallelExecution parallel{.threads = 2 + seed % 3, .for_each = seed % 4 == 0 ? on_threads : backwards};
     for (int round = 0; round < 3; ++round) {
       std::vector<Transaction> transactions;
       const auto kinds = town.prng.between(0, 2);   // a town of transfers only, or of everything
       for (std::uint64_t i = town.prng.between(1, 60); i > 0; --i)
         transactions.push_back(kinds == 0 ? town.web3(town.anybody(), town.anybody(), 0, {}, 1) : town.any());
-      if (!parts_of(transactions, spreading.threads).empty()) {
-        Spreading once = spreading;
+      if (!parts_of(transactions, parallel.threads).empty()) {
+        ParallelExecution once = parallel;
         once.contention = {};
         const auto serial = town.execute(transactions);
         const auto parts = town.execute(transactions, &once);
@@ -171,8 +171,8 @@ TEST(ExecuteInParts, AnAbiSaysWhereCallsMeet) {
       append(input, U256(i % 9).to_be());
       calls.push_back(chain.web3(address(10 + i), counters, 0, input));
     }
-    Spreading spreading{.threads = 2, .for_each = backwards};
-    const auto block = chain.execute(calls, &spreading);
+    ParallelExecution parallel{.threads = 2, .for_each = backwards};
+    const auto block = chain.execute(calls, &parallel);
     CHECK(block.has_value() && block->receipts.back().status == 0);
     return block->parts;
   };
@@ -195,11 +195,11 @@ TEST(ExecuteInParts, AnAbiSaysThatCallsMeetInTheirSender) {
     gifts.push_back(chain.native(address(1), token, token::transfer(address(i), 5)));
     payments.push_back(chain.native(address(i), token, token::transfer(address(i ^ 1), 1)));
   }
-  Spreading spreading{.threads = 2, .for_each = backwards};
-  EXPECT_EQ(chain.execute(gifts, &spreading)->parts, 1u);
+  ParallelExecution parallel{.threads = 2, .for_each = backwards};
+  EXPECT_EQ(chain.execute(gifts, &parallel)->parts, 1u);
   chain.append(gifts);
-  spreading.contention = {};
-  EXPECT_EQ(chain.execute(payments, &spreading)->parts, 2u);
+  parallel.contention = {};
+  EXPECT_EQ(chain.execute(payments, &parallel)->parts, 2u);
 }
 
 // Calls of one contract by people who have nothing else in common.
@@ -219,13 +219,13 @@ struct Crowd : Chain {
 
 TEST(ExecuteInParts, ABlockEndsBeforeItsReceiptsGetTooLong) {
   Crowd crowd(Assembly().push(4u << 20).push(0).op({RETURN}), 40'000'000);
-  Spreading spreading{.threads = 2, .for_each = on_threads};
-  const auto serial = crowd.execute(crowd.calls), parts = crowd.execute(crowd.calls, &spreading);
+  ParallelExecution parallel{.threads = 2, .for_each = on_threads};
+  const auto serial = crowd.execute(crowd.calls), parts = crowd.execute(crowd.calls, &parallel);
   ASSERT_TRUE(serial && parts);
   EXPECT_EQ(serial->run.size(), 8u);              // of 4 MiB each
   EXPECT_EQ(serial->header, parts->header);
   const std::vector<Transaction> first(crowd.calls.begin(), crowd.calls.begin() + 8);
-  Spreading again{.threads = 2, .for_each = on_threads};
+  ParallelExecution again{.threads = 2, .for_each = on_threads};
   EXPECT_EQ(crowd.execute(first, &again)->parts, 2u);
 }
 
@@ -244,8 +244,8 @@ TEST(ExecuteInParts, PartsStopWhereTheBlockHasNoRoom) {
   std::vector<const Transaction*> list;
   for (const Transaction& call : crowd.calls) list.push_back(&call);
   const Counted counted(crowd.state);
-  Spreading spreading{.threads = 2, .for_each = backwards};
-  EXPECT_EQ(execute_block(crowd.context(), list, counted, &spreading)->run.size(), 2u);
+  ParallelExecution parallel{.threads = 2, .for_each = backwards};
+  EXPECT_EQ(execute_block(crowd.context(), list, counted, &parallel)->run.size(), 2u);
   EXPECT_EQ(counted.reads, 3 + 1 + 3);  // one part, the other, then in order
 }
 
@@ -254,8 +254,8 @@ TEST(ExecuteInParts, AReadErrorIsAnErrorAndNoBlock) {
   std::vector<Transaction> transactions;
   for (std::uint32_t i = 0; i < 20; ++i) transactions.push_back(town.web3(address(2 * i), address(2 * i + 1), 0, {}, 1));
   town.state.broken = Error{Code::io, "disk"};
-  Spreading spreading{.threads = 2, .for_each = on_threads};
-  const auto block = town.execute(transactions, &spreading);
+  ParallelExecution parallel{.threads = 2, .for_each = on_threads};
+  const auto block = town.execute(transactions, &parallel);
   ASSERT_FALSE(block);
   EXPECT_EQ(block.error().code, Code::io);
 }

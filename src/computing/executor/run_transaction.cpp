@@ -128,7 +128,8 @@ void refuse_unread(vm::Evm& evm, const GroupConfig& config, const vm::Message& m
   if (!may_be_unread || !config.features.has(Feature::call_address_error)) return;
   const auto* called = evm.route_of(*message.to) == vm::Route::evm ? evm.journal().peek_account(*message.to) : nullptr;
   if (called == nullptr || called->is_precompile || !called->code_hash.is_zero()) return;
-  CHECK(evm.journal().transfer(*message.to, message.from, message.value) == state::Move::done);  // it has just come
+  CHECK(evm.journal().transfer(*message.to, message.from, message.value) ==
+        state::TransferResult::done);  // it has just come
   outcome.ending = vm::Ending::reverted;
   outcome.reason = vm::Reason::unread;
   outcome.output = abi::error("Call address error.");

@@ -83,9 +83,9 @@ Result<bool> Call::create(const Address& address, std::string_view code) {
   if (const auto may = may_change(); !may) return pass(may);
   if (const auto paid = charge(kCreateGas + gas_beyond(code.size(), kWriteByteGas)); !paid) return pass(paid);
   state::Journal::Checkpoint before;
-  const state::Move move = journal_.create(callee.to, address, {}, before);
+  const state::TransferResult move = journal_.create(callee.to, address, {}, before);
   if (journal_.error()) return std::unexpected(*journal_.error());
-  if (move != state::Move::done) return false;
+  if (move != state::TransferResult::done) return false;
   journal_.set_code(address, as_bytes(code), vm::analyse_code(as_bytes(code)));
   if (is_governed(config)) record_contract(journal_, address, origin);
   return true;

@@ -103,7 +103,7 @@ struct Contract {
   Address address;
   std::span<const Function> functions;
   Feature feature = Feature::precompiled;  // of the groups that have it
-  std::optional<Address> meeting = {};     // where all its calls meet, whatever they name
+  std::optional<Address> conflict_key = {};  // where all its calls meet, whatever they name
 };
 
 // The first four bytes of a call of the function.

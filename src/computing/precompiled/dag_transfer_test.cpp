@@ -72,7 +72,7 @@ TEST_P(DagTransfer, CallsThatNameOneUserMeet) {
   const auto met = [&](std::string_view signature, std::initializer_list<abi::Value> arguments) {
     tx.to = kDagTransfer;
     tx.input = call_of(suite, signature, arguments);
-    return *meetings(suite, tx);
+    return *conflict_keys(suite, tx);
   };
   const auto one = met(kTransfer, {"ann", "bob", U256(1)}), other = met(kSave, {"bob", U256(1)});
   ASSERT_EQ(one.size(), 2u);
@@ -80,7 +80,7 @@ TEST_P(DagTransfer, CallsThatNameOneUserMeet) {
   EXPECT_NE(one[0], one[1]);
   EXPECT_TRUE(met("userGone(string)", {"ann"}).empty());
   tx.to = built_in(1);
-  EXPECT_FALSE(meetings(suite, tx));
+  EXPECT_FALSE(conflict_keys(suite, tx));
 }
 
 INSTANTIATE_TEST_SUITE_P(Both, DagTransfer, testing::Values(Suite::standard, Suite::sm));

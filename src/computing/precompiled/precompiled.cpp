@@ -18,7 +18,7 @@ constexpr std::size_t kSelector = 4;
 
 struct BuiltIn {
   Feature feature;
-  std::optional<Address> meeting;
+  std::optional<Address> conflict_key;
   std::map<std::uint32_t, Function> functions;  // by selector
 
   const Function* find(BytesView input) const {
@@ -39,7 +39,8 @@ BuiltIns all(Suite suite) {
        {system_config(), tables(), table_manager(), consensus(), contract_auth(), key_value_tables(), crypto_tools(),
         dag_transfer(), file_system(), cast_tools(), sharding(), balance(), account_manager(), committee_manager(),
         committee_info(), proposal_manager(), cpu_heavy(), small_bank(), sealers_acts()}) {
-    BuiltIn& one = contracts.emplace(contract.address, BuiltIn{contract.feature, contract.meeting, {}}).first->second;
+    BuiltIn& one =
+        contracts.emplace(contract.address, BuiltIn{contract.feature, contract.conflict_key, {}}).first->second;
     for (const Function& function : contract.functions)
       one.functions.emplace(selector_of(suite, function.signature), function);
   }
@@ -110,12 +111,12 @@ vm::Contracts contracts(const GroupConfig& config) {
   return contracts;
 }
 
-std::optional<std::vector<Address>> meetings(Suite suite, const Transaction& call) {
+std::optional<std::vector<Address>> conflict_keys(Suite suite, const Transaction& call) {
   const BuiltIn* contract = call.to ? contract_at(contracts_of(suite), *call.to) : nullptr;
   if (contract == nullptr) return std::nullopt;
   std::vector<Address> met;
   if (is_table(*call.to)) met.push_back(*call.to);
-  if (contract->meeting) met.push_back(*contract->meeting);
+  if (contract->conflict_key) met.push_back(*contract->conflict_key);
   const Function* function = contract->find(call.input);
   if (function == nullptr) return met;
   abi::Reader arguments(BytesView(call.input).subspan(kSelector));

@@ -18,7 +18,7 @@ vm::Contracts contracts(const GroupConfig& config);
 
 // Where calls of a built-in contract meet, besides in their sender: tables, whole contracts, and addresses that stand for
 // rows, by the end of their names. Two rows may have one, which only keeps their calls from running beside each other. None: it is no such call.
-std::optional<std::vector<Address>> meetings(Suite suite, const Transaction& call);
+std::optional<std::vector<Address>> conflict_keys(Suite suite, const Transaction& call);
 
 // Before the first transaction of a block: sealers whose suspension ends with it seal again from the next one on.
 void end_suspensions(const GroupConfig& config, BlockNumber number, state::Journal& journal);

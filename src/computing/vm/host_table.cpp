@@ -13,8 +13,10 @@ using state::Load;
 
 static_assert(int(Load::warm) == BRIDGE_WARM && int(Load::cold) == BRIDGE_COLD && int(Load::skipped) == BRIDGE_SKIPPED &&
               int(Load::fault) == BRIDGE_FAULT);
-static_assert(int(state::Move::done) == BRIDGE_MOVED && int(state::Move::out_of_funds) == BRIDGE_OUT_OF_FUNDS &&
-              int(state::Move::overflow) == BRIDGE_OVERFLOW && int(state::Move::collision) == BRIDGE_COLLISION);
+static_assert(int(state::TransferResult::done) == BRIDGE_MOVED &&
+              int(state::TransferResult::out_of_funds) == BRIDGE_OUT_OF_FUNDS &&
+              int(state::TransferResult::overflow) == BRIDGE_OVERFLOW &&
+              int(state::TransferResult::collision) == BRIDGE_COLLISION);
 
 constexpr std::uint8_t kCreate = 0xf0, kCreate2 = 0xf5, kSelfDestruct = 0xff;
 
@@ -193,7 +195,8 @@ const bridge_host& HostTable::callbacks() {
                    std::uint64_t* mark) -> std::int32_t {
         Evm& evm = *static_cast<Evm*>(host);
         const auto move = evm.journal_.create(address_at(caller), address_at(created), word_at(value), *mark);
-        if (move == state::Move::done && evm.contracts_.created) evm.contracts_.created(address_at(created), evm);
+        if (move == state::TransferResult::done && evm.contracts_.created)
+          evm.contracts_.created(address_at(created), evm);
         return static_cast<std::int32_t>(move);
       },
       .set_balance = set_balance,

@@ -102,8 +102,8 @@ ExecutionSummary summary_of(const ExecutedProposal& executed) {
 Execution::Execution(Runtime& runtime, std::function<void(ExecutedPtr)> done, Log log)
     : done_(std::move(done)), log_(std::move(log)), rows_jobs_(runtime.jobs()), jobs_(kJobsMax) {
   const auto [threads, few] = runtime.worker_limits();
-  spreading_ = {.threads = threads, .few = few};
-  spreading_.for_each = [&runtime](std::size_t count, const auto& each) { runtime.at_once(count, each); };
+  parallel_ = {.threads = threads, .few_transactions = few};
+  parallel_.for_each = [&runtime](std::size_t count, const auto& each) { runtime.at_once(count, each); };
   jobs_.start(runtime, StrandKind::execution, [this] { return turn(); });
 }
 
@@ -128,7 +128,7 @@ bool Execution::execute(ExecutionJob& job) {
   const auto transactions = plain(job.bodies);
   const auto state = parent_state(job);
   Unread unread;
-  auto block = executor::execute_block(context_of(job, unread), transactions, *state, &spreading_);
+  auto block = executor::execute_block(context_of(job, unread), transactions, *state, &parallel_);
   if (*job.discarded) return true;
   if (unread.error() && !PLANTED(unread_is_zero)) block = std::unexpected(*unread.error());
   if (!block) {
@@ -138,7 +138,8 @@ bool Execution::execute(ExecutionJob& job) {
   const auto executed = std::make_shared<const ExecutedProposal>(ExecutedProposal{
       std::move(job.proposal), job.hash, std::move(job.config), std::move(job.bodies), std::move(*block)});
   done_(executed);
-  if (executed->block.run.size() >= spreading_.few) rows_jobs_->post([executed] { executed->rows->make(*executed); });
+  if (executed->block.run.size() >= parallel_.few_transactions)
+    rows_jobs_->post([executed] { executed->rows->make(*executed); });
   return true;
 }
 

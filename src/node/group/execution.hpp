@@ -59,7 +59,7 @@ class Execution {
 
   std::function<void(ExecutedPtr)> done_;
   Log log_;
-  executor::Spreading spreading_;
+  executor::ParallelExecution parallel_;
   std::unique_ptr<Jobs> rows_jobs_;
   std::deque<ExecutionJob> in_hand_;
   std::atomic<bool> stopping_{false};

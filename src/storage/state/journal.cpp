@@ -331,35 +331,35 @@ void Journal::set_precompiles(std::span<const Address> sorted) {
   for (AccountState& account : accounts_) account.is_precompile = is_precompile(account.address);
 }
 
-Move Journal::transfer(const Address& from, const Address& to, const U256& value) {
+TransferResult Journal::transfer(const Address& from, const Address& to, const U256& value) {
   AccountState* source = find(from);
   AccountState* target = find(to);
-  if (source == nullptr || target == nullptr || source->balance < value) return Move::out_of_funds;
-  if (source == target || value.is_zero()) return Move::done;
+  if (source == nullptr || target == nullptr || source->balance < value) return TransferResult::out_of_funds;
+  if (source == target || value.is_zero()) return TransferResult::done;
   U256 rest = source->balance, sum = target->balance;
   CHECK(subtract_from(rest, value));
-  if (!add_to(sum, value)) return Move::overflow;
+  if (!add_to(sum, value)) return TransferResult::overflow;
   change_balance(*source, rest);
   change_balance(*target, sum);
-  return Move::done;
+  return TransferResult::done;
 }
 
-Move Journal::create(const Address& caller, const Address& created, const U256& value, Checkpoint& before) {
+TransferResult Journal::create(const Address& caller, const Address& created, const U256& value, Checkpoint& before) {
   before = checkpoint();
   AccountState* account = find(created);
-  if (account == nullptr) return Move::out_of_funds;   // the fault is in error_
-  if (account->nonce != 0 || !account->code_hash.is_zero()) return Move::collision;
+  if (account == nullptr) return TransferResult::out_of_funds;  // the fault is in error_
+  if (account->nonce != 0 || !account->code_hash.is_zero()) return TransferResult::collision;
   stamp(Change::created, account->index, account->created_in);
   change_nonce(*account, 1);
-  const Move move = transfer(caller, created, value);
-  if (move != Move::done) revert(before);
+  const TransferResult move = transfer(caller, created, value);
+  if (move != TransferResult::done) revert(before);
   return move;
 }
 
-Journal::Heirloom Journal::self_destruct(const Address& address, const Address& heir_address, bool skip_if_cold,
-                                         bool only_new) {
+Journal::SelfDestructResult Journal::self_destruct(const Address& address, const Address& heir_address,
+                                                   bool skip_if_cold, bool only_new) {
   const AccountState* loaded = nullptr;
-  Heirloom result{.load = load(heir_address, skip_if_cold, false, loaded)};
+  SelfDestructResult result{.load = load(heir_address, skip_if_cold, false, loaded)};
   if (loaded == nullptr) return result;
   AccountState* heir = find(heir_address);
   AccountState* account = find(address);

@@ -31,7 +31,7 @@ constexpr std::size_t kTransientSlotsMax = 500'000;
 inline std::size_t size_of(const LogEntry& log) { return 100 + log.topics.size() * Hash::kSize + log.data.size(); }
 
 enum class Load { warm, cold, skipped, fault };   // skipped: it was cold and the caller would not pay for that
-enum class Move { done, out_of_funds, overflow, collision };
+enum class TransferResult { done, out_of_funds, overflow, collision };
 
 class Journal {
  public:
@@ -55,7 +55,7 @@ class Journal {
       return {balance, nonce, code_hash.is_zero() ? std::nullopt : std::optional(code_hash), is_restricted};
     }
   };
-  struct Heirloom {                          // what self-destruction tells the interpreter
+  struct SelfDestructResult {  // what self-destruction tells the interpreter
     Load load = Load::warm;
     bool had_value = false, heir_exists = false, destroyed_before = false;
   };
@@ -83,10 +83,11 @@ class Journal {
   bool is_too_large(std::size_t output_size) const;
   // `only_new`: erases a contract only in the transaction that made it (EIP-6780). Of an older one the slots that were
   // met go; a chain on which such rules held would have to erase the others as well.
-  Heirloom self_destruct(const Address& address, const Address& heir, bool skip_if_cold, bool only_new = true);
-  Move transfer(const Address& from, const Address& to, const U256& value);
+  SelfDestructResult self_destruct(const Address& address, const Address& heir, bool skip_if_cold,
+                                   bool only_new = true);
+  TransferResult transfer(const Address& from, const Address& to, const U256& value);
   // Makes `created` a contract with `value` from `caller`; `checkpoint` is before that.
-  Move create(const Address& caller, const Address& created, const U256& value, Checkpoint& checkpoint);
+  TransferResult create(const Address& caller, const Address& created, const U256& value, Checkpoint& checkpoint);
   void set_balance(const Address& address, const U256& balance);
   void set_nonce(const Address& address, std::uint64_t nonce);
   void set_code(const Address& address, BytesView code, std::shared_ptr<const void> analysed);

@@ -72,8 +72,8 @@ struct JournalTest : testing::Test {
 TEST_F(JournalTest, HoldsNoKeyWhoseValueIsTheParentsAgain) {
   store(kContract, 1, 12);
   store(kContract, 1, 11);
-  EXPECT_EQ(journal->transfer(kRich, kOther, 5), Move::done);
-  EXPECT_EQ(journal->transfer(kOther, kRich, 5), Move::done);
+  EXPECT_EQ(journal->transfer(kRich, kOther, 5), TransferResult::done);
+  EXPECT_EQ(journal->transfer(kOther, kRich, 5), TransferResult::done);
   EXPECT_TRUE(diff().empty());
 }
 
@@ -104,7 +104,7 @@ TEST_F(JournalTest, KeepsAnAccountThatIsNothingButRestricted) {
 
 TEST_F(JournalTest, KnowsTheContractsOfTheRunningTransaction) {
   Journal::Checkpoint before;
-  EXPECT_EQ(journal->create(kRich, kOther, {}, before), Move::done);
+  EXPECT_EQ(journal->create(kRich, kOther, {}, before), TransferResult::done);
   EXPECT_TRUE(journal->is_new(kOther));
   EXPECT_FALSE(journal->is_new(kContract));
   next_transaction();
@@ -127,7 +127,7 @@ TEST_F(JournalTest, UndoesEverythingAfterACheckpoint) {
   journal->add_log({.address = kContract});
   journal->set_nonce(kRich, 9);
   journal->set_code(kOther, kCode, nullptr);
-  EXPECT_EQ(journal->transfer(kRich, kOther, 5), Move::done);
+  EXPECT_EQ(journal->transfer(kRich, kOther, 5), TransferResult::done);
   ASSERT_TRUE(journal->set_row("t", as_bytes("k"), to_bytes("v")));
   journal->revert(mark);
   EXPECT_EQ(slot(kContract, 1), U256(11));
@@ -200,29 +200,29 @@ TEST_F(JournalTest, TransientStorageEndsWithTheTransaction) {
 }
 
 TEST_F(JournalTest, MovesNoMoreThanThereIs) {
-  EXPECT_EQ(journal->transfer(kRich, kOther, 101), Move::out_of_funds);
+  EXPECT_EQ(journal->transfer(kRich, kOther, 101), TransferResult::out_of_funds);
   U256 most;
   for (auto& limb : most.limbs) limb = ~0ull;
   journal->set_balance(kOther, most);
-  EXPECT_EQ(journal->transfer(kRich, kOther, 1), Move::overflow);
+  EXPECT_EQ(journal->transfer(kRich, kOther, 1), TransferResult::overflow);
   EXPECT_EQ(account(kRich).balance, U256(100));
 }
 
 TEST_F(JournalTest, CreationRefusesNonceAndCode) {
   Journal::Checkpoint mark;
-  EXPECT_EQ(journal->create(kRich, kContract, 0, mark), Move::collision);
-  EXPECT_EQ(journal->create(kRich, kOther, 7, mark), Move::done);
+  EXPECT_EQ(journal->create(kRich, kContract, 0, mark), TransferResult::collision);
+  EXPECT_EQ(journal->create(kRich, kOther, 7, mark), TransferResult::done);
   EXPECT_EQ(account(kOther).nonce, 1u);
   EXPECT_EQ(account(kOther).balance, U256(7));
-  EXPECT_EQ(journal->create(kRich, kOther, 0, mark), Move::collision);
-  EXPECT_EQ(journal->create(kRich, address(6), 1000, mark), Move::out_of_funds);
+  EXPECT_EQ(journal->create(kRich, kOther, 0, mark), TransferResult::collision);
+  EXPECT_EQ(journal->create(kRich, address(6), 1000, mark), TransferResult::out_of_funds);
   EXPECT_EQ(account(address(6)).nonce, 0u);
 }
 
 TEST_F(JournalTest, SelfDestructionErasesOnlyWhatTheTransactionCreated) {
   journal->set_balance(kContract, 4);
   Journal::Checkpoint mark;
-  ASSERT_EQ(journal->create(kRich, kOther, 7, mark), Move::done);
+  ASSERT_EQ(journal->create(kRich, kOther, 7, mark), TransferResult::done);
   journal->set_code(kOther, kCode, nullptr);
   store(kOther, 1, 1);
   auto result = journal->self_destruct(kOther, kRich, false);
@@ -243,7 +243,7 @@ TEST_F(JournalTest, SelfDestructionErasesOnlyWhatTheTransactionCreated) {
 
 TEST_F(JournalTest, ACreatedContractThatNamesItselfHeirBurns) {
   Journal::Checkpoint mark;
-  ASSERT_EQ(journal->create(kRich, kOther, 7, mark), Move::done);
+  ASSERT_EQ(journal->create(kRich, kOther, 7, mark), TransferResult::done);
   journal->self_destruct(kOther, kOther, false);
   EXPECT_TRUE(account(kOther).balance.is_zero());
   EXPECT_EQ(account(kRich).balance, U256(93));
@@ -251,7 +251,7 @@ TEST_F(JournalTest, ACreatedContractThatNamesItselfHeirBurns) {
 
 TEST_F(JournalTest, AnUndoneSelfDestructionErasesNothing) {
   Journal::Checkpoint mark;
-  ASSERT_EQ(journal->create(kRich, kOther, 7, mark), Move::done);
+  ASSERT_EQ(journal->create(kRich, kOther, 7, mark), TransferResult::done);
   const auto inner = journal->checkpoint();
   journal->self_destruct(kOther, kRich, false);
   journal->revert(inner);
@@ -261,7 +261,7 @@ TEST_F(JournalTest, AnUndoneSelfDestructionErasesNothing) {
 
 TEST_F(JournalTest, ASecondSelfDestructionIsNoFurtherWork) {
   Journal::Checkpoint mark;
-  ASSERT_EQ(journal->create(kRich, kOther, 7, mark), Move::done);
+  ASSERT_EQ(journal->create(kRich, kOther, 7, mark), TransferResult::done);
   journal->self_destruct(kOther, kRich, false);
   const auto once = journal->checkpoint();
   journal->self_destruct(kOther, kRich, false);
@@ -283,7 +283,7 @@ TEST_F(JournalTest, WritesCodeOnceUnderItsHash) {
 }
 
 TEST_F(JournalTest, AnAccountLeftEmptyIsErased) {
-  EXPECT_EQ(journal->transfer(kRich, kOther, 100), Move::done);
+  EXPECT_EQ(journal->transfer(kRich, kOther, 100), TransferResult::done);
   const StateDiff changes = diff();
   EXPECT_EQ(value(changes, account_key(kRich)), "erased");
   EXPECT_TRUE(changes.find(account_key(kOther))->value);
