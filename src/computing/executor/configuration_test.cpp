@@ -219,7 +219,7 @@ TEST_F(Configuration, PartsOfABlockGiveWhatOrderGives) {
     EXPECT_EQ(in_order->next_config->tx_count_limit, 51u);
     EXPECT_EQ(in_parts->header_hash, in_order->header_hash);
     EXPECT_EQ(in_parts->next_config, in_order->next_config);
-    EXPECT_EQ(in_parts->parts > 1, through == kSystemConfig) << "calls of the contract itself are known to meet";
+    EXPECT_EQ(in_parts->parts == 4, through == kSystemConfig) << "calls of the contract itself are known to conflict";
   }
 }
 

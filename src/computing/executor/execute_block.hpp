@@ -35,13 +35,17 @@ struct BlockContext {
   std::optional<Hash> prevrandao;               // that a developer chose; none: it follows from the parent
 };
 
-// The threads that a block may be spread over, and what earlier blocks taught about that.
+// Calls each(i) for every i < count, in any order and on any threads, and returns when all calls have.
+using ForEach = std::function<void(std::size_t count, const std::function<void(std::size_t)>& each)>;
+
+// The threads that a block may run on, and what earlier blocks taught about dividing it. It affects speed only.
 struct ParallelExecution {
   std::size_t threads = 1;
-  std::size_t few_transactions = 0;  // so many transactions are not worth it
-  std::function<void(std::size_t, const std::function<void(std::size_t)>&)> for_each;   // each(i), i < count, in any order
+  std::size_t few_transactions = 0;  // a block of at most so many runs on one thread
+  ForEach for_each;
   Contention contention;
   ConflictFields conflict_fields;
+  GasHistory gas_history;
 
   bool pays_off(std::size_t count) const { return threads > 1 && count > few_transactions; }
 };
@@ -61,6 +65,12 @@ struct ExecutedBlock {
 // An Error is this node's own trouble (disk), never a verdict on the block.
 Result<ExecutedBlock> execute_block(const BlockContext& context, std::span<const Transaction* const> transactions,
                                     const state::StateReader& parent, ParallelExecution* parallel = nullptr);
+
+// The block that the results of run_parts add up to: they have no conflicts, and together they hold exactly the
+// transactions that the block keeps.
+struct PartResult;
+ExecutedBlock join_parts(const BlockContext& context, std::span<const Transaction* const> transactions,
+                         std::vector<PartResult> results, ParallelExecution* parallel = nullptr);
 
 struct CallRequest {
   Address from;

@@ -67,6 +67,15 @@ std::uint32_t parties_of(const Transaction& tx, Parties& parties, const Contenti
   return party;
 }
 
+// The parties that weigh more than `weight_min`, heaviest first.
+std::vector<std::uint32_t> heavy_parties(std::span<const std::uint64_t> weights, std::uint64_t weight_min) {
+  std::vector<std::uint32_t> heavy;
+  for (std::uint32_t party = 0; party < weights.size(); ++party)
+    if (weights[party] > weight_min) heavy.push_back(party);
+  std::ranges::stable_sort(heavy, std::greater(), [&](std::uint32_t party) { return weights[party]; });
+  return heavy;
+}
+
 }  // namespace
 
 bool Contention::is_contended(const Address& contract, BlockNumber number) const {
@@ -75,33 +84,46 @@ bool Contention::is_contended(const Address& contract, BlockNumber number) const
   return known != contended_until_.end() && number < known->second;
 }
 
-void Contention::mispredicted(BlockNumber number, std::optional<Address> met_in) {
+void Contention::add_conflict(const Address& contract, BlockNumber number) {
   std::erase_if(contended_until_, [&](const auto& one) { return one.second <= number; });
-  if (met_in && contended_until_.size() < kRememberedMax) contended_until_[*met_in] = number + kRememberedBlocks;
+  if (contended_until_.size() < kRememberedMax) contended_until_[contract] = number + kRememberedBlocks;
+}
+
+void Contention::mispredicted(BlockNumber number) {
   again_at_ = number + (BlockNumber{1} << mispredictions_);
   mispredictions_ = std::min(mispredictions_ + 1, kMispredictionsMax);
 }
 
-std::vector<std::vector<std::uint32_t>> partition(std::span<const Transaction* const> transactions, std::size_t parts_max,
-                                                  const Contention& contention, BlockNumber number, const Declared& declared) {
+std::vector<std::vector<std::uint32_t>> partition(std::span<const Transaction* const> transactions,
+                                                  std::size_t parts_max, const Contention& contention,
+                                                  const GasHistory& gas_history, BlockNumber number,
+                                                  const Declared& declared) {
+  if (parts_max < 2) return {};
   Parties parties(2 * transactions.size());
   std::vector<std::uint32_t> party_of(transactions.size());
-  for (std::size_t place = 0; place < transactions.size(); ++place)
-    party_of[place] = parties_of(*transactions[place], parties, contention, number, declared);
-  std::vector<std::uint32_t> sizes(parties.size());
-  for (std::uint32_t& party : party_of) ++sizes[party = parties.root(party)];
-
-  std::vector<std::vector<std::uint32_t>> parts(parts_max);
-  std::vector<std::size_t> loads(parts_max), part_of(parties.size(), parts_max);
-  for (std::uint32_t place = 0; place < transactions.size(); ++place) {
-    std::size_t& part = part_of[party_of[place]];
-    if (part == parts_max) {
-      part = static_cast<std::size_t>(std::ranges::min_element(loads) - loads.begin());
-      loads[part] += sizes[party_of[place]];
-    }
-    parts[part].push_back(place);
+  for (std::size_t index = 0; index < transactions.size(); ++index)
+    party_of[index] = parties_of(*transactions[index], parties, contention, number, declared);
+  std::vector<std::uint64_t> weights(parties.size());
+  for (std::size_t index = 0; index < transactions.size(); ++index) {
+    party_of[index] = parties.root(party_of[index]);
+    weights[party_of[index]] += gas_history.expected_gas(*transactions[index]);
   }
-  if (parts_max < 2 || *std::ranges::max_element(loads) * 10 > transactions.size() * 9) return {};
+  const std::uint64_t total = std::reduce(weights.begin(), weights.end());
+
+  std::vector<std::uint64_t> loads(parts_max);
+  std::vector<std::size_t> part_of(parties.size(), parts_max);
+  const auto assign = [&](std::uint32_t party) {
+    if (part_of[party] == parts_max) {
+      part_of[party] = static_cast<std::size_t>(std::ranges::min_element(loads) - loads.begin());
+      loads[part_of[party]] += weights[party];
+    }
+    return part_of[party];
+  };
+  // Longest processing time first. Parties below a sixteenth of a part are too light to be worth sorting.
+  for (const std::uint32_t party : heavy_parties(weights, total / (16 * parts_max))) assign(party);
+  std::vector<std::vector<std::uint32_t>> parts(parts_max);
+  for (std::uint32_t index = 0; index < transactions.size(); ++index) parts[assign(party_of[index])].push_back(index);
+  if (std::ranges::max(loads) * 10 > total * 9) return {};
   std::erase_if(parts, [](const auto& part) { return part.empty(); });
   return parts;
 }

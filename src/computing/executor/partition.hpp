@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Which transactions of a block may run beside which. A guess, made from who is named in them: it decides how long a block
-// takes and never what comes out (execute_block.cpp checks what the parts touched, and falls back to one after the other).
+// Predicts which transactions of a block can run side by side, from the parties that they name. The prediction decides
+// how long a block takes and never what comes out: run_parts.hpp checks what the parts really touched.
 #pragma once
 
 #include <functional>
@@ -10,33 +10,40 @@
 #include <vector>
 
 #include "computing/executor/conflict_fields.hpp"
+#include "computing/executor/gas_history.hpp"
 #include "protocol/transaction.hpp"
 
 namespace hanse::executor {
 
-// What the blocks before taught: contracts whose calls meet in one place, and whether it has paid to guess at all. Belongs to
-// who executes one chain.
+// What earlier blocks of one chain taught: in which contracts calls conflict, and whether parts pay off at all.
 class Contention {
  public:
   bool pays_off(BlockNumber number) const { return number >= again_at_; }
   bool is_contended(const Address& contract, BlockNumber number) const;
-  // The parts of this block touched one thing, of that account, or went beyond the block's limits.
-  void mispredicted(BlockNumber number, std::optional<Address> met_in);
+  // Parts of this block conflicted in `contract`: its calls stay in one part for a while.
+  void add_conflict(const Address& contract, BlockNumber number);
+  // This block took longer in parts than it would have serially: attempts back off exponentially.
+  void mispredicted(BlockNumber number);
+  // A block gained from its parts: the next back-off is shorter.
   void predicted() {
     if (mispredictions_ > 0) --mispredictions_;
   }
 
  private:
-  std::unordered_map<Address, BlockNumber> contended_until_;  // until that block
+  std::unordered_map<Address, BlockNumber> contended_until_;
   BlockNumber again_at_ = 0;
   int mispredictions_ = 0;
 };
 
-// Places in the block, rising within each part; at most `parts_max`, of about the same size. Transactions that name one
-// party stand in one part: who receives value, and where a call's contract declares that calls meet, or else the sender
-// and who is named in its first words. Empty when two parts would not be much quicker than one.
+// The conflict keys that a call's contract declares for it; none when it declares nothing.
 using Declared = std::function<std::optional<std::vector<ConflictKey>>(const Transaction& call)>;
-std::vector<std::vector<std::uint32_t>> partition(std::span<const Transaction* const> transactions, std::size_t parts_max,
-                                                  const Contention& contention, BlockNumber number, const Declared& declared);
+
+// At most `parts_max` lists of rising indices into `transactions`, of about the same expected gas. Transactions that
+// name one party are in one part. Parties are the receiver of value and the declared conflict keys, or else the sender
+// and the addresses in the first words of the input. Empty when parts would not be much quicker than serial order.
+std::vector<std::vector<std::uint32_t>> partition(std::span<const Transaction* const> transactions,
+                                                  std::size_t parts_max, const Contention& contention,
+                                                  const GasHistory& gas_history, BlockNumber number,
+                                                  const Declared& declared);
 
 }  // namespace hanse::executor

@@ -20,10 +20,10 @@ using namespace hanse::vm;
 using Places = std::vector<std::vector<std::uint32_t>>;
 
 Places parts_of(const std::vector<Transaction>& transactions, std::size_t parts_max, const Contention& contention = {},
-                BlockNumber number = 1) {
+                BlockNumber number = 1, const GasHistory& gas_history = {}) {
   std::vector<const Transaction*> list;
   for (const Transaction& tx : transactions) list.push_back(&tx);
-  return partition(list, parts_max, contention, number, [](const Transaction&) { return std::nullopt; });
+  return partition(list, parts_max, contention, gas_history, number, [](const Transaction&) { return std::nullopt; });
 }
 
 TEST(Partition, WhoIsNamedTogetherStaysTogetherAndInOrder) {
@@ -43,6 +43,29 @@ TEST(Partition, PartsAreOfAboutTheSameSize) {
   for (const auto& part : parts) EXPECT_NEAR(part.size(), 33, 1);
 }
 
+TEST(Partition, AHeavyCallAtTheEndGetsAPartOfItsOwn) {
+  Chain chain;
+  std::vector<Transaction> calls;
+  for (std::uint32_t i = 0; i <= 100; ++i) calls.push_back(chain.web3(address(i), address(900), 0, Bytes(4, i == 100)));
+  GasHistory history;
+  history.record(calls.front(), 30'000);
+  history.record(calls.back(), 3'000'000);
+  const auto parts = parts_of(calls, 2, {}, 1, history);
+  ASSERT_EQ(parts.size(), 2u);
+  EXPECT_EQ(parts[0], std::vector{100u});
+}
+
+TEST(GasHistory, ForgetsAFunctionForOtherFunctionsButNotForTransfers) {
+  Chain chain;
+  GasHistory history;
+  const Transaction heavy = chain.web3(address(0), address(0), 0, Bytes(4));
+  history.record(heavy, 1'000'000);
+  for (std::uint32_t i = 1; i < 50'000; ++i) history.record(chain.web3(address(0), address(i), 0), 21'000);
+  EXPECT_EQ(history.expected_gas(heavy), 1'000'000u);
+  for (std::uint32_t i = 1; i < 50'000; ++i) history.record(chain.web3(address(0), address(i), 0, Bytes(4)), 30'000);
+  EXPECT_EQ(history.expected_gas(heavy), GasHistory::kUnknownCallGas);
+}
+
 TEST(Partition, IsNoneWhereOnePartIsNearlyAll) {
   Chain chain;
   std::vector<Transaction> transactions;
@@ -56,7 +79,7 @@ TEST(Partition, AContractWhereCallsMetIsOneParty) {
   Contention contention;
   const std::vector<Transaction> calls{chain.web3(address(1), address(9), 0, Bytes(4)), chain.web3(address(2), address(9), 0, Bytes(4))};
   EXPECT_EQ(parts_of(calls, 2, contention, 7).size(), 2u);
-  contention.mispredicted(7, address(9));
+  contention.add_conflict(address(9), 7);
   EXPECT_TRUE(parts_of(calls, 2, contention, 8).empty());
   EXPECT_EQ(parts_of(calls, 2, contention, 7 + 1024).size(), 2u);
 }
@@ -65,7 +88,7 @@ TEST(Contention, GuessesRarelyWhereGuessesAreWrong) {
   Contention contention;
   int guesses = 0;
   for (BlockNumber number = 1; number <= 2000; ++number)
-    if (contention.pays_off(number)) contention.mispredicted(number, std::nullopt), ++guesses;
+    if (contention.pays_off(number)) contention.mispredicted(number), ++guesses;
   EXPECT_LE(guesses, 12);
   EXPECT_GE(guesses, 10);
 }
@@ -229,24 +252,12 @@ TEST(ExecuteInParts, ABlockEndsBeforeItsReceiptsGetTooLong) {
   EXPECT_EQ(crowd.execute(first, &again)->parts, 2u);
 }
 
-TEST(ExecuteInParts, PartsStopWhereTheBlockHasNoRoom) {
-  struct Counted final : state::StateReader {
-    explicit Counted(const state::StateReader& below) : below(below) {}
-    Result<std::optional<Bytes>> get(BytesView key) const override {
-      reads += key.size() == BytesView(state::slot_key(Address{}, Hash{})).size();
-      return below.get(key);
-    }
-    const state::StateReader& below;
-    mutable int reads = 0;
-  };
-  Crowd crowd(Assembly().op({CALLER, SLOAD, JUMPDEST}).push(2).op({JUMP}), 1'000'000);   // each reads a slot of its own
-  crowd.config.tx_gas_limit = crowd.config.block_gas_limit = 2'000'000;
-  std::vector<const Transaction*> list;
-  for (const Transaction& call : crowd.calls) list.push_back(&call);
-  const Counted counted(crowd.state);
+TEST(ExecuteInParts, ABlockTeachesWeightsAndConflicts) {
+  Crowd crowd(Assembly().push(0).op({SLOAD}).push(1).op({ADD}).push(0).op({SSTORE}), 100'000);
   ParallelExecution parallel{.threads = 2, .for_each = backwards};
-  EXPECT_EQ(execute_block(crowd.context(), list, counted, &parallel)->run.size(), 2u);
-  EXPECT_EQ(counted.reads, 3 + 1 + 3);  // one part, the other, then in order
+  const auto block = crowd.execute(crowd.calls, &parallel);
+  EXPECT_NEAR(parallel.gas_history.expected_gas(crowd.calls[0]), block->receipts.back().gas_used, 2'000);
+  EXPECT_TRUE(parallel.contention.is_contended(*crowd.calls[0].to, 2));
 }
 
 TEST(ExecuteInParts, AReadErrorIsAnErrorAndNoBlock) {

@@ -40,6 +40,7 @@ struct SeededHash {
     const auto& s = seed.words;
     return folded_product(folded_product(head ^ s[0], middle ^ s[1]), tail ^ s[4]);
   }
+  std::uint64_t operator()(std::uint64_t key) const { return folded_product(key ^ seed.words[0], seed.words[1]); }
   std::uint64_t operator()(BytesView key) const { return seeded_hash(key, seed); }
 };
 

@@ -20,6 +20,7 @@
 #include "protocol/block.hpp"
 #include "storage/state/code_cache.hpp"
 #include "storage/state/flat_map.hpp"
+#include "storage/state/read_write_set.hpp"
 #include "storage/state/state.hpp"
 
 namespace hanse::state {
@@ -115,9 +116,8 @@ class Journal {
   const std::vector<LogEntry>& logs() const { return logs_; }
   std::vector<LogEntry> take_logs() { return std::exchange(logs_, {}); }   // of the transaction that runs
 
-  // Of two journals over one parent: an account of which one changed what the other met, or the zero address for such a row.
-  // None: their transactions have the same effect in whatever order.
-  std::optional<Address> shared_change(const Journal& other) const;
+  // Every key that the journal read or wrote. The hashes depend on `salt` and on nothing of this process.
+  ReadWriteSet read_write_set(std::uint64_t salt) const;
   // What the transactions that were kept changed: only keys whose value differs from the parent's.
   Result<StateDiff> diff();
 

@@ -1,35 +1,38 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a journal leaves at its end: the changes of a block, and whether another journal met any of them.
+// What a journal leaves at its end: the changes of a block, and the keys that it read and wrote.
 #include <map>
 
 #include "base/check.hpp"
+#include "base/prng.hpp"
 #include "codec/tars.hpp"
 #include "storage/state/journal.hpp"
 
 namespace hanse::state {
 
-// What a journal met it has an entry for, absent or not. A value that was changed and restored counts: between the two
-// others would have seen it.
-std::optional<Address> Journal::shared_change(const Journal& other) const {
-  if (other.slots_.size() < slots_.size()) return other.shared_change(*this);
-  std::vector<std::uint32_t> theirs(accounts_.size(), kAbsent);  // index there of each account here
+// The journal has an entry for everything that it read, present or absent, and no revert removes an entry or its mark.
+// Code needs no key: it never changes under its hash, which is part of the account. Whoever reads a slot has read its
+// account, so creation and self-destruction conflict with the readers of all slots.
+ReadWriteSet Journal::read_write_set(std::uint64_t salt) const {
+  HashSeed seed;
+  Prng prng(salt);
+  for (std::uint64_t& word : seed.words) word = prng.next();
+  const SeededHash hash{seed};
+
+  ReadWriteSet set;
+  set.accounts.reserve(accounts_.size());
+  set.keys.reserve(accounts_.size() + slots_.size() + rows_.size());
   for (const AccountState& account : accounts_) {
-    const std::uint32_t at = other.account_index_.find(account.address);
-    if (at == kAbsent) continue;
-    theirs[account.index] = other.account_index_[at];
-    if (account.changed || other.accounts_[theirs[account.index]].changed) return account.address;
+    set.accounts.push_back(account.address);
+    set.keys.push_back({hash(account.address), account.index, account.changed});
   }
   for (const auto& [place, slot] : slots_.entries()) {
-    if (theirs[place.account] == kAbsent) continue;
-    const std::uint32_t at = other.slots_.find({theirs[place.account], place.key});
-    if (at != kAbsent && (slot.changed || other.slots_[at].changed)) return accounts_[place.account].address;
+    // An account's index differs between journals, so the hash of its address stands in for it.
+    const std::uint64_t key_hash = set.keys[place.account].key_hash + hash(SlotKey{.key = place.key});
+    set.keys.push_back({key_hash, place.account, slot.changed});
   }
-  for (const auto& [key, row] : rows_.entries()) {
-    const std::uint32_t at = other.rows_.find(key);
-    if (at != kAbsent && (row.changed || other.rows_[at].changed)) return Address{};
-  }
-  return std::nullopt;
+  for (const auto& [key, row] : rows_.entries()) set.keys.push_back({hash(BytesView(key)), kAbsent, row.changed});
+  return set;
 }
 
 void Journal::diff_accounts(const InOrder& accounts, StateDiff& diff) const {

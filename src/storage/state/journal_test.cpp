@@ -342,7 +342,7 @@ TEST(CodeCache, ForgetsTheLeastLatelyUsed) {
 }
 
 // Two journals over one parent, of which one changes something and the other meets it.
-struct SharedChange : testing::Test {
+struct JournalConflict : testing::Test {
   MapState parent;
   CodeCache codes{[](BytesView) { return std::shared_ptr<const void>(); }, 1 << 20};
   Journal one{Suite::standard, parent, codes}, other{Suite::standard, parent, codes};
@@ -351,18 +351,23 @@ struct SharedChange : testing::Test {
   Journal::Before before;
   const Journal::AccountState* found = nullptr;
 
-  SharedChange() {
+  JournalConflict() {
     parent.put(met, {.balance = 10, .nonce = 1});
     one.begin_transaction();
     other.begin_transaction();
   }
-  void expect(std::optional<Address> shared) {
-    EXPECT_EQ(one.shared_change(other), shared);
-    EXPECT_EQ(other.shared_change(one), shared);
+  // The zero address stands for a row.
+  void expect(std::optional<Address> owner) {
+    const ReadWriteSet a = one.read_write_set(7), b = other.read_write_set(7);
+    for (const auto& sets : {std::array{&a, &b}, std::array{&b, &a}}) {
+      const Conflicts conflicts = find_conflicts(sets);
+      EXPECT_EQ(conflicts.component_count, owner ? 1u : 2u);
+      EXPECT_EQ(conflicts.accounts, owner && !owner->is_zero() ? std::vector{*owner} : std::vector<Address>{});
+    }
   }
 };
 
-TEST_F(SharedChange, ReadsAloneAreNone) {
+TEST_F(JournalConflict, ReadsAloneAreNone) {
   for (Journal* journal : {&one, &other}) {
     journal->load(met, false, false, found);
     journal->load(elsewhere, false, false, found);
@@ -373,25 +378,25 @@ TEST_F(SharedChange, ReadsAloneAreNone) {
   expect(std::nullopt);
 }
 
-TEST_F(SharedChange, AChangedAccountThatTheOtherMetIsOne) {
+TEST_F(JournalConflict, AChangedAccountThatTheOtherMetIsOne) {
   other.load(met, false, false, found);
   one.set_nonce(met, 2);
   expect(met);
 }
 
-TEST_F(SharedChange, AnAbsentAccountThatTheOtherMadeIsOne) {
+TEST_F(JournalConflict, AnAbsentAccountThatTheOtherMadeIsOne) {
   other.load(elsewhere, false, false, found);
   one.set_balance(elsewhere, 1);
   expect(elsewhere);
 }
 
-TEST_F(SharedChange, ChangedCodeIsOne) {
+TEST_F(JournalConflict, ChangedCodeIsOne) {
   other.load(met, false, false, found);
   one.set_code(met, Bytes{1}, nullptr);
   expect(met);
 }
 
-TEST_F(SharedChange, AChangedSlotThatTheOtherMetIsOneAndAnotherIsNone) {
+TEST_F(JournalConflict, AChangedSlotThatTheOtherMetIsOneAndAnotherIsNone) {
   one.store_slot(met, 1, 5, false, before);
   other.load_slot(met, 2, false, value);
   expect(std::nullopt);
@@ -399,7 +404,7 @@ TEST_F(SharedChange, AChangedSlotThatTheOtherMetIsOneAndAnotherIsNone) {
   expect(met);
 }
 
-TEST_F(SharedChange, WhatWasChangedAndRestoredIsOne) {
+TEST_F(JournalConflict, WhatWasChangedAndRestoredIsOne) {
   other.load_slot(met, 1, false, value);
   one.store_slot(met, 1, 5, false, before);
   one.end_transaction(true);
@@ -409,12 +414,44 @@ TEST_F(SharedChange, WhatWasChangedAndRestoredIsOne) {
   expect(met);
 }
 
-TEST_F(SharedChange, AChangedRowThatTheOtherMetIsOneOfNoAccount) {
+TEST_F(JournalConflict, AChangedRowThatTheOtherMetIsOneOfNoAccount) {
   ASSERT_TRUE(other.row("t", met));
   ASSERT_TRUE(one.set_row("u", met, Bytes{1}));
   expect(std::nullopt);
   ASSERT_TRUE(one.set_row("t", met, Bytes{1}));
   expect(Address{});
+}
+
+TEST_F(JournalConflict, ASlotIsKnownByItsAddressAndNotByTheOrderOfReads) {
+  one.store_slot(met, 1, 5, false, before);
+  other.load_slot(elsewhere, 1, false, value);
+  expect(std::nullopt);
+  other.load_slot(met, 1, false, value);
+  expect(met);
+}
+
+TEST_F(JournalConflict, AskingForTheSizeOfARowIsARead) {
+  ASSERT_TRUE(other.row_size("t", met));
+  ASSERT_TRUE(one.set_row("t", met, Bytes{1}));
+  expect(Address{});
+}
+
+TEST_F(JournalConflict, SelfDestructionIsOneWithAnUndoneReadOfAnySlot) {
+  other.load_slot(met, 9, false, value);
+  other.end_transaction(false);
+  one.self_destruct(met, elsewhere, false, false);
+  one.end_transaction(true);
+  expect(met);
+}
+
+TEST(FindConflicts, ConnectsSetsThroughWritesAndNotThroughReads) {
+  const auto set = [](std::uint64_t read, std::uint64_t written) {
+    return ReadWriteSet{.keys = {{read, 0, false}, {written, 0, true}}};
+  };
+  const ReadWriteSet a = set(1, 10), b = set(1, 11), c = set(13, 12), d = set(10, 13), e = set(2, 11), f = set(14, 14);
+  const Conflicts conflicts = find_conflicts(std::array{&a, &b, &c, &d, &e, &f});
+  EXPECT_EQ(conflicts.component_of, (std::vector<std::size_t>{0, 1, 0, 0, 1, 5}));
+  EXPECT_EQ(conflicts.component_count, 3u);
 }
 
 }  // namespace

@@ -29,6 +29,19 @@ std::strong_ordering order(BytesView a, BytesView b) {
   return first != 0 ? first <=> 0 : a.size() <=> b.size();
 }
 
+bool ends_cover_bytes(const Messages& messages) {
+  return std::ranges::is_sorted(messages.ends) &&
+         (messages.ends.empty() ? 0 : messages.ends.back()) == messages.bytes.size();
+}
+
+bool is_change(BytesView message) {
+  if (message.size() < kLengthSize) return false;
+  const std::size_t key_size = read_be<std::uint32_t>(message.data());
+  if (key_size == 0 || key_size >= message.size() - kLengthSize) return false;
+  const BytesView rest = message.subspan(kLengthSize + key_size);
+  return rest[0] == 1 || (rest[0] == 0 && rest.size() == 1);
+}
+
 }  // namespace
 
 FixedBytes<21> account_key(const Address& address) { return tagged('a', address); }
@@ -118,6 +131,16 @@ std::optional<StateDiff::Change> StateDiff::find(BytesView key) const {
 StateDiff::Before StateDiff::before(std::size_t at) const {
   const BytesView one = message_at(befores_, at);
   return one.empty() ? std::nullopt : Before(one.subspan(1));
+}
+
+bool StateDiff::is_well_formed() const {
+  if (befores_.ends.size() != size() || !ends_cover_bytes(changes_) || !ends_cover_bytes(befores_)) return false;
+  for (std::size_t at = 0; at < size(); ++at) {
+    const BytesView before = message_at(befores_, at);
+    if (!is_change(message_at(changes_, at)) || (!before.empty() && before[0] != 1)) return false;
+    if (at > 0 && order((*this)[at - 1].key, (*this)[at].key) >= 0) return false;
+  }
+  return true;
 }
 
 void StateDiff::copy(const StateDiff& from, std::size_t at) {

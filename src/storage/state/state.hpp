@@ -87,6 +87,13 @@ class StateDiff {
   // Each change in its order: key length(4) ‖ key ‖ 0 | 1 ‖ value.
   const Messages& messages() const { return changes_; }
 
+  static void fields(auto& self, auto&& field) {
+    field(1, self.changes_.bytes), field(2, self.changes_.ends), field(3, self.befores_.bytes),
+        field(4, self.befores_.ends);
+  }
+  // Whether put and erase could have made this. A decoded diff must pass before any other member is used.
+  bool is_well_formed() const;
+
  private:
   void begin_one(BytesView key, bool has_value, const Before& before);
   void copy(const StateDiff& from, std::size_t at);

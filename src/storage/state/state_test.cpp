@@ -76,5 +76,26 @@ TEST(WriteSetRoot, IsTheMerkleRootOfHashedEntries) {
             merkle_root(Suite::standard, {one, two}));
 }
 
+TEST(DecodedStateDiff, IsWellFormedOnlyIfPutAndEraseCouldHaveMadeIt) {
+  StateDiff diff;
+  diff.put(as_bytes("a"), as_bytes("new"), as_bytes("old"));
+  diff.erase(as_bytes("b"), as_bytes("gone"));
+  diff.put(as_bytes("c"), {});
+  const Bytes encoded = tars::encode(diff);
+  EXPECT_TRUE(diff.is_well_formed() && tars::decode<StateDiff>(encoded).value() == diff);
+  for (std::size_t bit = 0; bit < 8 * encoded.size(); ++bit) {
+    Bytes damaged = encoded;
+    damaged[bit / 8] ^= static_cast<std::uint8_t>(1 << bit % 8);
+    const auto decoded = tars::decode<StateDiff>(damaged);
+    if (!decoded || !decoded->is_well_formed()) continue;
+    StateDiff rebuilt;
+    for (const auto& [key, value] : *decoded) {
+      if (value) rebuilt.put(key, *value, decoded->before(rebuilt.size()));
+      else rebuilt.erase(key, decoded->before(rebuilt.size()));
+    }
+    EXPECT_TRUE(rebuilt == *decoded) << bit;
+  }
+}
+
 }  // namespace
 }  // namespace hanse::state

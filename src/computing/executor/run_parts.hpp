@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Runs the parts of a block at once, merges those that conflict and runs them again, until the results add up to what
+// serial order gives.
+//
+// Why they do: suppose that no part wrote a key that another one read. By induction over serial order, each transaction
+// then reads there what it read in its part, because every earlier write to those keys was made by its own part. So it
+// has the same receipt and makes the same writes. This holds up to the first transaction that no part ran, and it shows
+// where the block's limits cut. A merged part may touch new keys, so each round compares all parts.
+//
+// What it costs at worst: conflicts get two more rounds, which together repeat no more transactions than the block has.
+// Then comes either one round for the cut or the caller's serial run. So n transactions take at most 3n runs, and none
+// runs more than four times. A transaction may use more gas in a part than in serial order; therefore all rounds before
+// that last one share the limits of two blocks, which each thread can overrun by one transaction.
+#pragma once
+
+#include "computing/executor/run_part.hpp"
+
+namespace hanse::executor {
+
+struct PartsOutcome {
+  std::vector<PartResult> results;      // for join_parts; empty when the block has to run serially
+  std::vector<Address> contended;       // accounts in which parts conflicted
+  std::uint64_t critical_path_gas = 0;  // of the heaviest part of each round, summed
+};
+
+// `partition` holds each index into `transactions` once, rising within each list; any such division is correct.
+Result<PartsOutcome> run_parts(const BlockContext& context, std::span<const Transaction* const> transactions,
+                               const state::StateReader& parent, std::vector<std::vector<std::uint32_t>> partition,
+                               const ForEach& for_each);
+
+}  // namespace hanse::executor
