@@ -110,7 +110,7 @@ void Host::step(const group::Event& event) {
 
 void Host::on(const TickDue&) {
   const Clock& clock = world_.clock(node_);
-  step(group::Tick{clock_->now(clock.steady(world_.now()), clock.wall(world_.now()))});
+  step(group::Tick{clock_->now(clock.steady(world_.now()), clock.wall(world_.now())), clock_->overshoot()});
   if (world_.stopped()) return;
   world_.checkers().after_tick(*this);
 }

@@ -227,6 +227,17 @@ TEST(NodeClock, BelievesALongAbsence) {
   EXPECT_EQ(clock.now(10, 10'000'000), 10'000'000);
 }
 
+TEST(NodeClock, TellsHowFarItIsAheadOnceAJumpWasUndone) {
+  NodeClock clock(0, 100'000);
+  clock.now(10, 50'000);
+  EXPECT_EQ(clock.overshoot(), 0) << "a clock that was only set back is not believed";
+  clock.now(20, 3'700'000);
+  EXPECT_EQ(clock.overshoot(), 0);
+  const TimeMs now = clock.now(30, 100'030);
+  EXPECT_GT(now, 3'700'000);
+  EXPECT_EQ(now - clock.overshoot(), 100'030);
+}
+
 TEST(HeaderSignatures, AreShownFromAQuorumOn) {
   HeaderSignatures signatures;
   const auto checked = [](NodeIndex node) { return CheckedHeaderSignature{7, {node, Bytes{1}}, 1, 3}; };

@@ -76,7 +76,10 @@ using PeerMessage = std::variant<SyncStatus, BlockRequest, BlockReply, ProposalR
                                  StandingRequest, StandingReply>;
 
 // ---- events ----
-struct Tick { TimeMs now_ms = 0; };                                   // every 10 ms or so; the only source of time
+struct Tick {  // every 10 ms or so; the only source of time
+  TimeMs now_ms = 0;
+  TimeMs overshoot_ms = 0;  // `now_ms` never goes back, so it stays that far ahead when a jump of the clock was undone
+};
 struct VoteReceived {                                                 // outer signature verified by the host; own votes
   NodeId from;                                                        // come back this way once they have left
   pbft::Message message;

@@ -115,6 +115,7 @@ struct GroupCore::Parts {
   std::map<BlockNumber, Hash> deciding;      // decided, not yet appended: header hashes
   TimeMs light_decided_at = 0;               // the last block with a transaction that was not heavy
   TimeMs now = 0, decided_at = 0, housekept_at = 0, dropped_at = 0;
+  TimeMs overshoot = 0;  // as in Tick
   BlockFill fill;
   IdleGossip idle_gossip;
   std::string halt_reason;
@@ -142,6 +143,7 @@ void GroupCore::stop(Effects& effects) {
 
 void GroupCore::Parts::on(const Tick& tick, Effects& effects) {
   now = std::max(now, tick.now_ms);
+  pbft.set_overshoot(overshoot = tick.overshoot_ms);
   if (decided_at == 0) decided_at = now;
   if (is_held_up()) pbft.stand_still(now);
   else
@@ -434,7 +436,8 @@ void GroupCore::Parts::spread_status(Effects& effects) {
 }
 
 void GroupCore::Parts::send_status(std::optional<NodeId> to, Effects& effects) {
-  effects.push_back(SendPeer{to, SyncStatus{appended, appended_header, pbft.epoch(), pbft.view(), now, is_silent()}});
+  effects.push_back(
+      SendPeer{to, SyncStatus{appended, appended_header, pbft.epoch(), pbft.view(), now - overshoot, is_silent()}});
   if (const auto question = pbft.question()) effects.push_back(SendPeer{to, StandingRequest{*question}});
 }
 
@@ -463,7 +466,7 @@ GroupStatus GroupCore::status() const {
     if (parts_->peer_notes.is_silent(peer.node)) out.silent.push_back(peer.node);
   if (const auto since = parts_->pool.oldest_includable_since())
     out.waits_ms = parts_->now - std::max(*since, parts_->decided_at);
-  out.clock_ahead_ms = parts_->peer_notes.clock_ahead();
+  if (const auto ahead = parts_->peer_notes.clock_ahead()) out.clock_ahead_ms = *ahead - parts_->overshoot;
   out.halted = pbft.halted();
   out.halt_reason = parts_->halt_reason;
   return out;

@@ -430,7 +430,7 @@ void Pbft::propose(Bytes payload, Effects& effects, TimeMs after_parent_ms) {
   CHECK(number);
   Proposal proposal;
   proposal.head = {epoch(), *number, *tip(), now_, *self_index_, view_, payload_hash_of(group_.suite, payload)};
-  proposal.head.time_ms = std::max(now_, parent_time(proposal.head) + after_parent_ms);
+  proposal.head.time_ms = std::max(now_ - overshoot_ms_, parent_time(proposal.head) + after_parent_ms);
   proposal.payload = std::move(payload);
   const Hash hash = proposal_hash(group_.suite, group_.chain_id, group_.group_id, proposal.head);
   Slot& slot = slots_[*number];

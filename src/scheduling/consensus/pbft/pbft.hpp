@@ -71,6 +71,8 @@ class Pbft {
   // `behind`: peers in good standing claim to have decided more.
   void on_tick(TimeMs now, std::optional<TimeMs> waiting_since, std::uint64_t backlog, bool behind, Effects& effects);
 
+  // Timers keep the time of the ticks. Proposals get one that is so much earlier, or the others would let them wait.
+  void set_overshoot(TimeMs overshoot_ms) { overshoot_ms_ = overshoot_ms; }
   void note_clock(TimeMs ahead_ms) { clock_ahead_ms_ = ahead_ms; }  // of this replica's, before those of its peers
   void stand_still(TimeMs now);           // instead of on_tick, while this replica is told no votes: nobody is to blame for that
 
@@ -244,7 +246,7 @@ class Pbft {
   std::vector<PreparedRecord> others_claims_;  // while it is, and recovers by them
   std::optional<EarlierLife> earlier_life_;
   TimeMs begun_ms_ = 0;  // its ledger, in which it has not voted; 0: unknown, or it has
-  TimeMs clock_ahead_ms_ = 0;
+  TimeMs clock_ahead_ms_ = 0, overshoot_ms_ = 0;
   TimeMs now_ = 0, progress_at_ = 0, view_entered_at_ = 0, sent_at_ = 0;
   TimeMs others_done_at_ = 0;    // by then a slower replica, too, has executed the long blocks that this one has
   TimeMs leader_behind_at_ = 0;  // the next leader last voted for a number that is decided here
