@@ -6,12 +6,18 @@
 // one node beside one anvil.
 // Prints a table of medians with the lowest and highest of all rounds; everything listens on loopback only.
 //   --rounds 5 --txs 20000 --seconds 8      what a peer needs and is not there (go, ../shared/yardsticks) is left out
+//   --form pro                              instead: that form beside Air (forms.mjs)
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpus, loadavg } from 'node:os';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { hanse as program, option, root } from '../tests/accept/chain.mjs';
 import { columns, measureChain, summary, table } from './figures.mjs';
+
+if (option('form', 'air') !== 'air') {
+  await import('./forms.mjs');
+  process.exit();
+}
 
 const rounds = option('rounds', 5), txs = option('txs', 20_000), seconds = option('seconds', 8);
 const yardsticks = process.env.HANSE_YARDSTICKS ?? join(root, '../shared/yardsticks');

@@ -38,18 +38,18 @@ export const table = (titles, rows) => [titles, titles.map(() => '---'), ...rows
 // What is told of a chain under load: the title and the decimal places of each figure.
 export const columns = { cpu: ['CPU µs/tx', 0], rate: ['tx/s', 0], p50: ['p50 ms', 1], p99: ['p99 ms', 1], written: ['bytes written/tx·node', 0], rss: ['RSS MiB', 0], generator: ['generator µs/tx', 0] };
 
-// A new chain of so many nodes under a workload of `hanse bench`.
+// A new chain of so many nodes, or of these options of Chain.make, under a workload of `hanse bench`.
 export async function measureChain(nodes, workload, ...args) {
-  const chain = await Chain.make({ nodes });
+  const chain = await Chain.make(typeof nodes === 'number' ? { nodes } : nodes);
   try {
     chain.start();
-    const pids = chain.pids(), urls = pids.map((_, i) => chain.web3(i)).join(',');
+    const pids = chain.allPids(), urls = chain.pids().map((_, i) => chain.web3(i)).join(',');
     const before = total(pids, bytesWritten);
     const report = chain.json('bench', workload, '--rpc', urls, '--pids', pids.join(','), ...args);
     await chain.agree();
     return {
       cpu: report.cpu_us_per_tx, rate: report.tps, p50: report.latency_ms.p50, p99: report.latency_ms.p99,
-      written: (total(pids, bytesWritten) - before) / report.committed / nodes, rss: Math.max(...pids.map(peakRssMiB)),
+      written: (total(pids, bytesWritten) - before) / report.committed / chain.count, rss: Math.max(...pids.map(peakRssMiB)),
       generator: report.generator_cpu_us_per_tx,
     };
   } finally { chain.end(); }

@@ -27,7 +27,7 @@ list(FILTER planted_host_sources EXCLUDE REGEX "(_test|_bench|_fuzz)\\.cpp$")
 compile_together(planted_host planted_host_sources)
 add_library(planted_host STATIC EXCLUDE_FROM_ALL ${planted_host_sources})
 target_link_libraries(planted_host PUBLIC planted_cores room_computing_trace_process room_computing_executor room_computing_vm
-                      room_storage_ledger room_storage_state room_storage_kv)
+                      room_storage_ledger room_storage_state room_storage_kv room_access_site)
 
 # What counts votes in the committee's contracts. As objects they come before the room's own, which then link nowhere.
 set(planted_committee_files committee.cpp committee_change.cpp committee_count.cpp committee_vote.cpp sealers_act.cpp)

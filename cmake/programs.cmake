@@ -29,12 +29,18 @@ add_test(NAME tools/rooms COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tool
 add_test(NAME tools/tidy COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/tidy)
 add_test(NAME tools COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/tools_test)
 
+# Every test of the façades once more, with the codec of a site between them and the node.
+add_test(NAME access/rpc/encoded COMMAND access_rpc_test)
+set_tests_properties(access/rpc/encoded PROPERTIES ENVIRONMENT HANSE_PORT=encoded)
+
 # The simulator: some hundred seeds of each size, and proof that it can see.
 if(TARGET hanse-sim AND TARGET hanse)
   add_test(NAME sim/seeds COMMAND hanse-sim --seeds 3000 --twice-every 50)
   add_test(NAME sim/seven COMMAND hanse-sim --seeds 500 --nodes 7)
   add_test(NAME sim/byzantine COMMAND hanse-sim --byzantine-only --seeds 1500)
   add_test(NAME sim/lost_quorum COMMAND hanse-sim --lost-quorum --seeds 1000 --twice-every 50)
+  add_test(NAME sim/restored_nonce COMMAND hanse-sim --seed 717062)   # a leader seals upon proposals that it restored
+  add_test(NAME sim/clocks_set_right COMMAND hanse-sim --seed 535865)   # most clocks jumped ahead and back
   add_test(NAME sim/plants COMMAND ${CMAKE_SOURCE_DIR}/tests/sim/plants $<TARGET_FILE:hanse-sim> $<TARGET_FILE:hanse>)
   add_test(NAME sim/whole COMMAND hanse-sim --whole --seeds 600 --threads 1 --twice-every 50)
   add_test(NAME sim/lost_body COMMAND hanse-sim --whole --seed 700109)   # a body is dropped while it arrives once more
@@ -73,6 +79,7 @@ if(TARGET hanse)
   hanse_acceptance_test(organisations --stages grow,join,remove --seconds 0 --gap-ms 60000)
   hanse_acceptance_test(committee)
   hanse_acceptance_test(topics)
+  hanse_acceptance_test(services --stages sessions,nodes,mistakes,mixed --txs 6000 --wait-ms 60000)
   hanse_acceptance_test(membership --blocks 200 --gap-ms 60000)
   hanse_acceptance_test(web3 --only ethers,rpc --against hanse)
   add_test(NAME system/packaging COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/packaging/packaging_test)

@@ -235,19 +235,19 @@ void Clients::submit(Client& client, const Sent& sent) {
   const auto alive = [this, node = *node, life = at.life()] {
     return world_.nodes()[node]->up() && world_.nodes()[node]->life() == life;
   };
-  at.service().handle(port::SubmitTransaction{sent.encoded},
-                      [this, alive, number = client.number, hash = sent.hash](Result<Hash> reply) {
-                        if (alive()) submitted(number, hash, reply);
-                      });
-  at.service().handle(port::WaitReceipt{sent.hash, kReceiptMs},
-                      [this, alive, node = *node, number = client.number](Result<port::TransactionView> reply) {
-                        if (!alive() || !reply) return;
-                        world_.trace("client {} is told of {} nonce {}: {}", number,
-                                     to_hex(reply->transaction.hash).substr(0, 8), reply->transaction.nonce,
-                                     reply->receipt ? fmt::format("{} {}", reply->receipt->status, reply->receipt->message) : "nothing");
-                        world_.chain().told(node, *world_.nodes()[node]->host().view(), *reply);
-                        told(number, reply->transaction.hash);
-                      });
+  at.ask(port::SubmitTransaction{sent.encoded},
+         [this, alive, number = client.number, hash = sent.hash](Result<Hash> reply) {
+           if (alive()) submitted(number, hash, reply);
+         });
+  at.ask(port::WaitReceipt{sent.hash, kReceiptMs}, [this, alive, node = *node,
+                                                    number = client.number](Result<port::TransactionView> reply) {
+    if (!alive() || !reply) return;
+    world_.trace("client {} is told of {} nonce {}: {}", number, to_hex(reply->transaction.hash).substr(0, 8),
+                 reply->transaction.nonce,
+                 reply->receipt ? fmt::format("{} {}", reply->receipt->status, reply->receipt->message) : "nothing");
+    world_.chain().told(node, *world_.nodes()[node]->host().view(), *reply);
+    told(number, reply->transaction.hash);
+  });
 }
 
 // A native transaction that is refused may never run any more: its block limit has passed. Others are sent again.
@@ -338,22 +338,21 @@ void Clients::read(Client& client) {
   }
   if (governors_ && client.governs) ask_about_committee(node);
   if (client.number != 0 || !client.contract) return;
-  node.service().handle(port::CallContract{address, client.contract, {}, token_balance_of(address), 200'000, {}},
-                        [this, node = *number, address, contract = *client.contract](Result<port::CallContract::Reply> reply) {
-                          if (!reply || reply->status != 0 || reply->output.size() != 32) return;
-                          const Hash slot = token_slot(world_.plan().config.suite, address);
-                          world_.chain().read_slot(node, reply->block, contract, slot, U256::from_be(reply->output));
-                        });
+  node.ask(port::CallContract{address, client.contract, {}, token_balance_of(address), 200'000, {}},
+           [this, node = *number, address, contract = *client.contract](Result<port::CallContract::Reply> reply) {
+             if (!reply || reply->status != 0 || reply->output.size() != 32) return;
+             const Hash slot = token_slot(world_.plan().config.suite, address);
+             world_.chain().read_slot(node, reply->block, contract, slot, U256::from_be(reply->output));
+           });
 }
 
 void Clients::ask_about_committee(Node& node) {
   Governors::Question question = governors_->next_question(*node.host().view());
-  node.service().handle(
-      port::CallContract{addresses_.front(), question.to, {}, std::move(question.input), 1'000'000, {}},
-      [this, node = node.number(), proposal = question.proposal](Result<port::CallContract::Reply> reply) {
-        if (reply && reply->status == 0)
-          world_.chain().committee().told(node, reply->block, proposal, std::move(reply->output));
-      });
+  node.ask(port::CallContract{addresses_.front(), question.to, {}, std::move(question.input), 1'000'000, {}},
+           [this, node = node.number(), proposal = question.proposal](Result<port::CallContract::Reply> reply) {
+             if (reply && reply->status == 0)
+               world_.chain().committee().told(node, reply->block, proposal, std::move(reply->output));
+           });
 }
 
 }  // namespace hanse::whole

@@ -17,6 +17,7 @@ void World::start_faults() {
   every(faults.disk_every, &World::trouble_disk);
   every(faults.pause_every, &World::pause_one);
   every(faults.clock_every, &World::jump_clock);
+  every(faults.site_link_every, &World::break_site_link);
   if (faults.disks_lost_at > 0) schedule_.after(faults.disks_lost_at, [this] { lost_disks_.happen(); });
   schedule_.after(faults.end, [this] { heal(); });
 }
@@ -86,6 +87,13 @@ void World::jump_clock() {
   constexpr TimeMs kDay = 86'400'000;
   node.machine().set_wall_clock(prng_.chance(1, 4) ? between(prng_, 0, 4'000) - 2'000 - kDay * static_cast<TimeMs>(prng_.below(2))
                                                    : between(prng_, 0, 4'000) - 2'000);
+}
+
+void World::break_site_link() {
+  std::vector<Site*> sites;
+  for (const auto& node : nodes_)
+    if (node->site()) sites.push_back(node->site());
+  sites[prng_.below(sites.size())]->break_link();
 }
 
 void World::heal() {

@@ -7,7 +7,9 @@
 namespace hanse::whole {
 
 Node::Node(World& world, NodeNumber number)
-    : world_(world), number_(number), disk_(world.prng(), [this](Boundary boundary) { return passes(boundary); }) {}
+    : world_(world), number_(number), disk_(world.prng(), [this](Boundary boundary) { return passes(boundary); }) {
+  if (world.plan().nodes[number].has_services) site_ = std::make_unique<Site>(world, *this);
+}
 Node::~Node() = default;
 
 const NodeId& Node::id() const { return world_.keys()[number_].public_key; }
@@ -29,6 +31,7 @@ void Node::boot() {
   }
   life_->host = std::move(*host);
   life_->service = std::make_unique<node::NodeService>(*life_->host, "node");
+  if (site_) site_->node_starts();
   life_->host->start(network());
   look_at_view();
   world_.joins(number_);
@@ -40,11 +43,13 @@ void Node::power_fails() {
   doom_.reset();
   life_->machine.power_fails();
   disk_.power_fails();
+  if (site_) site_->node_loses_power();
   world_.schedule().after(0, [this] { bury(); });   // it may be in the middle of a turn
 }
 
 void Node::bury() {
   world_.leaves(number_);
+  if (site_) site_->node_ends();
   const BlockNumber seen = life_->seen;
   life_.reset();
   world_.probes().hit(Probe::lost_writes, disk_.lose_unsynced() > 0);
@@ -56,6 +61,7 @@ void Node::stop_in_order() {
   if (!up()) return;
   world_.trace("node {} is stopped", number_);
   world_.leaves(number_);
+  if (site_) site_->node_ends();
   life_->host->stop();
   if (!life_->machine.on()) return;          // the power failed meanwhile
   look_at_view();
@@ -65,7 +71,18 @@ void Node::stop_in_order() {
 
 void Node::switch_off() {
   if (life_) life_->machine.power_fails();
+  if (site_) site_->switch_off();
   life_.reset();
+}
+
+void Node::on_message(NodeNumber from, const Bytes& message) {
+  if (site_) site_->receive(from, message);
+  else host().on_message(world_.keys()[from].public_key, message);
+}
+
+void Node::on_peer(NodeNumber peer, bool connected) {
+  if (site_) site_->set_reachable(peer, connected);
+  else host().on_peer(world_.keys()[peer].public_key, connected);
 }
 
 bool Node::passes(Boundary boundary) {
@@ -84,9 +101,10 @@ void Node::send(NodeNumber to, const node::SharedBytes& message) {
 }
 
 node::Network Node::network() {
-  return {[this](const NodeId& to, node::SharedBytes message) {
-            for (NodeNumber peer = 0; peer < world_.keys().size(); ++peer)
-              if (world_.keys()[peer].public_key == to) send(peer, message);
+  return {[this](std::span<const NodeId> to, const node::SharedBytes& message) {
+            for (const NodeId& one : to)
+              for (NodeNumber peer = 0; peer < world_.keys().size(); ++peer)
+                if (world_.keys()[peer].public_key == one) send(peer, message);
           },
           [this](node::SharedBytes message) {
             for (NodeNumber peer = 0; peer < world_.keys().size(); ++peer)

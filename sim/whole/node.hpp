@@ -9,6 +9,7 @@
 #include "node/queries/node_service.hpp"
 #include "sim/whole/disk.hpp"
 #include "sim/whole/machine.hpp"
+#include "sim/whole/site.hpp"
 #include "sim/whole/vote_watch.hpp"
 
 namespace hanse::whole {
@@ -30,6 +31,16 @@ class Node {
   bool is_kept_off() const { return kept_off_; }
   void switch_off();                         // for ever
 
+  // From the world: through the site's services, where the node has some.
+  void on_message(NodeNumber from, const Bytes& message);
+  void on_peer(NodeNumber peer, bool connected);
+  template <class Request>
+  void ask(Request request, port::ReplyTo<Request> reply) {
+    if (site_) site_->ask(std::move(request), std::move(reply));
+    else service().handle(std::move(request), std::move(reply));
+  }
+
+  Site* site() { return site_.get(); }  // null: of the Air form
   bool has_life() const { return life_ != nullptr; }
   bool up() const { return life_ && life_->service && life_->machine.on(); }
   std::uint64_t life() const { return lives_; }
@@ -65,6 +76,7 @@ class Node {
   std::uint64_t lives_ = 0;
   std::optional<Doom> doom_;
   bool kept_off_ = false;
+  std::unique_ptr<Site> site_;
   std::unique_ptr<Life> life_;
 };
 

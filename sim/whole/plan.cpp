@@ -88,6 +88,11 @@ Plan draw_plan(std::uint64_t seed) {
   } else if (plan.load.change_percent == 0 && plan.nodes.size() > 1 && more.chance(1, 5)) {
     plan.faults.disks_lost_at = between(more, 100'000, plan.faults.end);  // all know one configuration
   }
+  if (seed % 2 == 0) {
+    for (NodePlan& node : plan.nodes) node.has_services = more.chance(1, 2);
+    plan.nodes[more.below(plan.nodes.size())].has_services = true;
+    plan.faults.site_link_every = between(more, 30'000, plan.faults.end / 2);
+  }
   return plan;
 }
 
@@ -103,6 +108,9 @@ std::string Plan::describe() const {
                      faults.clock_every / 1'000, faults.unread_permille, faults.end / 1'000,
                      load.change_percent);
   if (faults.disks_lost_at > 0) out += fmt::format("; disks lost at {} ms", faults.disks_lost_at / 1'000);
+  if (faults.site_link_every > 0)
+    out += fmt::format("; {} sites, a link breaks every {} ms", std::ranges::count_if(nodes, &NodePlan::has_services),
+                       faults.site_link_every / 1'000);
   if (is_governed()) out += fmt::format("; governed, every {} ms", load.governing_interval / 1'000);
   return out;
 }

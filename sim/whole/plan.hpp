@@ -17,6 +17,7 @@ namespace hanse::whole {
 struct NodePlan {
   int slowness = 1;  // multiplies the delays of its strands
   TimeMs clock_off_ms = 0;
+  bool has_services = false;  // the Pro form
 };
 
 struct NetworkPlan {
@@ -36,6 +37,7 @@ struct FaultPlan {                     // mean time between episodes; 0: never
   int unread_permille = 0;             // of reads that fail, everywhere and all the time
   TimeUs pause_every = 0;
   TimeUs clock_every = 0;              // a wall clock that jumps
+  TimeUs site_link_every = 0;          // a link between a node and one of its services that breaks
   bool crash_of_all_at_the_end = false;
   TimeUs disks_lost_at = 0;  // with all nodes off; 0: never
 };

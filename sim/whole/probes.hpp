@@ -39,6 +39,9 @@ enum class Probe : std::uint8_t {
   disk_lost,
   quorum_recovered,
   stood_still,
+  site_link_broke,
+  call_lost_its_link,
+  peer_handed_over,
   count
 };
 constexpr auto kProbes = static_cast<std::size_t>(Probe::count);
@@ -72,6 +75,9 @@ inline constexpr std::string_view kProbeTexts[kProbes] = {
     "a disk was lost",
     "a node went on with the statements of others",
     "a group stood still, whose sealers had lost too many votes",
+    "a link inside a site broke",
+    "a call lost its link to the node",
+    "a peer was handed to another gateway",
 };
 
 struct Probes {

@@ -124,7 +124,7 @@ void World::look_at_peers() {
     for (NodeNumber peer = 0; peer < nodes_.size() && nodes_[node]->up(); ++peer) {
       const bool is_peer = links_.are_connected(node, peer) && speaks_to(node, peer);
       if (is_peer ? peers_.insert({node, peer}).second : peers_.erase({node, peer}) > 0)
-        nodes_[node]->host().on_peer(keys_[peer].public_key, is_peer);
+        nodes_[node]->on_peer(peer, is_peer);
     }
 }
 
@@ -145,10 +145,15 @@ void World::look_at_peers_for_ever() {
 void World::transmit(NodeNumber from, NodeNumber to, const node::SharedBytes& message) {
   if (!speaks_to(from, to)) return;
   watch_votes(from, message);
+  if (Site* site = nodes_[from]->site()) site->send(to, message);
+  else carry(from, to, message);
+}
+
+void World::carry(NodeNumber from, NodeNumber to, const node::SharedBytes& message) {
   for (const TimeUs delay : links_.arrivals(prng_, from, to))
     schedule_.after(delay, [this, from, to, message] {
       if (!links_.are_connected(from, to) || !nodes_[to]->up() || !speaks_to(to, from)) return;
-      nodes_[to]->host().on_message(keys_[from].public_key, *message);
+      nodes_[to]->on_message(from, *message);
     });
 }
 
@@ -180,6 +185,7 @@ bool World::level() const {
     if (!node->up()) return false;
     const BlockNumber head = node->disk().durable().head();
     if (head != (number < 0 ? head : number) || node->host().view()->head().number != head) return false;
+    if (node->site() && node->site()->followed_to() != head) return false;
     number = head;
   }
   return chain_.blocks().empty() || chain_.blocks().rbegin()->first == number;

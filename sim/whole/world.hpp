@@ -42,6 +42,7 @@ class World {
   void leaves(NodeNumber node);
   void restart_after(NodeNumber node, TimeUs delay);
   void transmit(NodeNumber from, NodeNumber to, const node::SharedBytes& message);
+  void carry(NodeNumber from, NodeNumber to, const node::SharedBytes& message);  // from one organisation to another
   void visible(NodeNumber node, BlockNumber number, const Hash& header);
 
   template <class... Args>
@@ -64,6 +65,7 @@ class World {
   void trouble_disk();
   void pause_one();
   void jump_clock();
+  void break_site_link();
   void heal();
   Node& some_node() { return *nodes_[prng_.below(nodes_.size())]; }
   bool level() const;

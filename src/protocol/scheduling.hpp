@@ -37,6 +37,7 @@ struct PeerHead {
   BlockNumber number = 0;
   Hash header;
   bool operator==(const PeerHead&) const = default;
+  static void fields(auto& self, auto&& field) { field(1, self.node), field(2, self.number), field(3, self.header); }
 };
 
 inline constexpr std::uint64_t kHeavyGas = 1'000'000;  // that much runs for a millisecond or so

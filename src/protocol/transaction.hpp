@@ -19,6 +19,7 @@ enum class TransactionKind : std::uint8_t { native = 0, web3 = 1 };
 struct AccessListEntry {
   Address address;
   std::vector<Hash> slots;
+  static void fields(auto& self, auto&& field) { field(1, self.address), field(2, self.slots); }
 };
 
 struct Authorization {   // EIP-7702; the authority is recovered when the transaction runs
@@ -27,6 +28,10 @@ struct Authorization {   // EIP-7702; the authority is recovered when the transa
   std::uint64_t nonce = 0;
   std::uint8_t y_parity = 0;
   U256 r, s;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.chain_id), field(2, self.address), field(3, self.nonce), field(4, self.y_parity);
+    field(5, self.r), field(6, self.s);
+  }
 };
 
 // A transaction that was decoded, whose signature was verified, and whose sender is known. `encoded` is the exact form
@@ -54,6 +59,14 @@ struct Transaction {
   std::vector<Authorization> authorizations;
   std::string abi;                       // native deployment: stored beside the code
   Bytes encoded;
+  // From a node to its own services, which believe it. Other nodes and the store get an EncodedTransaction.
+  static void fields(auto& self, auto&& field) {
+    field(1, self.kind), field(2, self.type), field(3, self.hash), field(4, self.identity), field(5, self.sender);
+    field(6, self.to), field(7, self.nonce), field(8, self.chain_text), field(9, self.group_text);
+    field(10, self.nonce_text), field(11, self.block_limit), field(12, self.value), field(13, self.gas_limit);
+    field(14, self.gas_price), field(15, self.max_priority_fee), field(16, self.chain_id), field(17, self.input);
+    field(18, self.access_list), field(19, self.authorizations), field(20, self.abi), field(21, self.encoded);
+  }
 };
 
 // What arrives and what is stored: docs/WIRE.md §2.

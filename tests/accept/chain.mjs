@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // A chain of real processes for the acceptance runs and the demo: made and driven with the hanse command, talked to over JSON-RPC.
-import { execFile, execFileSync, spawn } from 'node:child_process';
+import { execFile, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { closeSync, existsSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { createRequire } from 'node:module';
@@ -70,12 +70,15 @@ function noteEnded(chain) {
 
 export class Chain {
   // `room`: for so many nodes that join later, whose ports follow. Without `funded` nobody has coins, and a committee governs.
-  static async make({ nodes = 4, room = 0, funded = true, args = [] } = {}) {
+  // With `--form pro` every program that makes a chain gives each node two RPC services and two gateways.
+  static async make({ nodes = 4, room = 0, funded = true, args = [], form = option('form', 'air') } = {}) {
     const chain = new Chain();
+    chain.form = form;
     chain.dir = join(mkdtempSync(join(tmpdir(), 'hanse-')), 'chain');
     chain.count = nodes;
     const ports = from => freePorts(from, nodes + room);
     chain.ports = { p2p: await ports(25000), rpc: await ports(20500), web3: await ports(10100), console: await ports(15000) };
+    if (form !== 'air') args = [...args, '--form', form, '--site-port', String(await freePorts(28500, 10 * (nodes + room)))];
     chain.run('chain', 'new', chain.dir, '--nodes', String(nodes), ...(funded ? ['--fund-test-accounts'] : []),
       ...Object.entries(chain.ports).flatMap(([name, port]) => [`--${name}-port`, String(port)]), ...args);
     return chain;
@@ -90,6 +93,14 @@ export class Chain {
   }
   status() { return this.json('chain', 'status', this.dir).nodes; }
   pids() { return this.status().map(node => node.pid); }
+  // The nodes and services of the Pro sites in a folder. `site status` fails while one of them is unwell, and still tells.
+  processes(folder = this.dir) {
+    const { stdout, stderr } = spawnSync(hanse, ['site', 'status', folder, '-o', 'json'], { encoding: 'utf8' });
+    assert(stdout.includes('"processes"'), `site status: ${stdout}${stderr}`);
+    return JSON.parse(stdout).processes.sort((a, b) => a.folder.localeCompare(b.folder));
+  }
+  services(i) { return this.form === 'air' ? [] : this.processes(i === undefined ? this.dir : join(this.dir, `node${i}`)).filter(one => one.role !== 'node'); }
+  allPids() { return [...this.pids(), ...this.services().map(one => one.pid)]; }
   web3(i) { return `http://127.0.0.1:${this.ports.web3 + i}`; }
   native(i) { return `http://127.0.0.1:${this.ports.rpc + i}`; }
   console(i) { return `http://127.0.0.1:${this.ports.console + i}`; }

@@ -30,17 +30,18 @@ async function gapAround(chain, healthy, fault) {
   return gap;
 }
 
-function cutOff(chain, pid, on) {
-  const lines = execFileSync('ss', ['-tnpH', 'state', 'established'], { encoding: 'utf8' }).split('\n').filter(line => line.includes(`pid=${pid},`));
-  const p2p = port => port >= chain.ports.p2p && port < chain.ports.p2p + chain.count;
+function cutOff(chain, index, on) {
+  const nodes = chain.status(), isGateway = one => one.role === 'gateway';
+  const [all, own] = chain.form === 'air' ? [nodes, [nodes[index]]] : [chain.services().filter(isGateway), chain.services(index).filter(isGateway)];
+  const lines = execFileSync('ss', ['-tnpH', 'state', 'established'], { encoding: 'utf8' }).split('\n').filter(line => own.some(({ pid }) => line.includes(`pid=${pid},`)));
+  const p2p = port => all.some(one => one.p2p === port);
   for (const line of lines) {
     const [local, remote] = line.match(/\d+\.\d+\.\d+\.\d+\]?:\d+/g).map(end => Number(end.split(':').pop()));
     if (!p2p(local) && !p2p(remote)) continue;
     for (const [from, to] of [[local, remote], [remote, local]])
       on.push(['INPUT', '-p', 'tcp', '--sport', String(from), '--dport', String(to), '-j', 'DROP']);
   }
-  const own = String(chain.ports.p2p + chain.status().findIndex(node => node.pid === pid));
-  on.push(['INPUT', '-p', 'tcp', '--dport', own, '-j', 'DROP']);
+  for (const one of own) on.push(['INPUT', '-p', 'tcp', '--dport', String(one.p2p), '-j', 'DROP']);
   on.forEach(rule => execFileSync('iptables', ['-I', ...rule]));
 }
 
@@ -71,9 +72,8 @@ await accept('failover', {}, async chain => {
 
     if (!canDrop()) { if (round === 0) console.log('cut off: left out, iptables is not to be had'); continue; }
     [leader, healthy] = leaderAndHealthy();
-    pid = chain.status()[leader].pid;
     const rules = [];
-    try { results['cut off'].push(await gapAround(chain, healthy, () => cutOff(chain, pid, rules))); }
+    try { results['cut off'].push(await gapAround(chain, healthy, () => cutOff(chain, leader, rules))); }
     finally { rules.forEach(rule => execFileSync('iptables', ['-D', ...rule])); }
     await chain.agree(30_000);
   }

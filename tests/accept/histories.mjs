@@ -102,8 +102,7 @@ async function oneRun(world, seed, ms) {
     right = anomalies.length === 0;
     return { blocks: history.head, ops, plan, anomalies };
   } finally {
-    world.killAll();
-    await Promise.all(world.nodes?.map(node => node.gone) ?? []);
+    await world.killAll();
     if (right) chain.remove();
     else console.log(`seed ${seed}: the nodes' folders and logs are kept in ${chain.dir}`);
   }

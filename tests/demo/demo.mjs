@@ -89,7 +89,7 @@ async function checkBalances(providers, wallets, token, balances) {
 
 async function story(chain) {
   chain.start();
-  say(`1  ${NODES} nodes run in ${chain.dir}`);
+  say(`1  ${NODES} nodes run in ${chain.dir}${chain.form === "air" ? "" : ", each behind two RPC services and two gateways"}`);
   const urls = await chain.all((i) => chain.web3(i));
   const providers = urls.map((url) => new JsonRpcProvider(url, undefined, { pollingInterval: 50 }));
   const wallets = accounts.slice(0, ACCOUNTS);
@@ -99,13 +99,13 @@ async function story(chain) {
   const { signed, balances } = await signTransfers(providers[0], wallets, token);
   say(`3  ${TRANSFERS} transfers of ${ACCOUNTS} accounts go to nodes ${ENTRY_NODES.join(" and ")}, ${RATE_PER_SECOND} a second`);
   const blockBefore = (await chain.agree(10_000)).block_number;
-  const pids = chain.pids(), cpuBefore = cpuMicroseconds(pids);
+  const pids = chain.allPids(), cpuBefore = cpuMicroseconds(pids);
   let killed;
   const load = await sendAll(signed, ENTRY_NODES.map((node) => urls[node]), (i) => (i % ACCOUNTS) % ENTRY_NODES.length,
     RATE_PER_SECOND, async () => { killed = await killLeaderAndRestart(chain, pids); }, 120_000);
 
   const head = await chain.agree(60_000);
-  const cpu = killed.cpu + cpuMicroseconds(chain.pids()) - cpuBefore;
+  const cpu = killed.cpu + cpuMicroseconds(chain.allPids()) - cpuBefore;
   say(`4  all nodes agree on block ${head.block_number}, hash ${head.block_hash.slice(0, 18)}…, ` +
     `state root ${head.state_root.slice(0, 18)}…`);
   await checkBalances(providers, wallets, token, balances);

@@ -45,14 +45,14 @@ std::array<Counter*, kCountCount> counters_of(Registry& registry) {
           failures("not_allowed"),  failures("list_not_kept")};
 }
 
+}  // namespace
+
 SessionNonce random_nonce() {
   std::random_device device;
   SessionNonce nonce;
   for (std::uint8_t& byte : nonce.bytes) byte = static_cast<std::uint8_t>(device());
   return nonce;
 }
-
-}  // namespace
 
 using Origin = std::optional<ProcessId>;  // none: the clients of this process
 
@@ -103,25 +103,6 @@ struct Amop::Parts : std::enable_shared_from_this<Parts> {
   std::atomic<ClientId> last_client = 0;
   const std::array<Counter*, kCountCount> counters;
   Counts published{};
-};
-
-class Amop::Client {
- public:
-  Client(std::shared_ptr<Parts> parts, ClientId id) : parts_(std::move(parts)), id_(id) {}
-  Client(const Client&) = delete;
-  ~Client() {
-    parts_->post([parts = parts_.get(), id = id_] {
-      parts->step([&](Effects& effects) { parts->router.leave(id, effects); });
-      parts->listeners.erase(id);
-    });
-  }
-  ClientId id() const { return id_; }
-  const SessionNonce& nonce() const { return nonce_; }
-
- private:
-  std::shared_ptr<Parts> parts_;  // second owner: the Amop
-  ClientId id_;
-  const SessionNonce nonce_ = random_nonce();
 };
 
 Read Amop::Parts::read_by(ClientId client, std::size_t data_bytes) {
@@ -199,7 +180,14 @@ std::shared_ptr<Amop::Client> Amop::join(Listener listener) {
   parts_->post([parts = parts_.get(), id, listener = std::move(listener)]() mutable {
     parts->listeners.emplace(id, std::move(listener));
   });
-  return std::make_shared<Client>(parts_, id);
+  const auto leave = [owner = parts_, id](const Client* client) {
+    delete client;
+    owner->post([parts = owner.get(), id] {
+      parts->step([&](Effects& effects) { parts->router.leave(id, effects); });
+      parts->listeners.erase(id);
+    });
+  };
+  return {new Client{id, random_nonce()}, leave};
 }
 
 bool Amop::subscribe(Client& client, std::vector<std::string> topics) {
@@ -207,7 +195,7 @@ bool Amop::subscribe(Client& client, std::vector<std::string> topics) {
   for (const std::string& topic : topics) bytes += sizeof(topic) + topic.size();
   if (!parts_->reserve({}, bytes, kWaitingBytesMax + kSubscribingBytesMax)) return false;
   parts_->take_in({}, bytes,
-                  [parts = parts_.get(), id = client.id(), topics = std::move(topics)](Effects& effects) mutable {
+                  [parts = parts_.get(), id = client.id, topics = std::move(topics)](Effects& effects) mutable {
                     parts->router.subscribe(id, std::move(topics), now(), effects);
                   });
   return true;
@@ -220,7 +208,7 @@ void Amop::request(Client& client, Message message, Answered answered) {
     return answered({kNotSent, to_bytes(kTooManyWait)});
   }
   parts_->take_in({}, bytes,
-                  [parts = parts_.get(), id = client.id(), message = std::move(message),
+                  [parts = parts_.get(), id = client.id, message = std::move(message),
                    answered = std::move(answered)](Effects& effects) mutable {
                     parts->askers.emplace(parts->router.request(id, std::move(message), now(), effects),
                                           std::move(answered));
@@ -231,29 +219,31 @@ void Amop::answer(Client& client, std::uint64_t number, Answer answer) {
   const std::size_t bytes = answer.data.size();
   if (!parts_->reserve({}, bytes)) return parts_->count(Count::not_sent);
   parts_->take_in({}, bytes,
-                  [parts = parts_.get(), id = client.id(), number, answer = std::move(answer)](
-                      Effects& effects) mutable { parts->router.answered(id, number, std::move(answer), effects); });
+                  [parts = parts_.get(), id = client.id, number, answer = std::move(answer)](Effects& effects) mutable {
+                    parts->router.answered(id, number, std::move(answer), effects);
+                  });
 }
 
 void Amop::broadcast(Client& client, Message message) {
   const std::size_t bytes = message.data.size();
   if (!parts_->reserve({}, bytes)) return parts_->count(Count::not_sent);
   parts_->take_in({}, bytes,
-                  [parts = parts_.get(), id = client.id(), message = std::move(message)](Effects& effects) mutable {
+                  [parts = parts_.get(), id = client.id, message = std::move(message)](Effects& effects) mutable {
                     parts->router.broadcast(id, std::move(message), effects);
                   });
 }
 
 Challenge Amop::challenge(const Client& client) const {
   const Parts& parts = *parts_;
-  return {parts.self.chain_id, challenge_of({parts.self.process, parts.instance, client.nonce()})};
+  return {parts.self.chain_id,
+          challenge_of({parts.self.process, parts.self.instance.value_or(parts.instance), client.nonce})};
 }
 
 void Amop::prove(Client& client, SignedTopic topic, std::move_only_function<void(Result<Rights>)> done) {
   const std::size_t bytes = topic.topic.size() + topic.signature.size();
   if (!parts_->reserve({}, bytes)) return done(fail(Code::rate_limited, "{}", kTooManyWait));
   parts_->take_in({}, bytes,
-                  [parts = parts_.get(), id = client.id(), nonce = client.nonce(), topic = std::move(topic),
+                  [parts = parts_.get(), id = client.id, nonce = client.nonce, topic = std::move(topic),
                    done = std::move(done)](Effects& effects) mutable {
                     done(parts->router.prove(id, topic.topic, {nonce, std::move(topic.signature)}, now(), effects));
                   });
@@ -263,7 +253,7 @@ void Amop::set_list(Client& client, SignedList list, std::move_only_function<voi
   const std::size_t bytes = list.list.topic.size() + 2 * kKeysMax * Address::kSize;
   if (!parts_->reserve({}, bytes)) return done(fail(Code::rate_limited, "{}", kTooManyWait));
   parts_->take_in({}, bytes,
-                  [parts = parts_.get(), id = client.id(), list = std::move(list), done = std::move(done)](
+                  [parts = parts_.get(), id = client.id, list = std::move(list), done = std::move(done)](
                       Effects& effects) mutable { done(parts->router.set_list(id, std::move(list), now(), effects)); });
 }
 

@@ -6,31 +6,13 @@
 // its own on which all callbacks come; they must not block. Every method may be called from any thread.
 #pragma once
 
-#include <functional>
-#include <memory>
-#include <string>
-#include <vector>
-
-#include "access/amop/message.hpp"
-#include "access/amop/peer_message.hpp"
+#include "access/amop/broker.hpp"
 #include "base/metrics.hpp"
 
 namespace hanse::amop {
 
-using Answered = std::move_only_function<void(Answer)>;  // at most once, from any thread; dropped: the node ends
-using Read = std::move_only_function<void()>;            // once, from any thread; dropped: the client has left
-
-// What reaches a client. `read` is called once it has the message: what it has not read yet is bounded. May be called
-// for a moment after its Client is gone.
-struct Listener {
-  std::function<void(std::uint64_t number, const Message&, Read read)> request;  // to answer() under that number
-  std::function<void(const Message&, Read read)> broadcast;
-};
-
-class Amop {
+class Amop final : public Broker {
  public:
-  class Client;   // one session with a client of this node; gone when its last owner is, which may be after the Amop
-
   // To another process, known by the SHA-256 of its certificate. May drop the message, and does not block.
   using Send = std::function<void(const Hash& process, std::shared_ptr<const Bytes> message)>;
 
@@ -38,19 +20,16 @@ class Amop {
   // `lists_folder` keeps what owners say of private topics; empty: nothing does. `metrics` outlives it.
   explicit Amop(Registry& metrics, std::size_t data_bytes_max = 16u << 20, Send send = {}, Identity self = {},
                 const std::string& lists_folder = {});
-  ~Amop();                            // not from a callback; what is under way is dropped unanswered
+  ~Amop() override;  // not from a callback; what is under way is dropped unanswered
 
-  std::shared_ptr<Client> join(Listener listener);
-  // To all topics that it wants (subscriptions.hpp). False: too many messages wait, and nothing changes.
-  [[nodiscard]] bool subscribe(Client& client, std::vector<std::string> topics);
-  void request(Client& client, Message message, Answered answered);
-  void answer(Client& client, std::uint64_t number, Answer answer);
-  void broadcast(Client& client, Message message);
-
-  // Private topics (access_list.hpp): what a key of this client signs, once for each topic; and an owner's list.
-  Challenge challenge(const Client& client) const;
-  void prove(Client& client, SignedTopic topic, std::move_only_function<void(Result<Rights>)> done);
-  void set_list(Client& client, SignedList list, std::move_only_function<void(Result<void>)> done);
+  std::shared_ptr<Client> join(Listener listener) override;
+  [[nodiscard]] bool subscribe(Client& client, std::vector<std::string> topics) override;
+  void request(Client& client, Message message, Answered answered) override;
+  void answer(Client& client, std::uint64_t number, Answer answer) override;
+  void broadcast(Client& client, Message message) override;
+  Challenge challenge(const Client& client) const override;
+  void prove(Client& client, SignedTopic topic, std::move_only_function<void(Result<Rights>)> done) override;
+  void set_list(Client& client, SignedList list, std::move_only_function<void(Result<void>)> done) override;
 
   // From the gateway, which admitted the process.
   void on_peer(const Hash& process, bool connected);

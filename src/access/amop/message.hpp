@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 
 #include "base/bytes.hpp"
@@ -12,12 +13,14 @@ namespace hanse::amop {
 struct Message {
   std::string topic;
   Bytes data;
+  static void fields(auto& self, auto&& field) { field(1, self.topic), field(2, self.data); }
 };
 
 // `status` is 0, or what the answering client set, or an AMOP error of FISCO BCOS; `data` is then its text.
 struct Answer {
   std::int16_t status = 0;
   Bytes data;
+  static void fields(auto& self, auto&& field) { field(1, self.status), field(2, self.data); }
 };
 inline constexpr std::int16_t kTimeout = 1000;       // the subscriber has not answered in time
 inline constexpr std::int16_t kNoSubscriber = 3001;  // nobody subscribed to the topic
@@ -29,6 +32,11 @@ inline constexpr std::int16_t kNotAllowed = 3010;    // the topic is private, an
 struct Identity {
   std::string chain_id;
   Hash process;  // the SHA-256 of its certificate; zero: it is alone
+  // The same at each start, for a node whose clients outlive it: what their keys signed stays valid. None: drawn anew.
+  std::optional<std::uint64_t> instance = {};
+  static void fields(auto& self, auto&& field) {
+    field(1, self.chain_id), field(2, self.process), field(3, self.instance);
+  }
 };
 struct Challenge {  // to the keys of one session
   std::string chain_id;

@@ -42,10 +42,11 @@ constexpr std::size_t kMessageCost = 1024;  // beside its bytes, while it is on 
 }  // namespace
 
 Router::Router(std::uint64_t instance, RouterLimits limits, Identity self)
-    : instance_(instance),
+    : instance_(self.instance.value_or(instance)),
       limits_(limits),
       prng_(instance),
-      private_(std::move(self), instance),
+      private_(std::move(self), instance_),
+      sequence_(instance_ == instance ? 0 : instance / 2),  // else the topics of two starts could pass for the same
       last_number_(instance) {
   CHECK(instance != 0);
 }

@@ -59,6 +59,13 @@ std::vector<std::string> Subscriptions::topics() const {
   return topics;
 }
 
+std::vector<std::string> Subscriptions::topics_of(ClientId client) const {
+  std::vector<std::string> topics;
+  if (const auto own = by_client_.find(client); own != by_client_.end())
+    for (const auto& entry : own->second) topics.push_back(entry.first);
+  return topics;
+}
+
 bool TopicsElsewhere::take(Topics change) {
   if (change.whole) begin_again(change.instance);
   else if (!is_at(change.instance, change.sequence - 1)) return false;

@@ -32,6 +32,7 @@ class Subscriptions {
   Change remove(ClientId client);
 
   const std::set<ClientId>& clients_of(const std::string& topic) const;
+  std::vector<std::string> topics_of(ClientId client) const;
   std::vector<std::string> topics() const;
 
  private:

@@ -59,16 +59,6 @@ std::expected<void, Refused> AccessLists::check(const NodeId& node_id) const {
   return {};
 }
 
-Hello Admission::introduce(const SessionView& session, const Instance& instance) const {
-  Hello hello{.instance = instance, .chain_id = chain_id_};
-  for (const GroupMembership& group : groups_) {
-    GroupClaim claim{group.group_id, group.key.suite, group.key.public_key, {}};
-    claim.proof = sign(group.key, claim_digest(session, hello, claim));
-    hello.claims.push_back(std::move(claim));
-  }
-  return hello;
-}
-
 std::expected<void, Refused> Admission::check(const SessionView& seen_by_peer, const Hello& hello,
                                               const GroupClaim& claim, const NodeId& own_id) const {
   if (claim.node_id == own_id)
@@ -92,9 +82,9 @@ std::expected<std::vector<ProvedGroup>, Refused> Admission::admit(const SessionV
   for (std::size_t index = 0; index < groups_.size(); ++index) {
     const GroupMembership& group = groups_[index];
     const auto claim = std::ranges::find(hello.claims, group.group_id, &GroupClaim::group_id);
-    if (claim == hello.claims.end() || claim->suite != group.key.suite) continue;
+    if (claim == hello.claims.end() || claim->suite != group.suite) continue;
     if (auto listed = lists.check(claim->node_id); !listed) return std::unexpected(std::move(listed.error()));
-    if (auto checked = check(seen_by_peer, hello, *claim, group.key.public_key); !checked)
+    if (auto checked = check(seen_by_peer, hello, *claim, group.node_id); !checked)
       return std::unexpected(std::move(checked.error()));
     proved.push_back({index, claim->node_id});
     is_member |= group.is_member(claim->node_id);

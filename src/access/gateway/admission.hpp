@@ -64,7 +64,6 @@ class Admission {
  public:
   Admission(std::string chain_id, const std::vector<GroupMembership>& groups) : chain_id_(std::move(chain_id)), groups_(groups) {}
 
-  Hello introduce(const SessionView& session, const Instance& instance) const;
   // Every group that is ours too and whose node id is proved and passes the lists. At least one of them is a member now.
   std::expected<std::vector<ProvedGroup>, Refused> admit(const SessionView& session, const Hello& hello,
                                                          const AccessLists& lists) const;

@@ -6,10 +6,11 @@
 namespace hanse::gateway {
 namespace {
 
+KeyPair key_of(std::uint8_t secret) { return *KeyPair::from_secret(Suite::standard, SecretKey{{secret}}); }
+
 // A process of group0 that takes everybody for a member.
 GroupMembership member(std::uint8_t secret) {
-  return {.group_id = "group0", .key = *KeyPair::from_secret(Suite::standard, SecretKey{{secret}}),
-          .is_member = [](const NodeId&) { return true; }};
+  return {.group_id = "group0", .node_id = key_of(secret).public_key, .is_member = [](const NodeId&) { return true; }};
 }
 
 // A hello from somebody who holds no node key of ours is refused, with a reason, whatever it says.
@@ -25,9 +26,10 @@ FUZZ_TARGET(admission, .per_byte = 256) {
 // A member's genuine hello with bytes changed: each 3 bytes of the input name a place and what to change there. Every byte
 // of it is signed or checked, so that only the unchanged one is admitted.
 FUZZ_TARGET(hello_tampered, .per_byte = 256) {
-  static const std::vector<GroupMembership> ours = {member(1)}, theirs = {member(2)};
+  static const std::vector<GroupMembership> ours = {member(1)};
   static const SessionView session{Hash{{1}}, net::TlsRole::accepted, Hash{{2}}, Hash{{3}}};
-  static const Bytes genuine = encode(Admission("chain0", theirs).introduce(session.seen_by_peer(), Instance{{4}}));
+  static const Bytes genuine =
+      encode(signed_hello(session.seen_by_peer(), Instance{{4}}, "chain0", {{"group0", key_of(2)}}));
   Bytes bytes = genuine;
   for (; input.size() >= 3; input = input.subspan(3)) bytes[read_be<std::uint16_t>(input.data()) % bytes.size()] ^= input[2];
   const auto hello = decode_hello(bytes);

@@ -16,6 +16,11 @@ class DialPlan {
 
   bool is_due(Time now) const { return !busy_ && now >= next_; }
   void begin() { busy_ = true; }
+  // The process at this address is connected another way. Once that has outlasted the back-off, earlier failures are
+  // forgotten.
+  void rest(Time now) {
+    if (!busy_ && now >= next_ + kDelayMax) failures_ = 0;
+  }
 
   // The attempt, or the session that came of it, has ended. `chance` is uniform in [0, 1).
   void end(bool was_open, Time now, double chance) {

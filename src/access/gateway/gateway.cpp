@@ -6,9 +6,11 @@
 
 namespace hanse::gateway {
 
-Result<std::unique_ptr<Gateway>> Gateway::start(GatewayConfig config, std::vector<GroupMembership> groups,
-                                                Registry& metrics, Log log, ProcessMessages processes) {
-  auto roster = Roster::start(std::move(config), std::move(groups), std::move(processes), metrics, std::move(log));
+Result<std::unique_ptr<Gateway>> Gateway::start(GatewayConfig config, NodeIdentity node,
+                                                std::vector<GroupMembership> groups, Registry& metrics, Log log,
+                                                ProcessMessages processes, InSite site) {
+  auto roster = Roster::start(std::move(config), std::move(node), std::move(groups), std::move(processes),
+                              std::move(site), metrics, std::move(log));
   if (!roster) return pass(roster);
   return std::unique_ptr<Gateway>(new Gateway(std::move(*roster)));
 }
@@ -16,8 +18,8 @@ Result<std::unique_ptr<Gateway>> Gateway::start(GatewayConfig config, std::vecto
 Gateway::Gateway(std::unique_ptr<Roster> roster) : roster_(std::move(roster)) {}
 Gateway::~Gateway() = default;
 
-void Gateway::send(const std::string& group_id, const NodeId& to, std::shared_ptr<const Bytes> message) {
-  roster_->send(group_id, to, std::move(message));
+void Gateway::multicast(const std::string& group_id, std::span<const NodeId> to, std::shared_ptr<const Bytes> message) {
+  roster_->multicast(group_id, to, std::move(message));
 }
 void Gateway::broadcast(const std::string& group_id, std::shared_ptr<const Bytes> message) {
   roster_->broadcast(group_id, std::move(message));
@@ -35,6 +37,9 @@ Result<void> Gateway::set_lists(const std::vector<std::string>& allow, const std
 Result<void> Gateway::reload_certificates() { return roster_->reload_certificates(); }
 std::vector<Neighbour> Gateway::neighbours() const { return roster_->neighbours(); }
 Outlook Gateway::outlook(const std::string& group_id) const { return roster_->outlook(group_id); }
+void Gateway::set_tls(const std::shared_ptr<const net::TlsContext>& tls) { roster_->set_tls(tls); }
+void Gateway::look_again() { roster_->look_again(); }
+void Gateway::release(const Hash& process) { roster_->release(process); }
 std::uint16_t Gateway::port() const { return roster_->port(); }
 GatewayStats Gateway::stats() const { return roster_->stats(); }
 

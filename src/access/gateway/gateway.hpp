@@ -12,15 +12,13 @@
 #include <string>
 #include <vector>
 
+#include "access/gateway/hello.hpp"
+#include "access/net/io.hpp"
 #include "base/bytes.hpp"
 #include "base/log.hpp"
 #include "base/metrics.hpp"
 #include "base/result.hpp"
 #include "protocol/types.hpp"
-
-namespace hanse::net {
-class TlsContext;
-}
 
 namespace hanse::gateway {
 
@@ -37,12 +35,13 @@ struct GatewayConfig {
   std::uint64_t peer_bytes_per_second_max = 0;   // incoming, per session; 0: unlimited
 };
 
-// A group as the gateway knows it. `key` proves the node id of this process in that group. Messages of one peer arrive
-// after its on_peer(true); short ones overtake long ones, and what it says after it reconnected may overtake what it said
-// before. Those of several peers arrive on several threads. A peer that restarted is reported as gone and come.
+// A group as the gateway knows it. `node_id` is that of its own node there. Messages of one peer arrive
+// after its on_peer(true); short ones overtake long ones, and what it says after it reconnected may overtake what it
+// said before. Those of several peers arrive on several threads. A peer that restarted is reported as gone and come.
 struct GroupMembership {
   std::string group_id;                                                       // at most 200 bytes
-  KeyPair key;
+  Suite suite = Suite::standard;
+  NodeId node_id;
   std::function<bool(const NodeId&)> is_member;                               // asked for each session and message
   std::function<void(const NodeId& from, Bytes message)> on_message;
   std::function<void(const NodeId& peer, bool connected)> on_peer;
@@ -69,6 +68,10 @@ struct Neighbour {
   Hash certificate;  // SHA-256 of its DER form
   std::string address;
   std::vector<std::pair<std::string, NodeId>> nodes;
+  bool operator==(const Neighbour&) const = default;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.certificate), field(2, self.address), field(3, self.nodes);
+  }
 };
 
 // What an operator should know of the way to a group's members.
@@ -79,27 +82,67 @@ struct Outlook {
 
 // As the gateway reads its PEM files.
 Result<std::shared_ptr<const net::TlsContext>> read_tls(const GatewayConfig& files);
+// The same, for a context that replaces `present`. Errors: also bad_certificate when the authority of the node's own
+// certificate is gone.
+Result<std::shared_ptr<const net::TlsContext>> read_next_tls(const GatewayConfig& files,
+                                                             const net::TlsContext& present);
 
-class Gateway {
+// How a node reaches other organisations: by a gateway in its process, or by those of its site (site/gateway_hub.hpp).
+class PeerNetwork {
  public:
-  // `metrics` outlives the gateway. Errors: bad_config, bad_certificate, io (the port is taken: names it).
-  static Result<std::unique_ptr<Gateway>> start(GatewayConfig config, std::vector<GroupMembership> groups,
-                                                Registry& metrics, Log log = {}, ProcessMessages processes = {});
-  ~Gateway();   // closes every session and joins the io threads; not from a callback
+  virtual ~PeerNetwork() = default;
 
-  void send(const std::string& group_id, const NodeId& to, std::shared_ptr<const Bytes> message);
-  void broadcast(const std::string& group_id, std::shared_ptr<const Bytes> message);   // to every connected member
-  std::vector<NodeId> connected(const std::string& group_id) const;   // in order
-  void send_to_process(const Hash& process, std::shared_ptr<const Bytes> message);
+  virtual void multicast(const std::string& group_id, std::span<const NodeId> to,
+                         std::shared_ptr<const Bytes> message) = 0;
+  void send(const std::string& group_id, const NodeId& to, std::shared_ptr<const Bytes> message) {
+    multicast(group_id, {&to, 1}, std::move(message));
+  }
+  virtual void broadcast(const std::string& group_id,
+                         std::shared_ptr<const Bytes> message) = 0;  // to every connected member
+  virtual void send_to_process(const Hash& process, std::shared_ptr<const Bytes> message) = 0;
   // Takes the place of `allow` and `deny` at once, and ends the sessions that they do not let in any more. Errors: bad_config,
   // and the lists stay as they were.
-  Result<void> set_lists(const std::vector<std::string>& allow, const std::vector<std::string>& deny);
+  virtual Result<void> set_lists(const std::vector<std::string>& allow, const std::vector<std::string>& deny) = 0;
   // Reads the PEM files of the configuration again. Sessions go on with the certificate that they began with; those end
-  // at once whose peer the new authorities and revocation lists do not admit. Errors: as start(), and bad_certificate
-  // when the authority of the node's own certificate is gone; then all stays as it was.
-  Result<void> reload_certificates();
-  std::vector<Neighbour> neighbours() const;  // this process, then those that are connected
-  Outlook outlook(const std::string& group_id) const;
+  // at once whose peer the new authorities and revocation lists do not admit. Errors: those of read_next_tls(); then
+  // all stays as it was.
+  virtual Result<void> reload_certificates() = 0;
+  virtual std::vector<Neighbour> neighbours() const = 0;  // this process, then those that are connected
+  virtual Outlook outlook(const std::string& group_id) const = 0;
+};
+
+// What differs for a gateway that is one of several services of a node.
+struct InSite {
+  std::shared_ptr<net::IoPool>
+      io;  // shared with the link to the node, so that a message changes no thread; the gateway stops it
+  std::shared_ptr<const net::TlsContext> tls;  // in place of the configuration's files
+  // Whether another gateway of the site has a session with that process: this one does not dial it then.
+  std::function<bool(const Hash& process)> is_held_elsewhere = [](const Hash&) { return false; };
+};
+
+class Gateway final : public PeerNetwork {
+ public:
+  // `metrics` outlives the gateway. Errors: bad_config, bad_certificate, io (the port is taken: names it).
+  static Result<std::unique_ptr<Gateway>> start(GatewayConfig config, NodeIdentity node,
+                                                std::vector<GroupMembership> groups, Registry& metrics, Log log = {},
+                                                ProcessMessages processes = {}, InSite site = {});
+  ~Gateway() override;  // closes every session and joins the io threads; not from a callback
+
+  void multicast(const std::string& group_id, std::span<const NodeId> to,
+                 std::shared_ptr<const Bytes> message) override;
+  void broadcast(const std::string& group_id, std::shared_ptr<const Bytes> message) override;
+  void send_to_process(const Hash& process, std::shared_ptr<const Bytes> message) override;
+  Result<void> set_lists(const std::vector<std::string>& allow, const std::vector<std::string>& deny) override;
+  Result<void> reload_certificates() override;
+  std::vector<Neighbour> neighbours() const override;
+  Outlook outlook(const std::string& group_id) const override;
+
+  // For a gateway in a site.
+  void set_tls(const std::shared_ptr<const net::TlsContext>& tls);
+  void look_again();                  // at once: is_member or is_held_elsewhere has another answer
+  void release(const Hash& process);  // ends the session with it, for another gateway to take over
+
+  std::vector<NodeId> connected(const std::string& group_id) const;  // in order
   std::uint16_t port() const;
   GatewayStats stats() const;
 

@@ -17,7 +17,8 @@ void GatewayMetrics::add(const char* name, const char* help, Labels labels, std:
 
 void GatewayMetrics::publish(const GatewayStats& now) {
   const GatewayStats& last = published_;
-  sessions_.set(static_cast<double>(now.sessions));
+  sessions_.add(static_cast<double>(now.sessions) -
+                static_cast<double>(last.sessions));  // a service has a gateway for each node
   constexpr auto kBytes = "hanse_gateway_bytes_total", kBytesHelp = "Bytes on the wire, encrypted.";
   add(kBytes, kBytesHelp, {{"direction", "in"}}, last.bytes_in, now.bytes_in);
   add(kBytes, kBytesHelp, {{"direction", "out"}}, last.bytes_out, now.bytes_out);

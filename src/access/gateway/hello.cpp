@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "access/gateway/hello.hpp"
 
+#include <random>
+
 #include "base/check.hpp"
 
 namespace hanse::gateway {
@@ -100,6 +102,29 @@ Hash claim_digest(const SessionView& session, const Hello& hello, const GroupCla
   append_text(statement, claim.group_id);
   append(statement, claim.node_id);
   return hash_of(claim.suite, statement);
+}
+
+Hello signed_hello(const SessionView& session, const Instance& instance, const std::string& chain_id,
+                   const NodeKeys& keys) {
+  Hello hello{.instance = instance, .chain_id = chain_id};
+  for (const auto& [group_id, key] : keys) {
+    GroupClaim claim{group_id, key.suite, key.public_key, {}};
+    claim.proof = sign(key, claim_digest(session, hello, claim));
+    hello.claims.push_back(std::move(claim));
+  }
+  return hello;
+}
+
+NodeIdentity identity_of(std::string chain_id, NodeKeys keys) {
+  std::random_device device;
+  Instance instance;
+  for (std::uint8_t& byte : instance.bytes) byte = static_cast<std::uint8_t>(device());
+  return {instance, [instance, chain_id = std::move(chain_id), keys = std::move(keys)](const SessionView& session,
+                                                                                       port::OneReply<Bytes> reply) {
+            if (keys.size() > kClaimCountMax)
+              return reply(fail(Code::bad_config, "more than {} groups", kClaimCountMax));
+            reply(encode(signed_hello(session, instance, chain_id, keys)));
+          }};
 }
 
 }  // namespace hanse::gateway

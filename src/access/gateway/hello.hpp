@@ -6,10 +6,13 @@
 #pragma once
 
 #include <array>
+#include <functional>
+#include <map>
 #include <string>
 #include <vector>
 
 #include "access/net/tls.hpp"
+#include "access/port/reply.hpp"
 #include "protocol/types.hpp"
 
 namespace hanse::gateway {
@@ -48,8 +51,24 @@ struct SessionView {
     return {session_key, role == net::TlsRole::dialed ? net::TlsRole::accepted : net::TlsRole::dialed, peer_certificate,
             own_certificate};
   }
+  static void fields(auto& self, auto&& field) {
+    field(1, self.session_key), field(2, self.role), field(3, self.own_certificate);
+    field(4, self.peer_certificate);
+  }
 };
 
 Hash claim_digest(const SessionView& session, const Hello& hello, const GroupClaim& claim);
+
+using NodeKeys = std::map<std::string, KeyPair>;  // by group
+Hello signed_hello(const SessionView& session, const Instance& instance, const std::string& chain_id,
+                   const NodeKeys& keys);
+
+// The node for which a gateway speaks. The keys stay with the node, which builds the statement that it signs.
+struct NodeIdentity {
+  Instance instance;
+  // Answers with the encoded hello, at once or later, on any thread.
+  std::function<void(const SessionView& session, port::OneReply<Bytes> reply)> introduce;
+};
+NodeIdentity identity_of(std::string chain_id, NodeKeys keys);  // with a new instance
 
 }  // namespace hanse::gateway

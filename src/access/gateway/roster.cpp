@@ -23,13 +23,6 @@ std::uint64_t random_number() {
   return std::uint64_t{device()} << 32 | device();
 }
 
-Instance random_instance() {
-  Bytes bytes;
-  append_be(bytes, random_number());
-  append_be(bytes, random_number());
-  return Instance::of(bytes);
-}
-
 bool share_a_node(const Session& a, const Session& b) {
   for (const ProvedGroup& left : a.groups())
     for (const ProvedGroup& right : b.groups())
@@ -39,27 +32,31 @@ bool share_a_node(const Session& a, const Session& b) {
 
 }  // namespace
 
-Roster::Roster(std::shared_ptr<const net::TlsContext> tls, GatewayConfig config, std::vector<GroupMembership> groups,
-               ProcessMessages processes, Registry& metrics, Log log)
-    : io_(std::clamp<std::size_t>(core_count() / 4, 2, 8)),
+Roster::Roster(GatewayConfig config, NodeIdentity node, std::vector<GroupMembership> groups, ProcessMessages processes,
+               InSite site, Registry& metrics, Log log)
+    : io_(site.io ? std::move(site.io)
+                  : std::make_shared<net::IoPool>(std::clamp<std::size_t>(core_count() / 4, 2, 8))),
+      is_held_elsewhere_(std::move(site.is_held_elsewhere)),
       local_(std::move(config), std::move(groups), std::move(processes)),
       metrics_(metrics),
       prng_(random_number()),
       refusal_lines_(Clock::now()) {
-  local_.set_tls(tls);
-  local_.instance = random_instance();
+  local_.set_tls(site.tls);
+  local_.node = std::move(node);
   local_.log = log.with("gateway");
-  link_config_.tls = std::move(tls);
+  link_config_.tls = std::move(site.tls);
 }
 
-Result<std::unique_ptr<Roster>> Roster::start(GatewayConfig config, std::vector<GroupMembership> groups,
-                                              ProcessMessages processes, Registry& metrics, Log log) {
-  auto tls = read_tls(config);
+Result<std::unique_ptr<Roster>> Roster::start(GatewayConfig config, NodeIdentity node,
+                                              std::vector<GroupMembership> groups, ProcessMessages processes,
+                                              InSite site, Registry& metrics, Log log) {
+  const auto tls = site.tls ? site.tls : read_tls(config);
   if (!tls) return pass(tls);
+  site.tls = *tls;
   auto lists = AccessLists::parse(config.allow, config.deny);
   if (!lists) return pass(lists);
-  std::unique_ptr<Roster> roster(
-      new Roster(*tls, std::move(config), std::move(groups), std::move(processes), metrics, std::move(log)));
+  std::unique_ptr<Roster> roster(new Roster(std::move(config), std::move(node), std::move(groups), std::move(processes),
+                                            std::move(site), metrics, std::move(log)));
   Local& local = roster->local_;
   local.lists = std::make_shared<const AccessLists>(std::move(*lists));
   for (const GroupMembership& group : local.groups) {
@@ -78,12 +75,12 @@ Result<std::unique_ptr<Roster>> Roster::start(GatewayConfig config, std::vector<
   roster->link_config_.body_bytes_max = local.config.frame_bytes_max;
   roster->link_config_.queue_bytes_max = local.config.queue_bytes_max;
   roster->link_config_.bytes_per_second_max = local.config.peer_bytes_per_second_max;
-  auto listener = net::LinkListener::start(
-      roster->io_, local.config.listen_host, local.config.listen_port, roster->link_config_,
-      [roster = roster.get()](Result<std::shared_ptr<net::Link>> link) {
-        if (!link) return roster->note_failed_link(link.error());
-        roster->begin_session(std::move(*link), {});
-      });
+  auto listener =
+      net::LinkListener::start(*roster->io_, local.config.listen_host, local.config.listen_port, roster->link_config_,
+                               [roster = roster.get()](Result<std::shared_ptr<net::Link>> link) {
+                                 if (!link) return roster->note_failed_link(link.error());
+                                 roster->begin_session(std::move(*link), {});
+                               });
   if (!listener) return pass(listener);
   roster->listener_ = std::move(*listener);
   roster->home().post([roster = roster.get()] { roster->tick(); });
@@ -91,13 +88,18 @@ Result<std::unique_ptr<Roster>> Roster::start(GatewayConfig config, std::vector<
 }
 
 Roster::~Roster() {
+  if (!listener_) return;  // it never ran
   listener_.reset();
   std::unique_lock lock(live_mutex_);
   stopping_ = true;
   for (const auto& session : live_) session->close("the gateway stops");
   live_changed_.wait(lock, [this] { return live_.empty(); });   // a link closes within half a second
   lock.unlock();
-  io_.stop();
+  io_->stop();
+  session_count_ = 0;
+  metrics_.publish(stats());
+  for (std::size_t i = 0; i < tables_.size(); ++i)
+    for (const auto& entry : tables_[i]) metrics_.set_connected(local_.groups[i].group_id, entry.first, false);
 }
 
 Result<void> Roster::read_targets() {
@@ -115,17 +117,18 @@ std::optional<std::size_t> Roster::group_index(const std::string& group_id) cons
   return {};
 }
 
-void Roster::send(const std::string& group_id, const NodeId& to, std::shared_ptr<const Bytes> message) {
+void Roster::multicast(const std::string& group_id, std::span<const NodeId> to, std::shared_ptr<const Bytes> message) {
   const auto index = group_index(group_id);
-  std::shared_ptr<Session> session;
-  if (index) {
-    std::lock_guard lock(tables_mutex_);
-    if (const auto found = tables_[*index].find(to); found != tables_[*index].end()) session = found->second;
+  const auto body = std::make_shared<const net::FrameBody>(std::move(message));  // compressed once for all
+  for (const NodeId& one : to) {
+    std::shared_ptr<Session> session;
+    if (index) {
+      std::lock_guard lock(tables_mutex_);
+      if (const auto found = tables_[*index].find(one); found != tables_[*index].end()) session = found->second;
+    }
+    if (session && local_.groups[*index].is_member(one)) session->send(*index, body);
+    else local_.not_connected_drops.fetch_add(1, std::memory_order_relaxed);
   }
-  if (session && local_.groups[*index].is_member(to))
-    session->send(*index, std::make_shared<const net::FrameBody>(std::move(message)));
-  else
-    local_.not_connected_drops.fetch_add(1, std::memory_order_relaxed);
 }
 
 void Roster::broadcast(const std::string& group_id, std::shared_ptr<const Bytes> message) {
@@ -202,12 +205,28 @@ void Roster::begin_session(std::shared_ptr<net::Link> link, std::optional<std::s
   session->judge_by(local_.tls());  // it may have changed since TLS began
 }
 
-void Roster::tick() {
+void Roster::dial_those_due() {
   for (std::size_t i = 0; i < targets_.size(); ++i) {
-    const Target& target = targets_[i];
-    const bool connected = target.certificate && admitted_.contains(*target.certificate);
-    if (!target.is_self && !connected && target.plan.is_due(Clock::now())) dial(i);
+    Target& target = targets_[i];
+    if (target.certificate && (admitted_.contains(*target.certificate) || is_held_elsewhere_(*target.certificate)))
+      target.plan.rest(Clock::now());
+    else if (!target.is_self && target.plan.is_due(Clock::now())) dial(i);
   }
+}
+
+void Roster::look_again() {
+  home().post([this] { dial_those_due(), refresh(); });
+}
+
+void Roster::release(const Hash& process) {
+  home().post([this, process] {
+    if (const auto at = admitted_.find(process); at != admitted_.end())
+      at->second.session->dismiss("another gateway of this site takes over");
+  });
+}
+
+void Roster::tick() {
+  dial_those_due();
   if (++tick_count_ % kTicksPerRefresh == 0) {
     end_sessions_without_membership();
     refresh();
@@ -219,12 +238,14 @@ void Roster::tick() {
 void Roster::dial(std::size_t index) {
   Target& target = targets_[index];
   target.plan.begin();
-  net::Link::dial(io_.next(), target.host, target.port, link_config_, [this, index](Result<std::shared_ptr<net::Link>> link) {
-    if (!link) return home().post([this, index, error = link.error()] { dial_failed(index, error); });
-    home().post(
-        [this, index, certificate = (*link)->peer().certificate_hash] { targets_[index].certificate = certificate; });
-    begin_session(std::move(*link), index);
-  });
+  net::Link::dial(io_->next(), target.host, target.port, link_config_,
+                  [this, index](Result<std::shared_ptr<net::Link>> link) {
+                    if (!link) return home().post([this, index, error = link.error()] { dial_failed(index, error); });
+                    home().post([this, index, certificate = (*link)->peer().certificate_hash] {
+                      targets_[index].certificate = certificate;
+                    });
+                    begin_session(std::move(*link), index);
+                  });
 }
 
 void Roster::dial_failed(std::size_t index, const Error& error) {
@@ -257,6 +278,8 @@ void Roster::offer(std::shared_ptr<Session> session) {
       if (other.is_dialed() || is_preferred(other))
         return session->refuse({Refusal::duplicate, std::string(kAnotherIsKept)});
     }
+    if (is_held_elsewhere_(session->certificate()))
+      return session->refuse({Refusal::duplicate, std::string(kAnotherIsKept)});
     session->proceed();
   });
 }
@@ -353,6 +376,7 @@ void Roster::gone(std::shared_ptr<Session> session, const Error& why) {
     heed(*session, why);
     admitted_.erase(at);
     refresh();
+    dial_those_due();  // the process may have another address
   });
 }
 

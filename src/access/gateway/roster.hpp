@@ -24,11 +24,12 @@ Bytes message_head(std::string_view group_id);  // of the frames that carry a gr
 
 class Roster {
  public:
-  static Result<std::unique_ptr<Roster>> start(GatewayConfig config, std::vector<GroupMembership> groups,
-                                               ProcessMessages processes, Registry& metrics, Log log);
+  static Result<std::unique_ptr<Roster>> start(GatewayConfig config, NodeIdentity node,
+                                               std::vector<GroupMembership> groups, ProcessMessages processes,
+                                               InSite site, Registry& metrics, Log log);
   ~Roster();
 
-  void send(const std::string& group_id, const NodeId& to, std::shared_ptr<const Bytes> message);
+  void multicast(const std::string& group_id, std::span<const NodeId> to, std::shared_ptr<const Bytes> message);
   void broadcast(const std::string& group_id, std::shared_ptr<const Bytes> message);
   std::vector<NodeId> connected(const std::string& group_id) const;
   void send_to_process(const Hash& process, std::shared_ptr<const Bytes> message);
@@ -38,6 +39,9 @@ class Roster {
   GatewayStats stats() const;
   void set_lists(AccessLists lists);               // any thread
   Result<void> reload_certificates();              // any thread
+  void set_tls(const std::shared_ptr<const net::TlsContext>& tls);  // any thread
+  void look_again();                                                // any thread
+  void release(const Hash& process);                                // any thread
 
   // From sessions, on any loop.
   void offer(std::shared_ptr<Session> session);    // dialled and verified: proceed or end it
@@ -80,17 +84,18 @@ class Roster {
   using Table = std::map<NodeId, std::shared_ptr<Session>>;
   using Processes = std::map<Hash, std::shared_ptr<Session>>;  // by certificate
 
-  Roster(std::shared_ptr<const net::TlsContext> tls, GatewayConfig config, std::vector<GroupMembership> groups,
-         ProcessMessages processes, Registry& metrics, Log log);
+  Roster(GatewayConfig config, NodeIdentity node, std::vector<GroupMembership> groups, ProcessMessages processes,
+         InSite site, Registry& metrics, Log log);
   Result<void> read_targets();
   std::optional<std::size_t> group_index(const std::string& group_id) const;
 
   void begin_session(std::shared_ptr<net::Link> link, std::optional<std::size_t> target);   // on the link's loop
   void note_failed_link(const Error& error);
-  net::IoLoop& home() { return io_.at(0); }
+  net::IoLoop& home() { return io_->at(0); }
 
   // On the home loop.
   void tick();
+  void dial_those_due();
   void dial(std::size_t index);
   void dial_failed(std::size_t index, const Error& error);
   bool is_preferred(const Session& session) const;
@@ -108,10 +113,10 @@ class Roster {
   void refresh();
   void tell_peer(std::size_t group_index, const NodeId& peer, bool connected);
   void end_sessions_without_membership();
-  void set_tls(const std::shared_ptr<const net::TlsContext>& tls);  // any thread
   double chance();
 
-  net::IoPool io_;                             // first: what lives on its loops goes before it
+  const std::shared_ptr<net::IoPool> io_;  // first: what lives on its loops goes before it
+  const std::function<bool(const Hash&)> is_held_elsewhere_;
   Local local_;
   GatewayMetrics metrics_;                     // of the home loop
   net::LinkConfig link_config_;

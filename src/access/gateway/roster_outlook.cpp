@@ -16,8 +16,7 @@ constexpr std::chrono::minutes kTwinFor{10};  // a process hears of its own once
 
 std::vector<Neighbour> Roster::neighbours() const {
   std::vector<Neighbour> all{{local_.tls()->certificate_hash(), net::to_text({local_.config.listen_host, port()}), {}}};
-  for (const GroupMembership& group : local_.groups)
-    all.front().nodes.emplace_back(group.group_id, group.key.public_key);
+  for (const GroupMembership& group : local_.groups) all.front().nodes.emplace_back(group.group_id, group.node_id);
   const std::lock_guard lock(tables_mutex_);
   const auto add = [&](const Hash& certificate, const std::string& address, std::span<const ProvedGroup> nodes) {
     Neighbour& neighbour = all.emplace_back(certificate, address);
@@ -46,7 +45,7 @@ void Roster::note_twin(const std::string& where) {
   std::vector<ProvedGroup> own;
   own.reserve(local_.groups.size());
   for (std::size_t index = 0; index < local_.groups.size(); ++index)
-    own.push_back({index, local_.groups[index].key.public_key});
+    own.push_back({index, local_.groups[index].node_id});
   note_two_processes(own, where, kTwinFor);
 }
 

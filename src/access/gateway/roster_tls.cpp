@@ -10,21 +10,27 @@ Result<std::shared_ptr<const net::TlsContext>> read_tls(const GatewayConfig& fil
                                      files.client_ca_file);
 }
 
-Result<void> Roster::reload_certificates() {
-  const GatewayConfig& files = local_.config;
-  const auto tls = read_tls(files);
+Result<std::shared_ptr<const net::TlsContext>> read_next_tls(const GatewayConfig& files,
+                                                             const net::TlsContext& present) {
+  auto tls = read_tls(files);
   if (!tls) return pass(tls);
-  if (!(*tls)->is_own_authority_known() && local_.tls()->is_own_authority_known())
+  if (!(*tls)->is_own_authority_known() && present.is_own_authority_known())
     return fail(Code::bad_certificate,
                 "none of the authorities in {} issued this node's own certificate, {}: renew that one first",
                 files.ca_file, files.cert_file);
-  local_.warn_if_refused(**tls);
+  return tls;
+}
+
+Result<void> Roster::reload_certificates() {
+  const auto tls = read_next_tls(local_.config, *local_.tls());
+  if (!tls) return pass(tls);
   set_tls(*tls);
   return {};
 }
 
 // Set before the sessions are gathered: one that begins meanwhile is among them, or is judged by it when it begins.
 void Roster::set_tls(const std::shared_ptr<const net::TlsContext>& tls) {
+  local_.warn_if_refused(*tls);
   local_.set_tls(tls);
   listener_->set_tls(tls);
   home().post([this, tls] { link_config_.tls = tls; });

@@ -31,12 +31,6 @@ Session::Session(Local& local, Roster& roster, std::shared_ptr<net::Link> link, 
 
 std::string Session::describe() const { return fmt::format("{} at {}", link_->peer().subject, link_->remote()); }
 
-std::string Session::name() const {
-  const std::string& subject = link_->peer().subject;
-  const std::size_t begin = subject.find("CN="), end = subject.find(',', begin);
-  return begin == subject.npos ? subject : subject.substr(begin + 3, end == subject.npos ? end : end - begin - 3);
-}
-
 SessionView Session::view() const { return {link_->session_key(), link_->role(), own_certificate(), certificate()}; }
 
 void Session::start() {
@@ -61,7 +55,13 @@ void Session::judge_by(std::shared_ptr<const net::TlsContext> tls) {
   });
 }
 
-void Session::say_hello() { link_->send(head_of(kHello), body_of(encode(local_.admission.introduce(view(), local_.instance)))); }
+void Session::say_hello(std::optional<Refused> then) {
+  local_.node.introduce(view(), [self = shared_from_this(), then = std::move(then)](Result<Bytes> hello) mutable {
+    if (!hello) return self->close("our node gave no proof: " + hello.error().text);
+    self->link_->send(head_of(kHello), body_of(std::move(*hello)));
+    if (then) self->refuse(std::move(*then));
+  });
+}
 
 void Session::on_frame(net::Frame frame) {
   const auto kind = frame.head[0];
@@ -102,13 +102,15 @@ void Session::on_hello(BytesView body) {
 
 // This process under one of its addresses, or a copy of its folder that runs elsewhere, which is to hear of it as well.
 void Session::on_own_certificate(const Instance& instance) {
-  if (instance == local_.instance) {
+  if (instance == local_.node.instance) {
     if (target_) roster_.note_itself(*target_);
     return refuse({Refusal::itself, std::string(kLeadsToItself)});
   }
-  if (is_dialed()) say_hello();
   roster_.note_twin(describe());
-  refuse({Refusal::own_node_key, fmt::format("it has our own certificate: {}", kOneKeyInTwoPlaces)});
+  Refused refused{Refusal::own_node_key, fmt::format("it has our own certificate: {}", kOneKeyInTwoPlaces)};
+  link_->pause();
+  if (is_dialed()) say_hello(std::move(refused));
+  else refuse(std::move(refused));
 }
 
 void Session::proceed() {

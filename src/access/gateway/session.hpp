@@ -55,7 +55,7 @@ struct Local {
   ProcessMessages processes;
   std::vector<Bytes> message_heads;  // one a group, and that of messages between processes
   Admission admission;
-  Instance instance;
+  NodeIdentity node;
   Log log;
   std::atomic<std::uint64_t> not_member_drops = 0, not_connected_drops = 0;
   mutable std::mutex lists_mutex;  // of the next three
@@ -91,7 +91,7 @@ class Session : public std::enable_shared_from_this<Session> {
   const std::vector<ProvedGroup>& groups() const { return groups_; }
   const std::string& address() const { return link_->remote(); }
   std::string describe() const;               // "CN=node0 at 127.0.0.1:30300"
-  std::string name() const;                   // "node0"
+  std::string name() const { return link_->peer().name(); }  // "node0"
 
   // How it went between the two sides; of the roster, once the session is gone.
   enum class Outcome { open_question, agreed, refused_by_us } outcome = Outcome::open_question;
@@ -103,7 +103,7 @@ class Session : public std::enable_shared_from_this<Session> {
   void on_hello(BytesView body);
   void on_own_certificate(const Instance& instance);
   void on_message(std::string_view group_id, Bytes body);
-  void say_hello();
+  void say_hello(std::optional<Refused> then = {});
   SessionView view() const;
 
   Local& local_;

@@ -40,8 +40,11 @@ class TestNode {
     if (config.chain_id.empty()) config.chain_id = "chain0";
     std::vector<GroupMembership> groups;
     for (const auto& [group_id, key] : keys)
-      groups.push_back({group_id, key,
-                        [this, group_id](const NodeId& node) { std::lock_guard lock(mutex); return members[group_id].contains(node); },
+      groups.push_back({group_id, key.suite, key.public_key,
+                        [this, group_id](const NodeId& node) {
+                          std::lock_guard lock(mutex);
+                          return members[group_id].contains(node);
+                        },
                         [this, group_id](const NodeId& from, Bytes message) {
                           note([&] { inboxes[group_id].messages.emplace_back(from, std::move(message)); });
                         },
@@ -60,7 +63,8 @@ class TestNode {
         [this](const Hash& process, bool connected) {
           note([&] { connected ? (void)processes.insert(process) : (void)processes.erase(process); });
         }};
-    auto started = Gateway::start(std::move(config), std::move(groups), metrics, log, messages);
+    auto started =
+        Gateway::start(config, identity_of(config.chain_id, keys), std::move(groups), metrics, log, messages);
     if (!started) return pass(started);
     gateway = std::move(*started);
     return {};

@@ -40,6 +40,7 @@ class FrameBody {
     BytesView bytes;
     bool compressed;
   };
+  OnWire uncompressed() const { return {*plain_, false}; }
   OnWire on_wire() const;   // any thread
 
  private:

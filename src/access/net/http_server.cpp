@@ -5,7 +5,6 @@
 #include <future>
 
 #include "access/net/http_connection.hpp"
-#include "base/check.hpp"
 
 namespace hanse::net {
 namespace {
@@ -114,7 +113,6 @@ void HttpServer::stop() {
 }
 
 void HttpServer::set_tls(const std::shared_ptr<const TlsContext>& tls) {
-  CHECK(parts_->shared->config.tls);
   parts_->on_each_loop([&tls](HttpLoopSide& side) {
     side.tls = tls;
     const std::vector present(side.connections.begin(), side.connections.end());  // closing erases

@@ -58,7 +58,7 @@ class HttpServer {
   // Accepts no more, answers what is due within drain_ms_max, closes; afterwards the handler is not called any more and
   // late answers go nowhere. Not from a thread of the pool.
   void stop();
-  // In place of the context that it started with, where it did with one. Clients that the new one does not admit are
+  // In place of the context that it started with, if any. Clients that the new one does not admit are
   // turned away at once, whatever they are doing. Not from a thread of the pool.
   void set_tls(const std::shared_ptr<const TlsContext>& tls);
   std::uint16_t port() const;

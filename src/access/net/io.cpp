@@ -67,4 +67,11 @@ Result<Tcp::acceptor> listen_on(IoLoop& loop, const std::string& host, std::uint
   return acceptor;
 }
 
+Result<void> check_port_is_free(const std::string& host, std::uint16_t port) {
+  IoLoop loop;
+  const auto acceptor = listen_on(loop, host, port);
+  if (!acceptor) return pass(acceptor);
+  return {};
+}
+
 }  // namespace hanse::net

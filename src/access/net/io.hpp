@@ -11,6 +11,8 @@
 #include <memory>
 #include <vector>
 
+#include "base/result.hpp"
+
 namespace hanse::net {
 
 using Task = std::move_only_function<void()>;
@@ -46,5 +48,8 @@ class IoPool {
   std::vector<std::unique_ptr<IoLoop>> loops_;
   std::atomic<std::size_t> turn_ = 0;
 };
+
+// Whether a listener could be opened there. Errors: bad_config (host), io (the port is taken).
+Result<void> check_port_is_free(const std::string& host, std::uint16_t port);
 
 }  // namespace hanse::net

@@ -18,7 +18,6 @@ constexpr std::chrono::milliseconds kTick{100};
 constexpr std::size_t kRecordBytes = 16u << 10;        // TLS's own bound
 constexpr std::size_t kOutBytesMax = 256u << 10;       // ciphertext ahead of the socket
 constexpr std::size_t kStrangerBodyBytesMax = 64u << 10;
-constexpr std::size_t kShortBytesMax = 16u << 10;      // of a body: votes, not blocks
 constexpr std::size_t kOvertakenMax = 256u << 10;      // then a part of a long frame has its turn
 constexpr std::chrono::milliseconds kLastWordsMax{500};
 constexpr std::string_view kSessionKeyLabel = "EXPORTER-hanse-session";
@@ -189,6 +188,11 @@ bool Link::send(BytesView head, std::shared_ptr<const FrameBody> body, bool can_
   return true;
 }
 
+std::size_t Link::queued_bytes() {
+  const std::lock_guard lock(queue_mutex_);
+  return queued_bytes_;
+}
+
 // Under the lock. Drops the newest of what is less urgent as far as that helps.
 bool Link::make_room(std::size_t bytes, Urgency urgency) {
   const auto drop = [this] { config_.counters->queue_full_drops.fetch_add(1, std::memory_order_relaxed); };
@@ -234,7 +238,7 @@ void Link::encrypt_queue() {
 // The next part of a frame, or all of it where it is short.
 void Link::encrypt_part(Urgency urgency) {
   Outgoing& frame = *sending_[urgency];
-  const FrameBody::OnWire body = frame.body->on_wire();
+  const FrameBody::OnWire body = config_.compresses ? frame.body->on_wire() : frame.body->uncompressed();
   Bytes start;
   if (frame.body_sent == 0) append_frame_start(start, frame.head, body);
   const BytesView rest = body.bytes.subspan(frame.body_sent);

@@ -41,7 +41,10 @@ struct LinkConfig {
   std::uint32_t handshake_ms_max = 5000;                       // connecting and TLS
   std::uint32_t keepalive_ms = 500;
   std::uint32_t silence_ms_max = 2500;
+  bool compresses = true;
 };
+
+inline constexpr std::size_t kShortBytesMax = 16u << 10;  // of a body: votes, not blocks
 
 class Link;
 using LinkCallback = std::move_only_function<void(Result<std::shared_ptr<Link>>)>;
@@ -76,6 +79,7 @@ class Link : public std::enable_shared_from_this<Link> {
 
   // Any thread. false: the link is closed, or the queue is full and holds nothing less urgent that could be dropped instead.
   bool send(BytesView head, std::shared_ptr<const FrameBody> body, bool can_wait = false);
+  std::size_t queued_bytes();  // any thread
   // Any thread. Tries once to send what is queued, then closes; the peer sees no more than a closed session. No frame is
   // handed over after on_closed, which comes within half a second.
   void close(Error why);

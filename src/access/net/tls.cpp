@@ -30,10 +30,9 @@ Error describe(const std::string& reason) {
 }
 
 // The first is our own; those that follow lead to the authority.
-Result<void> use_chain(SSL_CTX* context, const std::string& path) {
-  const auto pem = read_pem_file(path);
-  if (!pem) return pass(pem);
-  const auto chain = x509::read_certificates(*pem);
+Result<void> use_chain(SSL_CTX* context, const PemFile& file) {
+  const auto& [path, pem] = file;
+  const auto chain = x509::read_certificates(pem);
   if (!chain) return fail(Code::bad_config, "{}: no certificate in PEM: {}", path, chain.error().text);
   bool used = SSL_CTX_use_certificate(context, chain->front().get()) == 1;
   for (std::size_t i = 1; i < chain->size(); ++i)
@@ -42,10 +41,9 @@ Result<void> use_chain(SSL_CTX* context, const std::string& path) {
   return {};
 }
 
-Result<void> use_key(SSL_CTX* context, const std::string& path, const std::string& cert_file) {
-  const auto pem = read_open_key_file(path);
-  if (!pem) return pass(pem);
-  const x509::Pkey key(PEM_read_bio_PrivateKey(x509::reader(*pem).get(), nullptr, x509::no_password, nullptr));
+Result<void> use_key(SSL_CTX* context, const PemFile& file, const std::string& cert_file) {
+  const auto& [path, pem] = file;
+  const x509::Pkey key(PEM_read_bio_PrivateKey(x509::reader(pem).get(), nullptr, x509::no_password, nullptr));
   if (!key) return fail(Code::bad_config, "{}: no private key in PEM: {}", path, take_openssl_reason());
   if (SSL_CTX_use_PrivateKey(context, key.get()) == 1 && SSL_CTX_check_private_key(context) == 1) return {};
   ERR_clear_error();
@@ -104,12 +102,35 @@ std::string revocation_file(const std::string& ca_file) {
   return std::filesystem::path(ca_file).replace_filename("crl.pem").string();
 }
 
+std::string TlsPeer::name() const {
+  const std::size_t begin = subject.find("CN="), end = subject.find(',', begin);
+  return begin == subject.npos ? subject : subject.substr(begin + 3, end == subject.npos ? end : end - begin - 3);
+}
+
 TlsContext::TlsContext() = default;
 
 Result<std::shared_ptr<const TlsContext>> TlsContext::from_files(const std::string& ca_file,
                                                                  const std::string& cert_file,
                                                                  const std::string& key_file, TlsPeers peers,
                                                                  const std::string& other_ca_file) {
+  TlsFiles files{.authorities = {ca_file}, .certificate = {cert_file}, .key = {key_file}};
+  std::vector<PemFile*> wanted{&files.authorities, &files.certificate, &files.key};
+  std::error_code ignored;
+  if (const std::string lists = revocation_file(ca_file);
+      std::filesystem::exists(std::filesystem::symlink_status(lists, ignored))) {
+    wanted.push_back(&(files.revocation_lists = {lists}));
+    if (!other_ca_file.empty() && other_ca_file != ca_file)
+      wanted.push_back(&(files.other_authorities = {other_ca_file}));
+  }
+  for (PemFile* file : wanted) {
+    auto text = file == &files.key ? read_open_key_file(file->path) : read_pem_file(file->path);
+    if (!text) return pass(text);
+    file->text = std::move(*text);
+  }
+  return from(std::move(files), peers);
+}
+
+Result<std::shared_ptr<const TlsContext>> TlsContext::from(TlsFiles files, TlsPeers peers) {
   ERR_clear_error();
   std::shared_ptr<TlsContext> made(new TlsContext);
   SSL_CTX* context = made->context_ = SSL_CTX_new(TLS_method());
@@ -123,13 +144,14 @@ Result<std::shared_ptr<const TlsContext>> TlsContext::from_files(const std::stri
   SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_OFF);
   SSL_CTX_set_num_tickets(context, 0);
   SSL_CTX_set_mode(context, SSL_MODE_RELEASE_BUFFERS);
-  auto trust = TlsTrust::from_files(ca_file, peers, other_ca_file);
+  auto trust = TlsTrust::from(files, peers);
   if (!trust) return pass(trust);
   made->trust_ = std::make_unique<const TlsTrust>(std::move(*trust));
   SSL_CTX_set1_cert_store(context, made->trust().store());
-  if (const auto used = use_chain(context, cert_file); !used) return pass(used);
-  if (const auto used = use_key(context, key_file, cert_file); !used) return pass(used);
+  if (const auto used = use_chain(context, files.certificate); !used) return pass(used);
+  if (const auto used = use_key(context, files.key, files.certificate.path); !used) return pass(used);
   made->certificate_hash_ = hash_of_certificate(SSL_CTX_get0_certificate(context));
+  made->files_ = std::move(files);
   return made;
 }
 

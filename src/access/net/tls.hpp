@@ -29,6 +29,19 @@ class TlsTrust;  // tls_trust.hpp, for the sources of this room
 // Where the revocation lists of a bundle of authorities are looked for: crl.pem beside it.
 std::string revocation_file(const std::string& ca_file);
 
+// What a context is made of, as a value: a node hands it to its services.
+struct PemFile {
+  std::string path, text;  // without a path there is no such file
+  static void fields(auto& self, auto&& field) { field(1, self.path), field(2, self.text); }
+};
+struct TlsFiles {
+  PemFile authorities, revocation_lists, other_authorities, certificate, key;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.authorities), field(2, self.revocation_lists), field(3, self.other_authorities);
+    field(4, self.certificate), field(5, self.key);
+  }
+};
+
 class TlsContext {
  public:
   // PEM files; `cert_file` may hold a chain, `ca_file` several authorities, of whose revocation lists any number may
@@ -39,8 +52,10 @@ class TlsContext {
                                                               const std::string& key_file,
                                                               TlsPeers peers = TlsPeers::nodes,
                                                               const std::string& other_ca_file = {});
+  static Result<std::shared_ptr<const TlsContext>> from(TlsFiles files, TlsPeers peers);
   ~TlsContext();
 
+  const TlsFiles& files() const { return files_; }
   const Hash& certificate_hash() const { return certificate_hash_; }   // SHA-256 of our certificate's DER
   Result<void> check_own_certificate() const;                          // what a peer with the same CA would say of it
   bool is_own_authority_known() const;  // whether one of ours issued our certificate, whatever else is wrong with it
@@ -52,6 +67,7 @@ class TlsContext {
   ssl_ctx_st* context_ = nullptr;
   std::unique_ptr<const TlsTrust> trust_;
   Hash certificate_hash_;
+  TlsFiles files_;
 };
 
 enum class TlsRole : std::uint8_t { dialed = 1, accepted = 2 };   // dialed: we are the TLS client
@@ -60,6 +76,8 @@ struct TlsPeer {
   Hash certificate_hash;     // SHA-256 of the DER
   Bytes public_key;          // DER of its SubjectPublicKeyInfo
   std::string subject;       // "CN=node0,O=Agency", for logs
+
+  std::string name() const;  // "node0"
 };
 
 // Used by one thread at a time. Once it is broken only out() is of use: it may hold an alert for the peer.

@@ -4,10 +4,7 @@
 
 #include <openssl/x509v3.h>
 
-#include <filesystem>
-
 #include "base/check.hpp"
-#include "crypto/pem_file.hpp"
 
 namespace hanse::net {
 namespace {
@@ -59,36 +56,31 @@ Error TlsVerdict::explain() const {
   }
 }
 
-Result<TlsTrust::Authorities> TlsTrust::read_authorities(const std::string& ca_file) {
-  const auto pem = read_pem_file(ca_file);
-  if (!pem) return pass(pem);
-  auto authorities = x509::read_certificates(*pem);
-  if (!authorities) return fail(Code::bad_config, "{}: no certificate in PEM: {}", ca_file, authorities.error().text);
+Result<TlsTrust::Authorities> TlsTrust::read_authorities(const PemFile& file) {
+  auto authorities = x509::read_certificates(file.text);
+  if (!authorities) return fail(Code::bad_config, "{}: no certificate in PEM: {}", file.path, authorities.error().text);
   return authorities;
 }
 
-Result<TlsTrust> TlsTrust::from_files(const std::string& ca_file, TlsPeers peers, const std::string& other_ca_file) {
-  const auto authorities = read_authorities(ca_file);
+Result<TlsTrust> TlsTrust::from(const TlsFiles& files, TlsPeers peers) {
+  const auto authorities = read_authorities(files.authorities);
   if (!authorities) return pass(authorities);
   TlsTrust trust;
   trust.peers_ = peers;
   trust.store_.reset(X509_STORE_new());
   CHECK(trust.store_);
   for (const auto& one : *authorities) CHECK(X509_STORE_add_cert(trust.store(), one.get()) == 1);
-  const std::string lists = revocation_file(ca_file);
-  std::error_code failed;
-  if (!std::filesystem::exists(std::filesystem::symlink_status(lists, failed))) return trust;
-  const bool has_others = !other_ca_file.empty() && other_ca_file != ca_file;
-  const auto others = has_others ? read_authorities(other_ca_file) : Result<Authorities>();
+  if (files.revocation_lists.path.empty()) return trust;
+  const auto others =
+      files.other_authorities.path.empty() ? Result<Authorities>() : read_authorities(files.other_authorities);
   if (!others) return pass(others);
-  if (const auto read = trust.read_lists(lists, *authorities, *others); !read) return pass(read);
+  if (const auto read = trust.read_lists(files.revocation_lists, *authorities, *others); !read) return pass(read);
   return trust;
 }
 
-Result<void> TlsTrust::read_lists(const std::string& path, const Authorities& authorities, const Authorities& others) {
-  const auto pem = read_pem_file(path);
-  if (!pem) return pass(pem);
-  auto lists = x509::read_revocation_lists(*pem);
+Result<void> TlsTrust::read_lists(const PemFile& file, const Authorities& authorities, const Authorities& others) {
+  const auto& [path, pem] = file;
+  auto lists = x509::read_revocation_lists(pem);
   if (!lists) return fail(Code::bad_config, "{}: no revocation list in PEM: {}", path, lists.error().text);
   for (x509::CrlHandle& list : *lists) {
     if (X509* const signer = x509::signer_of(list.get(), authorities))

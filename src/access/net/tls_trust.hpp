@@ -29,7 +29,7 @@ class TlsTrust {
   enum class Time : std::uint8_t { counts, does_not_count };
 
   // Errors: as TlsContext::from_files.
-  static Result<TlsTrust> from_files(const std::string& ca_file, TlsPeers peers, const std::string& other_ca_file);
+  static Result<TlsTrust> from(const TlsFiles& files, TlsPeers peers);
 
   X509_STORE* store() const { return store_.get(); }
   // Of a chain that OpenSSL found good, with the certificate that was shown first and an authority last.
@@ -43,8 +43,8 @@ class TlsTrust {
     X509* signer;  // of the store's
   };
   using Authorities = std::vector<x509::X509Handle>;
-  static Result<Authorities> read_authorities(const std::string& ca_file);
-  Result<void> read_lists(const std::string& path, const Authorities& authorities, const Authorities& others);
+  static Result<Authorities> read_authorities(const PemFile& file);
+  Result<void> read_lists(const PemFile& file, const Authorities& authorities, const Authorities& others);
   bool is_revoked(X509* certificate, const X509* issuer) const;
 
   OpensslHandle<X509_STORE, X509_STORE_free> store_;

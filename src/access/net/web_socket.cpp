@@ -104,7 +104,7 @@ void WebSocketSession::accept(const HttpRequest& request) {
 }
 
 void WebSocketSession::read() {
-  if (reading_ || ended_) return;
+  if (reading_ || ended_ || draining_) return;
   {
     const std::lock_guard lock(mutex_);
     paused_ = under_way_ >= shared_.config.pipeline_count_max || waiting_bytes_ > shared_.config.answer_bytes_max;
@@ -217,6 +217,7 @@ void WebSocketSession::check_deadlines(std::chrono::steady_clock::time_point now
   if ((message_since_ && past(*message_since_, shared_.config.request_ms_max)) ||
       (is_writing_ && past(wire_->socket->write_began(), shared_.config.write_ms_max)))
     return end();
+  if (draining_) return drain();
   check_idle(now);
 }
 
@@ -241,6 +242,15 @@ void WebSocketSession::check_idle(std::chrono::steady_clock::time_point now) {
 }
 
 void WebSocketSession::drain() {
+  {
+    const std::lock_guard lock(mutex_);
+    draining_ = open_ && (under_way_ > 0 || waiting_bytes_ > unasked_bytes_);
+  }
+  if (!draining_) go_away();
+}
+
+void WebSocketSession::go_away() {
+  draining_ = false;
   if (!std::exchange(open_, false)) return end();
   {
     const std::lock_guard lock(mutex_);
@@ -251,7 +261,7 @@ void WebSocketSession::drain() {
 }
 
 void WebSocketSession::close_soon() {
-  connection_->loop().post([self = shared_from_this()] { self->drain(); });
+  connection_->loop().post([self = shared_from_this()] { self->go_away(); });
 }
 
 void WebSocketSession::end() {

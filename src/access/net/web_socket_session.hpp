@@ -21,7 +21,7 @@ class WebSocketSession : public std::enable_shared_from_this<WebSocketSession> {
 
   void accept(const HttpRequest& request);
   void check_deadlines(std::chrono::steady_clock::time_point now);
-  void drain();  // tells the client that the server goes away
+  void drain();  // reads no further, and closes once the client has the answers that are due
   void end();    // not from within the receiver
 
   void send(WebSocketMessage message, std::move_only_function<void()> gone);
@@ -36,6 +36,7 @@ class WebSocketSession : public std::enable_shared_from_this<WebSocketSession> {
     std::move_only_function<void()> gone;
   };
 
+  void go_away();  // tells the client that the server does
   void read();
   void on_read(ErrorCode error);
   void put(Outgoing outgoing);
@@ -50,7 +51,7 @@ class WebSocketSession : public std::enable_shared_from_this<WebSocketSession> {
   const std::unique_ptr<Wire> wire_;
   WebSocketReceiver receiver_;
   std::size_t message_bytes_ = 0;  // as much of a message as has come
-  bool open_ = false, reading_ = false, is_writing_ = false, ended_ = false;
+  bool open_ = false, reading_ = false, is_writing_ = false, draining_ = false, ended_ = false;
   std::optional<std::chrono::steady_clock::time_point> message_since_;  // as the sweep saw it first
   std::chrono::steady_clock::time_point alive_since_ = std::chrono::steady_clock::now();
   std::size_t untaken_bytes_ = 0;                                   // of what was written, as the sweep saw it last

@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include <future>
 #include <mutex>
 #include <optional>
 #include <thread>
@@ -55,6 +56,24 @@ struct Client : RawClient {
   }
   std::string greeting;
 };
+
+TEST(WebSocket, GetsTheAnswersThatAreDueBeforeAServerStops) {
+  std::promise<WebSocketReply> owed;
+  Served served(
+      [&](const WebSocket&) {
+        return [&](const WebSocketMessage&, WebSocketReply reply) { owed.set_value(std::move(reply)); };
+      },
+      {.drain_ms_max = 60'000});
+  Client waiting(served), idle(served);
+  waiting.say(text("a"));
+  WebSocketReply reply = owed.get_future().get();
+  const std::jthread stopping([&] { served.server->stop(); });
+  const std::string going_away = "\x88\x02\x03\xe9";
+  EXPECT_EQ(idle.hear(going_away), going_away);
+  reply({"late"});
+  EXPECT_EQ(waiting.hear(going_away), "\x81\x04late" + going_away);
+  for (Client* client : {&waiting, &idle}) client->say(frame(kFinal | kClose, ""));
+}
 
 TEST(WebSocket, TakesOverAConnectionOfTheHttpServer) {
   Served served;

@@ -5,16 +5,12 @@
 // The reply may arrive on any thread; a consumer moves it to its own.
 #pragma once
 
-#include <functional>
 #include <memory>
 #include <tuple>
 
-#include "base/result.hpp"
+#include "access/port/reply.hpp"
 
 namespace hanse::port {
-
-template <class Request>
-using ReplyTo = std::move_only_function<void(Result<typename Request::Reply>)>;
 
 template <class Request>
 class Sends {   // one request of a port
@@ -68,6 +64,18 @@ class LocalOf<std::tuple<Requests...>, Service> final
 template <class Port, class Service>
 Caller<Port> local(Service& service) {
   return std::make_shared<LocalOf<Port, Service>>(service);
+}
+
+// The same for a service that lives as long as its callers.
+template <class Port, class Service>
+Caller<Port> owning(Service service) {
+  struct Owner {
+    explicit Owner(Service given) : service(std::move(given)) {}
+    Service service;
+    LocalOf<Port, Service> caller{service};
+  };
+  const auto owner = std::make_shared<Owner>(std::move(service));
+  return {owner, &owner->caller};
 }
 
 }  // namespace hanse::port

@@ -5,6 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "access/port/remote.hpp"
 #include "access/rpc/facades.hpp"
 #include "access/rpc/test_node.hpp"
 #include "base/metrics.hpp"
@@ -20,8 +21,12 @@ struct Asked {
   Registry metrics;
   amop::Amop amop{metrics};
   RpcConfig config{.batch_count_max = 4};
+  // With HANSE_PORT=encoded every call passes through the codec, as it does between an RPC service and its node.
   GroupEndpoint group() {
-    return {"group0", node.key().suite, port::local<port::NodePort>(node), port::local<port::HealthPort>(node)};
+    port::GroupPorts ports{port::local<port::NodePort>(node), port::local<port::HealthPort>(node)};
+    if (const char* way = std::getenv("HANSE_PORT"); way && way == std::string_view("encoded"))
+      ports = port::encoded(ports);
+    return {"group0", node.key().suite, ports.node, ports.health};
   }
 
   std::string web3(const std::string& body) { return text_of(web3_facade(config, group(), metrics).http, body); }

@@ -64,7 +64,7 @@ Web3Facade web3_facade(const RpcConfig& config, const GroupEndpoint& group, Regi
   std::vector<Method<web3::Group>> methods(web3::methods().begin(), web3::methods().end());
   if (development) std::ranges::copy(web3::development_methods(), std::back_inserter(methods));
   const auto table = served<web3::Group>(methods, kWeb3, config, metrics);
-  const auto news = std::make_shared<web3::News>(group.node);
+  const auto news = std::make_shared<web3::News>(group.node, group.feed);
   const web3::Group context{group.node,
                             node_name(config.client_version, static_cast<bool>(development)),
                             std::make_shared<web3::Filters>(),
@@ -78,7 +78,7 @@ Web3Facade web3_facade(const RpcConfig& config, const GroupEndpoint& group, Regi
           }};
 }
 
-NativeFacade native_facade(const RpcConfig& config, const std::vector<GroupEndpoint>& groups, amop::Amop& amop,
+NativeFacade native_facade(const RpcConfig& config, const std::vector<GroupEndpoint>& groups, amop::Broker& amop,
                            Registry& metrics, Log log, Neighbours neighbours) {
   fisco::Groups context{.groups = {}, .neighbours = std::move(neighbours)};
   std::vector<fisco::ServedGroup> served_groups;
@@ -86,7 +86,7 @@ NativeFacade native_facade(const RpcConfig& config, const std::vector<GroupEndpo
     const auto news = std::make_shared<fisco::GroupNews>(group);
     context.groups.push_back(
         {group, config.receipt_timeout_ms, {.node = group.node, .filters = std::make_shared<web3::Filters>()}, news});
-    served_groups.push_back({news, std::make_shared<fisco::EventNews>(group.node)});
+    served_groups.push_back({news, std::make_shared<fisco::EventNews>(group.node, group.feed)});
   }
   const JsonRpc jsonrpc =
       facade_of({.notifications = false}, served(fisco::methods(), "native", config, metrics), std::move(context));

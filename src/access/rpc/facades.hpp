@@ -26,7 +26,7 @@ struct NativeFacade {
   JsonRpc http;
   std::function<std::shared_ptr<fisco::Session>(Listener listener, std::string peer)> session;
 };
-NativeFacade native_facade(const RpcConfig& config, const std::vector<GroupEndpoint>& groups, amop::Amop& amop,
+NativeFacade native_facade(const RpcConfig& config, const std::vector<GroupEndpoint>& groups, amop::Broker& amop,
                            Registry& metrics, Log log = {}, Neighbours neighbours = {});
 
 std::string methods_page();  // docs/RPC.md

@@ -81,6 +81,11 @@ net::HttpResponse problems(const All& all) {
 }  // namespace
 
 net::HttpHandler monitoring_handler(std::vector<GroupEndpoint> endpoints, Registry& metrics) {
+  metrics.gauge("hanse_build_info", "1: the label names release and commit of the program.", {{"version", kVersion}})
+      .set(1);
+  const auto now = std::chrono::system_clock::now().time_since_epoch();
+  metrics.gauge("process_start_time_seconds", "When this process began to serve.")
+      .set(std::chrono::duration<double>(now).count());
   // Shared with answers that come after the server has gone.
   const auto groups = std::make_shared<const std::vector<GroupEndpoint>>(std::move(endpoints));
   return [groups, &metrics](const net::HttpRequest& request, net::HttpReply reply) {

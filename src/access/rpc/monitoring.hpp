@@ -19,6 +19,8 @@
 
 namespace hanse::rpc {
 
+inline constexpr std::size_t kConsoleBodyBytesMax = 4u << 10;  // nothing there takes a body
+
 net::HttpHandler monitoring_handler(std::vector<GroupEndpoint> groups, Registry& metrics);
 
 }  // namespace hanse::rpc

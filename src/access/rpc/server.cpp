@@ -3,9 +3,11 @@
 #include "access/rpc/server.hpp"
 
 #include <algorithm>
+#include <future>
 
 #include "access/net/http_server.hpp"
 #include "access/net/rate_limit.hpp"
+#include "access/port/call_id.hpp"
 #include "access/rpc/facades.hpp"
 #include "access/rpc/fisco/long_request.hpp"
 #include "access/rpc/monitoring.hpp"
@@ -16,7 +18,7 @@ namespace {
 
 constexpr std::size_t kNativeRequestsMax = 4'096;     // of a connection: those that send transactions wait for receipts
 constexpr std::size_t kNativeUnaskedBytesMax = 32u << 20;  // a half for messages of other clients, which mind it (AMOP)
-constexpr std::size_t kConsoleBodyBytesMax = 4u << 10;  // nothing there takes a body
+constexpr std::chrono::seconds kDrainWithin{1};            // half of what an HTTP server waits
 constexpr std::uint64_t kRefusalLinesPerSecond = 10;  // more say nothing new, and anybody can cause them
 
 // Any page may call a node: it answers nothing that is secret to the caller, and what changes state is signed. So the
@@ -49,6 +51,8 @@ net::HttpHandler jsonrpc_handler(JsonRpc facade, std::size_t body_bytes_max) {
                     .fields = {kAnyOrigin, {"Allow", "POST, OPTIONS"}},
                     .body = "JSON-RPC is sent with POST\n"});
     }
+    const port::CallId id{std::string(request.field("Hanse-Call")), true};
+    const port::CallScope scope(port::is_call_id(id.text) ? &id : nullptr);
     facade.handle(request.body, [reply = std::move(reply)](std::string body) mutable {
       reply({.fields = {kAnyOrigin}, .body = std::move(body)});
     });
@@ -128,7 +132,7 @@ struct Server::Parts {
 Server::Server(std::unique_ptr<Parts> parts) : parts_(std::move(parts)) {}
 Server::~Server() = default;
 
-Result<std::unique_ptr<Server>> Server::start(RpcConfig config, std::vector<GroupEndpoint> groups, amop::Amop& amop,
+Result<std::unique_ptr<Server>> Server::start(RpcConfig config, std::vector<GroupEndpoint> groups, amop::Broker& amop,
                                               Registry& metrics, Log log,
                                               port::Caller<port::DevelopmentPort> development, Neighbours neighbours) {
   auto parts = std::make_unique<Parts>(config);
@@ -165,19 +169,28 @@ Result<std::unique_ptr<Server>> Server::start(RpcConfig config, std::vector<Grou
   }
   if (config.console_port && !serve(config.console_port, parts->console, monitoring_handler(groups, metrics)))
     return std::unexpected(error);
-  metrics.gauge("hanse_build_info", "1: the label names release and commit of the program.", {{"version", kVersion}})
-      .set(1);
-  const auto now = std::chrono::system_clock::now().time_since_epoch();
-  metrics.gauge("process_start_time_seconds", "When this process began to serve.")
-      .set(std::chrono::duration<double>(now).count());
   return std::unique_ptr<Server>(new Server(std::move(parts)));
 }
 
 Result<void> Server::reload_certificates() {
   const auto tls = read_tls(parts_->config);
   if (!tls) return pass(tls);
-  if (*tls) parts_->native->set_tls(*tls);
+  if (*tls) set_tls(*tls);
   return {};
+}
+
+void Server::set_tls(const std::shared_ptr<const net::TlsContext>& tls) {
+  if (parts_->native) parts_->native->set_tls(tls);
+}
+
+void Server::drain(const std::function<void()>& give_up) {
+  const auto until = std::chrono::steady_clock::now() + kDrainWithin;
+  std::vector<std::future<void>> stopped;
+  for (net::HttpServer* server : {parts_->console.get(), parts_->web3.get(), parts_->native.get()})
+    if (server) stopped.push_back(std::async(std::launch::async, [server] { server->stop(); }));
+  if (std::ranges::any_of(stopped,
+                          [until](const auto& one) { return one.wait_until(until) == std::future_status::timeout; }))
+    give_up();
 }
 
 std::uint16_t Server::web3_port() const { return parts_->web3 ? parts_->web3->port() : 0; }

@@ -36,6 +36,8 @@ struct GroupEndpoint {
   Suite suite = Suite::standard;
   port::Caller<port::NodePort> node;
   port::Caller<port::HealthPort> health = {};  // for the console's pages
+  // For subscriptions: where a node can be away, its calls wait until one is back.
+  port::Caller<port::NodePort> feed = node;
 };
 
 using Neighbours = std::function<std::vector<gateway::Neighbour>()>;
@@ -63,15 +65,20 @@ class Server {
  public:
   // With `development`, of the group that the web3 port serves, that port has the methods of a development node beside
   // its own. Errors: bad_config (a web3 port without a standard group), io (the port is taken: names it).
-  static Result<std::unique_ptr<Server>> start(RpcConfig config, std::vector<GroupEndpoint> groups, amop::Amop& amop,
+  static Result<std::unique_ptr<Server>> start(RpcConfig config, std::vector<GroupEndpoint> groups, amop::Broker& amop,
                                                Registry& metrics, Log log,
                                                port::Caller<port::DevelopmentPort> development = {},
                                                Neighbours neighbours = {});
-  ~Server();   // closes every connection; requests in flight are dropped. Stop it before the groups.
+  ~Server();  // before the groups stop
+
+  // Takes no more requests, and closes each connection once it has its answers. If some are still missing after a
+  // second, it calls `give_up`, which is to answer them with an error.
+  void drain(const std::function<void()>& give_up);
 
   // Reads the PEM files of the native port again. Clients that the new ones do not admit are turned away at once.
   // Errors: as start(); then all stays as it was.
   Result<void> reload_certificates();
+  void set_tls(const std::shared_ptr<const net::TlsContext>& tls);  // the same without files
 
   // The ports in use; 0 when that façade is not served.
   std::uint16_t web3_port() const;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What one node process in the Air form reads from its folder's config.ini. A value: nothing is opened here. Relative
+// What a node reads from its folder's config.ini. A value: nothing is opened here. Relative
 // paths in the file are relative to the folder; the paths in this struct are ready to open. The keys stand in one
 // table, for_each_key() in node_config.cpp, from which docs/CONFIG.md is written too. A key that is not there is
 // refused, so that a misspelt one is noticed.
@@ -12,6 +12,7 @@
 
 #include "access/gateway/gateway.hpp"
 #include "access/rpc/server.hpp"
+#include "access/site/config.hpp"
 #include "base/log.hpp"
 #include "scheduling/group/group_core.hpp"
 
@@ -33,6 +34,7 @@ struct NodeConfig {
   std::vector<GroupFolder> groups;  // at least one; ids differ
   gateway::GatewayConfig gateway;
   rpc::RpcConfig rpc;  // certificates that it does not name are those of the gateway: served_rpc()
+  site::NodeSettings site;
   StorageEngine storage = StorageEngine::rocksdb;
   BlockNumber history_blocks = 10'000;
   LogConfig log;

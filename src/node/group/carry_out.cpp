@@ -9,17 +9,13 @@
 #include "node/group/group_host_private.hpp"
 #include "protocol/status.hpp"
 #include "scheduling/group/payload.hpp"
-#include "scheduling/sync/sources.hpp"
 #include "storage/ledger/rows.hpp"
 
 namespace hanse::node {
 namespace {
 
-constexpr std::size_t kGossipBytesMax = 1u << 20;      // of one message
-constexpr std::size_t kServedBytesMax = 8u << 20;      // blocks of one reply; the first always goes
 constexpr std::size_t kToAskMax = 32;                  // questions for bodies that wait
 constexpr std::size_t kTogether = 8;                   // signatures that cost little more than one of them
-constexpr int kServingMax = 4;                         // replies being read at once; a request beyond is dropped
 constexpr TimeMs kAskAgainMs = 500;                    // for the same block
 
 std::shared_ptr<const GroupConfig> config_after(const ExecutedProposal& parent) {
@@ -76,55 +72,14 @@ void GroupHost::Impl::send(Outgoing outgoing, std::uint64_t after_ticket) {
 
 void GroupHost::Impl::leave(Outgoing outgoing) {
   if (outgoing.own) own_votes.push_back(std::move(*outgoing.own));
-  if (outgoing.to) network.send(*outgoing.to, std::move(outgoing.bytes));
-  else if (outgoing.to_sealers) send_to_sealers(outgoing.bytes);
-  else network.broadcast(std::move(outgoing.bytes));
-}
-
-void GroupHost::Impl::send_to_sealers(const SharedBytes& bytes) {
-  const auto config_now = ledger->view()->shared_config();
-  for (const Sealer& sealer : config_now->sealers)
-    if (sealer.node != self) network.send(sealer.node, bytes);
-}
-
-void GroupHost::Impl::send_to_listeners(const SharedBytes& bytes) {
-  const auto config_now = ledger->view()->shared_config();
-  for (const NodeId& observer : sync::listeners_of(*config_now, self)) network.send(observer, bytes);
+  if (outgoing.to) peers.send(*outgoing.to, std::move(outgoing.bytes));
+  else if (outgoing.to_sealers) peers.send_to_sealers(std::move(outgoing.bytes));
+  else peers.broadcast(std::move(outgoing.bytes));
 }
 
 // Bodies need not wait for the disk: they promise nothing.
-void GroupHost::Impl::on(group::Gossip& effect) {
-  const std::vector<Body> found = bodies.find_all(effect.hashes);
-  for (std::size_t first = 0; first < found.size();) {
-    std::size_t last = first, bytes = 0;
-    while (last < found.size() && last - first < kBodiesCountMax && (last == first || bytes < kGossipBytesMax))
-      bytes += found[last++]->encoded.size();
-    send_to_sealers(std::make_shared<const Bytes>(encode_bodies(std::span(found).subspan(first, last - first), false)));
-    first = last;
-  }
-}
-
-void GroupHost::Impl::on(group::ServeBlocks& effect) {
-  if (serving >= kServingMax || !is_member(effect.to)) return;
-  ++serving;
-  jobs->post([this, effect, view = ledger->view()] {
-    group::BlockReply reply;
-    std::size_t bytes = 0;
-    for (std::uint32_t i = 0; i < effect.count && i < kBlocksCountMax; ++i) {
-      auto block = view->certified_block(effect.first + i);
-      if (!block) {
-        if (block.error().code != Code::not_found) log.error("blocks cannot be served: {}", block.error().text);
-        break;
-      }
-      for (const EncodedTransaction& tx : block->transactions) bytes += tx.bytes.size();
-      if (!reply.blocks.empty() && bytes > kServedBytesMax) break;
-      reply.blocks.push_back(std::move(*block));
-    }
-    if (!reply.blocks.empty())
-      network.send(effect.to, std::make_shared<const Bytes>(encode_peer(group::PeerMessage(std::move(reply)))));
-    --serving;
-  });
-}
+void GroupHost::Impl::on(group::Gossip& effect) { peers.gossip(effect.hashes); }
+void GroupHost::Impl::on(group::ServeBlocks& effect) { peers.serve_blocks(effect); }
 
 // The payload is written apart from the record, once for all records and the block that may come of it.
 void GroupHost::Impl::on(group::Persist& effect) {
@@ -199,11 +154,11 @@ std::optional<std::vector<ExecutedPtr>> GroupHost::Impl::ancestors_above(const l
 // dropped while it arrived once more, and those that prepared the proposal have it.
 void GroupHost::Impl::ask_for_block(BlockNumber number, std::span<const Hash> transactions) {
   if (number == asked_for.number && ticked_ms - asked_for.at_ms < kAskAgainMs) return;
-  const std::vector<PeerHead>& peers = core_status.peers;
+  const std::vector<PeerHead>& heads = core_status.peers;
   std::vector<NodeId> have_it;
-  for (const PeerHead& peer : peers)
+  for (const PeerHead& peer : heads)
     if (peer.number >= number) have_it.push_back(peer.node);
-  if (peers.empty()) return;
+  if (heads.empty()) return;
   asked_for = {number, ticked_ms, asked_for.count + 1};
   log.info("the transactions of block {} are fetched again", number);
   group::PeerMessage question = group::BlockRequest{number, 1};
@@ -214,7 +169,7 @@ void GroupHost::Impl::ask_for_block(BlockNumber number, std::span<const Hash> tr
     question = std::move(missing);
   }
   const NodeId& asked =
-      have_it.empty() ? peers[asked_for.count % peers.size()].node : have_it[asked_for.count % have_it.size()];
+      have_it.empty() ? heads[asked_for.count % heads.size()].node : have_it[asked_for.count % have_it.size()];
   send({asked, std::make_shared<const Bytes>(encode_peer(std::move(question))), {}, false});
 }
 

@@ -5,7 +5,6 @@
 namespace hanse::node {
 namespace {
 
-const Error kStopping{Code::unreachable, "the node is stopping"};
 const Error kTooMany{Code::pool_full, "too many clients wait at this node: try again later"};
 // Others had it from here: who signs it anew may pay twice.
 const Error kRemovedMeanwhile{Code::timeout,
@@ -38,14 +37,18 @@ std::vector<Waiter> ClientWaiters::take_expired(Table<Waiter>& table, TimeMs now
   return taken;
 }
 
-ClientWaiters::~ClientWaiters() {
-  for (auto& [identity, waiting] : for_pool_) waiting.waiter.reply(std::unexpected(kStopping));
-  for (auto& [hash, waiting] : for_receipt_) waiting.waiter.reply(std::unexpected(kStopping));
+void ClientWaiters::close() {
+  Table<PoolWaiter> from_pool;  // answer as they go, after the lock
+  Table<ReceiptWaiter> for_receipt;
+  const std::lock_guard lock(mutex_);
+  is_closed_ = true;
+  from_pool.swap(for_pool_), for_receipt.swap(for_receipt_);
 }
 
 void ClientWaiters::wait_for_pool(const Hash& identity, const Hash& hash, TimeMs until_ms, SubmitReply reply) {
   {
     const std::lock_guard lock(mutex_);
+    if (is_closed_) return;
     if (for_pool_.size() < count_max_) {
       for_pool_.emplace(identity, Waiting<PoolWaiter>{until_ms, {hash, std::move(reply)}});
       return;
@@ -57,6 +60,7 @@ void ClientWaiters::wait_for_pool(const Hash& identity, const Hash& hash, TimeMs
 void ClientWaiters::wait_for_receipt(const Hash& hash, TimeMs until_ms, ReceiptReply reply) {
   {
     const std::lock_guard lock(mutex_);
+    if (is_closed_) return;
     if (for_receipt_.size() < count_max_) {
       for_receipt_.emplace(hash, Waiting<ReceiptWaiter>{until_ms, {std::move(reply)}});
       return;

@@ -20,7 +20,8 @@ class ClientWaiters {
   using ReceiptReply = port::ReplyTo<port::WaitReceipt>;
 
   explicit ClientWaiters(std::size_t count_max) : count_max_(count_max) {}
-  ~ClientWaiters();   // those that still wait are told that the node stops
+  ~ClientWaiters() { close(); }
+  void close();  // those that wait, and those that come later, are told that the node stops
 
   // Beyond count_max: answered with pool_full at once.
   void wait_for_pool(const Hash& identity, const Hash& hash, TimeMs until_ms, SubmitReply reply);
@@ -46,6 +47,7 @@ class ClientWaiters {
 
   const std::size_t count_max_;
   mutable std::mutex mutex_;
+  bool is_closed_ = false;
   Table<PoolWaiter> for_pool_;        // by identity
   Table<ReceiptWaiter> for_receipt_;  // by hash
 };

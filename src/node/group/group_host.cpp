@@ -9,10 +9,8 @@
 #include "base/hex.hpp"
 #include "base/plant.hpp"
 #include "codec/tars.hpp"
-#include "computing/executor/code_caches.hpp"
 #include "node/group/group_host_private.hpp"
 #include "node/group/restore.hpp"
-#include "scheduling/sync/sources.hpp"
 
 namespace hanse::node {
 namespace {
@@ -26,8 +24,6 @@ constexpr TimeMs kIdleTickMs = 100;
 constexpr TimeMs kActiveForMs = 2'000;      // after the last event
 constexpr TimeMs kFreshMs = 5;              // the core's time may be that old when it handles an event
 constexpr TimeMs kExpireMs = 100;           // what is in no hurry is looked after that often
-constexpr TimeMs kDiskEveryMs = 5'000;      // its room is asked for
-constexpr TimeMs kHealthEveryMs = 500;
 constexpr TimeMs kSubmitPatienceMs = 10'000;
 constexpr TimeMs kPatienceMsMax = 600'000;  // of those who wait for receipts and news
 
@@ -53,22 +49,22 @@ GroupHost::Impl::Impl(GroupHostConfig given, std::unique_ptr<ledger::Ledger> ope
       waiters(config.waiters_max),
       inbox(kInboxMax),
       clock(runtime.steady_ms(), runtime.wall_ms()),
-      health_log(this->log),
       jobs(runtime.jobs()),
       client_jobs(runtime.client_jobs()),
-      news_jobs(runtime.client_jobs()) {}
+      news_jobs(runtime.client_jobs()),
+      peers(self, *ledger, bodies, *jobs, this->log),
+      headers(config.key, *ledger, peers, *jobs, metrics.dropped_messages,
+              [this](CheckedHeaders checked) { inbox.push_answer(std::move(checked)); }),
+      monitor(self, *ledger, bodies, peers, runtime, metrics, this->log) {}
 
 void GroupHost::Impl::start(Network given) {
-  network = std::move(given);
+  peers.connect(std::move(given));
   writer = std::make_unique<Writer>(
       *ledger, runtime,
-      WriterCallbacks{[this](std::span<const ExecutedPtr> blocks) { published(blocks); },
-                      [this](std::uint64_t ticket, BlockNumber appended) { inbox.push_answer(Durable{ticket, appended}); },
-                      [this](const std::string& reason) {
-                        metrics.disk_failing.set(reason.empty() ? 0 : 1);
-                        const std::lock_guard lock(status_mutex);
-                        disk_trouble = reason;
-                      }},
+      WriterCallbacks{
+          [this](std::span<const ExecutedPtr> blocks) { published(blocks); },
+          [this](std::uint64_t ticket, BlockNumber appended) { inbox.push_answer(Durable{ticket, appended}); },
+          [this](const std::string& reason) { monitor.set_write_error(reason); }},
       log);
   execution = std::make_unique<Execution>(runtime, [this](ExecutedPtr one) { inbox.push_answer(std::move(one)); }, log);
   start_incoming();
@@ -84,19 +80,20 @@ void GroupHost::Impl::start_incoming() {
                                           AdmissionRoutes{core_is_behind, pool_full, to_core}, log);
   incoming = std::make_unique<Incoming>(
       name,
-      IncomingRoutes{core_is_behind,
-                     [this] {
-                       const std::lock_guard lock(status_mutex);
-                       return Settled{core_status.epoch, core_status.view, core_status.decided, core_status.prepared};
-                     },
-                     [this](std::size_t bytes) { peer_bytes += bytes; }, to_core,
-                     [this](AdmissionJob job) {
-                       if (!admission->push(std::move(job))) metrics.dropped_messages.add();
-                     },
-                     [this](const NodeId& from, const group::BodyRequest& request) { answer_bodies(from, request); },
-                     [this](const NodeId& from, SignedHeaders headers) {
-                       inbox.push_answer(HeadersReceived{from, std::move(headers)});
-                     }},
+      IncomingRoutes{
+          core_is_behind,
+          [this] {
+            const std::lock_guard lock(status_mutex);
+            return Settled{core_status.epoch, core_status.view, core_status.decided, core_status.prepared};
+          },
+          [this](std::size_t bytes) { peer_bytes += bytes; }, to_core,
+          [this](AdmissionJob job) {
+            if (!admission->push(std::move(job))) metrics.dropped_messages.add();
+          },
+          [this](const NodeId& from, const group::BodyRequest& request) { peers.serve_bodies(from, request); },
+          [this](const NodeId& from, SignedHeaders received) {
+            inbox.push_answer(HeadersReceived{from, std::move(received)});
+          }},
       runtime, metrics.dropped_messages, log);
 }
 
@@ -138,28 +135,17 @@ bool GroupHost::Impl::tick_if_due() {
   const TimeMs now = clock.now(runtime.steady_ms(), runtime.wall_ms());
   if (now - ticked_ms < kFreshMs) return false;
   ticked_ms = now;
-  step(group::Tick{now});
+  step(group::Tick{now, clock.overshoot()});
   if (now - expired_ms >= kExpireMs) {
     expired_ms = now;
-    note_damage();
-    publish_memory();
-    if (now - looked_at_disk_ms >= kDiskEveryMs) looked_at_disk_ms = now, look_at_disk();
-    if (now - told_health_ms >= kHealthEveryMs) told_health_ms = now, tell_health();
+    monitor.tick(now, core_status);
     waiters.expire(runtime.steady_ms());
     give(subscribers.expire(runtime.steady_ms()));
     execute_those_that_waited();
-    exchange_header_signatures();
+    headers.exchange();
     index_logs();
   }
   return true;
-}
-
-void GroupHost::Impl::note_damage() {
-  const auto broken = damage_noted ? std::nullopt : ledger->broken();
-  if (!broken || broken->code != Code::corrupt) return;      // of failed writes the writer tells
-  damage_noted = true;
-  metrics.disk_failing.set(1);
-  log.error("the store is damaged, what cannot be read is not answered: {}", broken->text);
 }
 
 void GroupHost::Impl::step(const group::Event& event) {
@@ -185,7 +171,7 @@ void GroupHost::Impl::take(Durable& durable) {
     step(group::Appended{number});
     // Also when a step behind the others; far behind, nobody waits for it.
     if (is_sealer(*block->config, self) && number + HeaderSignatures::kWindow > core_status.highest_known)
-      headers_to_sign[number] = block->block.header_hash;
+      headers.sign_later(number, block->block.header_hash);
   }
 }
 
@@ -198,38 +184,10 @@ void GroupHost::Impl::take(ExecutedPtr& done) {
 
 void GroupHost::Impl::take(PoolQuestion& question) { question(*core); }
 
-void GroupHost::Impl::take(HeadersReceived& received) {
-  const BlockNumber appended = ledger->view()->head().number;
-  std::vector<HeaderSignature>& signatures = received.headers.signatures;
-  const bool are_passed_on =
-      std::ranges::any_of(signatures, [](const HeaderSignature& one) { return one.sealer.has_value(); });
-  if (are_passed_on && !sync::sources_of(*ledger->view()->shared_config(), self).contains(received.from)) return;
-  for (HeaderSignature& one : signatures)
-    header_signatures.keep(one.number, one.sealer.value_or(received.from), std::move(one.signature), appended);
-}
+void GroupHost::Impl::take(HeadersReceived& received) { headers.receive(received.from, std::move(received.headers)); }
 
 void GroupHost::Impl::take(CheckedHeaders& checked) {
-  const BlockNumber appended = ledger->view()->head().number;
-  std::map<BlockNumber, std::vector<IndexedSignature>> lists;
-  for (const CheckedHeaderSignature& one : checked)
-    if (auto list = header_signatures.add(one, appended)) lists[one.number] = std::move(*list);
-  for (auto& [number, list] : lists) writer->write(WriteHeaderSignatures{number, std::move(list)});
-}
-
-bool GroupHost::Impl::is_member(const NodeId& node) const {
-  const auto view = ledger->view();
-  return members.contains(view->config(), view->head().number, node);
-}
-
-void GroupHost::Impl::publish_memory() {
-  const kv::StoreMemory store = ledger->memory();
-  const BodyStore::Memory of_bodies = bodies.memory();
-  metrics.latest_row_bytes.set(static_cast<double>(ledger->latest_bytes()));
-  metrics.store_cache_bytes.set(static_cast<double>(store.cache_bytes));
-  metrics.write_buffer_bytes.set(static_cast<double>(store.write_buffer_bytes));
-  metrics.pool_bytes.set(static_cast<double>(of_bodies.waiting));
-  metrics.spare_body_bytes.set(static_cast<double>(of_bodies.spare));
-  metrics.code_bytes.set(static_cast<double>(executor::code_cache_bytes()));
+  for (auto& [number, list] : headers.add(checked)) writer->write(WriteHeaderSignatures{number, std::move(list)});
 }
 
 void GroupHost::Impl::publish_status() {
@@ -284,8 +242,17 @@ void GroupHost::on_peer(const NodeId& peer, bool connected) {
   impl_->tell_core(group::PeerChanged{peer, connected});  // beyond the bound: a session was paid for by its handshake
 }
 
-bool GroupHost::is_member(const NodeId& node) const {
-  return impl_->is_member(node) || impl_->is_behind || !hanse::is_member(view()->config(), impl_->self);
+bool GroupHost::is_member(const NodeId& node) const { return impl_->peers.is_member(node) || impl_->hears_everybody(); }
+
+std::optional<std::vector<NodeId>> GroupHost::members() const {
+  if (impl_->hears_everybody()) return std::nullopt;
+  const auto latest = view();
+  return impl_->peers.members().all(latest->config(), latest->head().number);
+}
+
+void GroupHost::dismiss_clients() {
+  impl_->waiters.close();
+  impl_->client_jobs->wait();
 }
 
 void GroupHost::submit(EncodedTransaction transaction, ClientWaiters::SubmitReply reply) {
@@ -372,15 +339,17 @@ TimeMs GroupHost::expire_subscribers() {
 }
 
 GroupHost::Status GroupHost::status() const {
-  Status status;
+  std::string disk_trouble = impl_->monitor.disk_trouble();
   const std::lock_guard lock(impl_->status_mutex);
-  status.core = impl_->core_status;
-  status.disk_trouble = impl_->disk_trouble;
-  if (const auto broken = broken_store()) status.disk_trouble = broken->text;
-  return status;
+  return {impl_->core_status, std::move(disk_trouble)};
 }
 
-std::vector<port::Problem> GroupHost::problems() const { return impl_->health().problems; }
+bool GroupHost::is_serving() const {
+  const Status now = status();
+  return !now.core.halted && now.disk_trouble.empty() && !impl_->hears_everybody();
+}
+
+std::vector<port::Problem> GroupHost::problems() const { return impl_->monitor.health(status().core).problems; }
 
 std::optional<Error> GroupHost::broken_store() const { return impl_->ledger->broken(); }
 Result<void> GroupHost::copy_store(const std::string& to) const { return impl_->ledger->copy_to(to); }

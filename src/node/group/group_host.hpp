@@ -44,6 +44,7 @@ class GroupHost {
   ~GroupHost();
 
   void start(Network network);
+  void dismiss_clients();  // before stop(): those who wait for the pool, a receipt or a job hear that the node stops
   void stop();                       // writes what was decided; after it, only reads are answered
 
   // From the network; any thread, between start() and stop().
@@ -52,6 +53,7 @@ class GroupHost {
   // Who is behind, or no member by the blocks that it has, cannot know the members of today: it hears everybody whom the
   // gateway lets in, believes no block without its certificate, and gives strangers neither blocks nor transactions.
   bool is_member(const NodeId& node) const;
+  std::optional<std::vector<NodeId>> members() const;  // all for whom is_member() holds; none: everybody
 
   // From clients; any thread, between start() and stop().
   void submit(EncodedTransaction transaction, ClientWaiters::SubmitReply reply);
@@ -73,6 +75,7 @@ class GroupHost {
     std::string disk_trouble;        // empty: writes succeed, and what was read was sound
   };
   Status status() const;
+  bool is_serving() const;                      // a member that is neither halted nor catching up
   std::vector<port::Problem> problems() const;  // health.hpp
   std::optional<Error> broken_store() const;   // see kv/kv_store.hpp
   Result<void> copy_store(const std::string& to) const;  // the same

@@ -12,12 +12,10 @@
 
 #include "node/group/group_host.hpp"
 #include "node/group/group_metrics.hpp"
-#include "node/group/header_signatures.hpp"
-#include "node/group/health.hpp"
+#include "node/group/header_exchange.hpp"
+#include "node/group/health_monitor.hpp"
 #include "node/group/held_sends.hpp"
 #include "node/group/incoming.hpp"
-#include "node/group/members.hpp"
-#include "node/group/serving.hpp"
 #include "node/group/subscribers.hpp"
 #include "node/group/writer.hpp"
 #include "node/runtime/node_clock.hpp"
@@ -30,7 +28,6 @@ namespace hanse::node {
 struct Durable { std::uint64_t ticket = 0; BlockNumber appended = 0; };
 using PoolQuestion = std::move_only_function<void(const group::GroupCore&)>;  // answers by itself
 struct HeadersReceived { NodeId from; SignedHeaders headers; };
-using CheckedHeaders = std::vector<CheckedHeaderSignature>;
 struct LogsIndexed {
   std::optional<kv::WriteBatch> section;
 };  // none: nothing to write yet
@@ -52,10 +49,7 @@ struct GroupHost::Impl {
   void start(Network network);
   void stop();
   std::chrono::milliseconds turn();
-  void note_damage();
   bool tick_if_due();                       // true: the core was told the time
-  std::chrono::milliseconds patience() const;
-  void take(Input& input);
   void take(group::Event& event);
   void take(Durable& durable);
   void take(ExecutedPtr& executed);
@@ -71,13 +65,7 @@ struct GroupHost::Impl {
     if (Input input = std::move(question); !inbox.push_answer(std::move(input))) std::get<PoolQuestion>(input)(*core);
   }
   void publish_status();
-  void publish_memory();
-  bool is_member(const NodeId& node) const;               // may have what is the group's
-
-  // ---- tell_health.cpp
-  void look_at_disk();
-  Health health() const;  // any thread
-  void tell_health();
+  bool hears_everybody() const { return is_behind || !hanse::is_member(ledger->view()->config(), self); }
 
   // ---- carry_out.cpp: one for each effect, in the order of the list
   void carry_out();
@@ -99,8 +87,6 @@ struct GroupHost::Impl {
   void send(Outgoing outgoing);                           // after all that was written before it
   void send(Outgoing outgoing, std::uint64_t after_ticket);
   void leave(Outgoing outgoing);
-  void send_to_sealers(const SharedBytes& bytes);
-  void send_to_listeners(const SharedBytes& bytes);
   void execute(const Proposal& proposal);
   void execute_those_that_waited();
   void ask_for_block(BlockNumber number, std::span<const Hash> transactions);
@@ -110,14 +96,10 @@ struct GroupHost::Impl {
   std::optional<std::vector<ExecutedPtr>> ancestors_above(const ledger::LedgerView& view,
                                                           const Proposal& proposal) const;
 
-  // ---- serve.cpp: answers to other nodes, and what follows a written block
-  void answer_bodies(const NodeId& from, const group::BodyRequest& request);
+  // ---- publish_blocks.cpp
   void published(std::span<const ExecutedPtr> blocks);                    // on the writer thread
   void let_go_of_bodies(const ExecutedProposal& stored);
   void give(Subscribers::Answers answers);
-  void exchange_header_signatures();
-  void check_header_signatures(const HeaderSignatures::Kept& kept);       // on the arena
-  void pass_on(const SignedHeaders& headers);
   void index_logs();
 
   // ---- constant after start()
@@ -127,7 +109,6 @@ struct GroupHost::Impl {
   Runtime& runtime;
   Log log;
   GroupMetrics metrics;
-  Network network;
 
   // ---- shared with other threads
   std::unique_ptr<ledger::Ledger> ledger;
@@ -135,19 +116,14 @@ struct GroupHost::Impl {
   ClientWaiters waiters;
   Subscribers subscribers;
   TtlCache<txpool::Waiting> all_that_waits{100};
-  Members members;
   StrandQueue<Input> inbox;                 // of the group thread
   std::atomic<std::size_t> peer_bytes{0};   // taken from peers since it looked
-  std::atomic<int> serving{0};              // blocks being read for other nodes
-  Serving serving_bodies;
   ledger::LogIndexer log_indexer;           // of one job at a time
   std::atomic<bool> pool_is_full{false};    // as the group thread saw it last: nothing of clients is even looked at
   std::atomic<bool> is_behind{false};       // its configuration may be an old one
   std::vector<std::pair<NodeId, group::BodyRequest>> to_ask;   // once admission has passed what came before
   mutable std::mutex status_mutex;
   group::GroupStatus core_status;
-  std::string disk_trouble;
-  std::optional<kv::DiskRoom> too_little_room;
 
   // ---- the group thread's
   std::unique_ptr<group::GroupCore> core;
@@ -162,16 +138,15 @@ struct GroupHost::Impl {
   std::vector<Proposal> waiting_for_bodies;
   struct { BlockNumber number = 0; TimeMs at_ms = 0; std::size_t count = 0; } asked_for;   // the last one, and how many were
   std::map<BlockNumber, ExecutedPtr> appending;
-  HeaderSignatures header_signatures;
-  std::map<BlockNumber, Hash> headers_to_sign;
   NodeClock clock;
-  TimeMs ticked_ms = 0, active_ms = 0, expired_ms = 0, looked_at_disk_ms = 0, told_health_ms = 0;
-  bool damage_noted = false;
-  HealthLog health_log;
+  TimeMs ticked_ms = 0, active_ms = 0, expired_ms = 0;
   BlockNumber index_logs_at = 0;  // when the chain is that long; highest: a job is at it
 
   // ---- the other threads, the last to start and the first to stop at the end
   std::unique_ptr<Jobs> jobs, client_jobs, news_jobs;  // outlive stop(): clients may still read
+  Peers peers;
+  HeaderExchange headers;
+  HealthMonitor monitor;
   std::unique_ptr<Writer> writer;
   std::unique_ptr<Execution> execution;
   std::unique_ptr<Admission> admission;

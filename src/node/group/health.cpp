@@ -130,11 +130,16 @@ void judge_clock(const HealthFacts& facts, std::vector<Problem>& out) {
   const char* const what = !ahead       ? "behind the time of its last block"
                            : *ahead > 0 ? "ahead of those of the other members"
                                         : "behind those of the other members";
-  out.push_back({ProblemKind::clock_off, Severity::error, fmt::format("this node's clock is {} s {}", off / 1000, what),
-                 "set the clock right and keep it so (chrony, systemd-timesyncd)"});
+  out.push_back(
+      {ProblemKind::clock_off, Severity::error, fmt::format("this node's clock is {} s {}", off / 1000, what),
+       "set the clock right and keep it so (chrony, systemd-timesyncd); if this stays, start the node again"});
 }
 
 void judge_surroundings(const HealthFacts& facts, std::vector<Problem>& out) {
+  for (const std::string& role : facts.network.missing_services)
+    out.push_back({ProblemKind::site_link, Severity::error,
+                   fmt::format("no {} service is connected to this node", role),
+                   "start one; if one runs, `hanse site status` or its log says why it has no link"});
   if (facts.room)
     out.push_back({ProblemKind::disk_room, Severity::warning,
                    fmt::format("the disk has {} MiB left, and the largest compaction of the store needs {} for a while",

@@ -23,6 +23,17 @@ class Members {
     const std::lock_guard lock(mutex_);
     return parting_ && head < ended_at_ + kFarewellBlocks && is_member(*parting_, node);
   }
+  std::vector<NodeId> all(const GroupConfig& config, BlockNumber head) const {  // some may stand twice
+    std::vector<NodeId> nodes;
+    const auto add = [&nodes](const GroupConfig& epoch) {
+      for (const Sealer& sealer : epoch.sealers) nodes.push_back(sealer.node);
+      nodes.insert(nodes.end(), epoch.observers.begin(), epoch.observers.end());
+    };
+    add(config);
+    const std::lock_guard lock(mutex_);
+    if (parting_ && head < ended_at_ + kFarewellBlocks) add(*parting_);
+    return nodes;
+  }
 
  private:
   static constexpr BlockNumber kFarewellBlocks = 64;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// How a group host reaches the other members: the gateway, or in a development network the hosts of the same process.
+// How a group host reaches the other members: through the gateway of its process, or through those of its site.
 // No function blocks, and a message may be lost.
 #pragma once
 
@@ -8,6 +8,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -33,10 +34,11 @@ struct NetworkFacts {
   std::map<NodeId, std::string> two_processes;  // members whose node key two processes use, and where these are
   std::vector<Certificate> certificates;        // what the sessions of this process rest on
   std::string certificates_refused;  // why the files that the operator wants in force are not; empty: they are
+  std::vector<std::string> missing_services;  // roles of which the node expects a service and has none: "gateway"
 };
 
 struct Network {
-  std::function<void(const NodeId& to, SharedBytes message)> send;
+  std::function<void(std::span<const NodeId> to, SharedBytes message)> send;
   std::function<void(SharedBytes message)> broadcast;   // to every connected member
   std::function<NetworkFacts()> facts = [] { return NetworkFacts(); };
 };

@@ -10,7 +10,6 @@ namespace {
 
 constexpr std::size_t kRecentMax = 100'000;  // who is further behind misses the oldest
 constexpr TimeMs kFollowedForMs = 360'000;   // after the last question: longer than a client's filter lives
-const Error kStopping{Code::unreachable, "the node is stopping"};
 
 template <class Waiter, class Due>
 std::vector<Waiter> take(std::vector<Waiter>& waiters, Due due) {
@@ -21,11 +20,6 @@ std::vector<Waiter> take(std::vector<Waiter>& waiters, Due due) {
 }
 
 }  // namespace
-
-Subscribers::~Subscribers() {
-  for (BlocksWaiter& waiter : for_blocks_) waiter.reply(std::unexpected(kStopping));
-  for (PoolWaiter& waiter : for_pool_) waiter.reply(std::unexpected(kStopping));
-}
 
 bool Subscribers::wait_for_blocks(BlockNumber above, TimeMs until_ms, BlocksReply& reply) {
   const std::lock_guard lock(mutex_);

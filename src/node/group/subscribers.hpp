@@ -25,8 +25,6 @@ class Subscribers {
   using PoolReply = port::ReplyTo<port::WaitTransactions>;
   using Answers = std::vector<std::move_only_function<void()>>;
 
-  ~Subscribers();  // those that still wait are told that the node stops
-
   // `above` is the latest block that the caller saw. False: there is a later one, and `reply` was not taken.
   [[nodiscard]] bool wait_for_blocks(BlockNumber above, TimeMs until_ms, BlocksReply& reply);
   void wait_for_transactions(std::optional<std::uint64_t> after, TimeMs now_ms, TimeMs until_ms, PoolReply reply);

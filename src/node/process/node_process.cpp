@@ -13,6 +13,7 @@
 #include "node/folder/memory_budget.hpp"
 #include "node/folder/open_store.hpp"
 #include "node/group/group_host.hpp"
+#include "node/process/site_ports.hpp"
 #include "node/queries/node_service.hpp"
 #include "node/runtime/lifetime_guard.hpp"
 #include "node/runtime/threads.hpp"
@@ -48,7 +49,13 @@ struct NodeProcess::Impl {
   };
 
   ~Impl() {
+    if (rpc)
+      rpc->drain([this] {
+        for (Group& group : groups)
+          if (group.host) group.host->dismiss_clients();
+      });
     rpc.reset();
+    if (site_ports) site_ports->close();
     to_gateway.close();  // the hosts still run and send: none of them may be inside when it goes
     gateway.reset();
     amop.reset();
@@ -68,11 +75,13 @@ struct NodeProcess::Impl {
   void start_amop(const NodeConfig& config);
   Result<void> start_gateway(const NodeConfig& config);
   Result<void> start_rpc(const NodeConfig& config);
+  Result<void> serve_rpc_services(const NodeConfig& config);
+  std::vector<gateway::Neighbour> neighbours();
   void look_at_certificates();
   void reload_lists();
   void reload_certificates();
   Network network_of(std::string group_id);
-  gateway::GroupMembership membership_of(GroupHost& host, std::string group_id);
+  site::RelayedGroup membership_of(GroupHost& host, std::string group_id);
 
   NodeConfig settings;
   std::optional<DevelopmentPlan> development;
@@ -82,11 +91,13 @@ struct NodeProcess::Impl {
   std::vector<NetworkFacts::Certificate> certificates;  // as they were read last
   std::string certificates_refused;
   Registry metrics;
+  std::optional<SitePorts> site_ports;
+  site::Hello hello{.build = kVersion};  // to its services
   Threads threads;
   std::vector<Group> groups;
-  LifetimeGuard<gateway::Gateway> to_gateway;
+  LifetimeGuard<gateway::PeerNetwork> to_gateway;
   std::optional<amop::Amop> amop;
-  std::unique_ptr<gateway::Gateway> gateway;
+  std::unique_ptr<gateway::PeerNetwork> gateway;
   std::unique_ptr<rpc::Server> rpc;
 };
 
@@ -186,25 +197,27 @@ void NodeProcess::Impl::look_at_certificates() {
 }
 
 Network NodeProcess::Impl::network_of(std::string id) {
-  return {[this, id](const NodeId& to, SharedBytes message) {
-            to_gateway.use([&](gateway::Gateway& open) { open.send(id, to, std::move(message)); });
+  return {[this, id](std::span<const NodeId> to, SharedBytes message) {
+            to_gateway.use([&](gateway::PeerNetwork& open) { open.multicast(id, to, std::move(message)); });
           },
           [this, id](SharedBytes message) {
-            to_gateway.use([&](gateway::Gateway& open) { open.broadcast(id, std::move(message)); });
+            to_gateway.use([&](gateway::PeerNetwork& open) { open.broadcast(id, std::move(message)); });
           },
           [this, id] {
             gateway::Outlook outlook;
-            to_gateway.use([&](gateway::Gateway& open) { outlook = open.outlook(id); });
+            to_gateway.use([&](gateway::PeerNetwork& open) { outlook = open.outlook(id); });
             const std::lock_guard lock(certificates_mutex);
             return NetworkFacts{std::move(outlook.names), std::move(outlook.two_processes), certificates,
-                                certificates_refused};
+                                certificates_refused, site_ports->missing_services()};
           }};
 }
 
-gateway::GroupMembership NodeProcess::Impl::membership_of(GroupHost& host, std::string group_id) {
-  gateway::GroupMembership membership;
+site::RelayedGroup NodeProcess::Impl::membership_of(GroupHost& host, std::string group_id) {
+  site::RelayedGroup membership;
   membership.group_id = std::move(group_id);
-  membership.key = host.config().key;
+  membership.suite = host.config().key.suite;
+  membership.node_id = host.config().key.public_key;
+  membership.members = [&host] { return host.members(); };
   membership.is_member = [&host](const NodeId& node) { return host.is_member(node); };
   membership.on_message = [&host](const NodeId& from, Bytes message) {
     const RunInline here;
@@ -220,26 +233,59 @@ void NodeProcess::Impl::start_amop(const NodeConfig& config) {
   amop::Identity self{.chain_id = config.chain_id, .process = {}};
   if (!development)
     if (const auto own = x509::load_certificate(config.gateway.cert_file)) self.process = own->fingerprint;
+  if (config.site.rpc_port) self.instance = read_be<std::uint64_t>(self.process.bytes.data()) | 1;
+  hello.amop = self;
   const bool on_disk = config.storage != StorageEngine::memory;
   amop.emplace(
       metrics, std::min(kDataBytesMax, config.gateway.frame_bytes_max - kBesideData),
       [this](const Hash& process, SharedBytes message) {
-        to_gateway.use([&](gateway::Gateway& open) { open.send_to_process(process, std::move(message)); });
+        to_gateway.use([&](gateway::PeerNetwork& open) { open.send_to_process(process, std::move(message)); });
       },
       std::move(self), on_disk ? config.folder + "/amop" : "");
 }
 
 Result<void> NodeProcess::Impl::start_gateway(const NodeConfig& config) {
-  std::vector<gateway::GroupMembership> memberships;
-  for (Group& group : groups) memberships.push_back(membership_of(*group.host, group.id));
-  auto started =
-      gateway::Gateway::start(served_gateway(config), std::move(memberships), metrics, log.with("gateway"),
-                              {[this](const Hash& from, Bytes message) { amop->on_message(from, std::move(message)); },
-                               [this](const Hash& process, bool connected) { amop->on_peer(process, connected); }});
+  std::vector<site::RelayedGroup> memberships;
+  gateway::NodeKeys keys;
+  for (Group& group : groups) {
+    memberships.push_back(membership_of(*group.host, group.id));
+    keys.emplace(group.id, group.host->config().key);
+  }
+  const gateway::GatewayConfig p2p = served_gateway(config);
+  const gateway::NodeIdentity self = gateway::identity_of(config.chain_id, std::move(keys));
+  const gateway::ProcessMessages processes{
+      [this](const Hash& from, Bytes message) { amop->on_message(from, std::move(message)); },
+      [this](const Hash& process, bool connected) { amop->on_peer(process, connected); }};
+  if (config.site.gateway_port) {
+    auto tls = gateway::read_tls(p2p);
+    if (!tls) return pass(tls);
+    auto hub = std::make_unique<site::GatewayHub>(p2p, std::move(*tls), self, std::move(memberships), processes);
+    site::GatewayHub& for_services = *hub;
+    to_gateway.open(*(gateway = std::move(hub)));
+    return site_ports->listen_for_gateways(hello, for_services);
+  }
+  auto started = gateway::Gateway::start(p2p, self, {memberships.begin(), memberships.end()}, metrics,
+                                         log.with("gateway"), processes);
   if (!started) return pass(started);
-  gateway = std::move(*started);
-  to_gateway.open(*gateway);
+  to_gateway.open(*(gateway = std::move(*started)));
   return {};
+}
+
+std::vector<gateway::Neighbour> NodeProcess::Impl::neighbours() {
+  std::vector<gateway::Neighbour> all;
+  to_gateway.use([&](gateway::PeerNetwork& open) { all = open.neighbours(); });
+  return all;
+}
+
+Result<void> NodeProcess::Impl::serve_rpc_services(const NodeConfig& config) {
+  site::RpcOffer offer{
+      .amop = &*amop, .neighbours = [this] { return neighbours(); }, .runs_scripts = config.rpc.javascript_tracers};
+  for (Group& group : groups)
+    offer.groups.push_back(
+        {{port::local<port::NodePort>(*group.service), port::local<port::HealthPort>(*group.service)},
+         [&host = *group.host] { return host.view()->head().number; },
+         [&host = *group.host] { return host.is_serving(); }});
+  return site_ports->listen_for_rpc(hello, std::move(offer));
 }
 
 Result<void> NodeProcess::Impl::start_rpc(const NodeConfig& config) {
@@ -254,11 +300,7 @@ Result<void> NodeProcess::Impl::start_rpc(const NodeConfig& config) {
                                            : port::local<port::HealthPort>(*group.service)});
   }
   auto started = rpc::Server::start(served_rpc(config), std::move(endpoints), *amop, metrics, log.with("rpc"),
-                                    std::move(development), [this] {
-                                      std::vector<gateway::Neighbour> all;
-                                      to_gateway.use([&](gateway::Gateway& open) { all = open.neighbours(); });
-                                      return all;
-                                    });
+                                    std::move(development), [this] { return neighbours(); });
   if (!started) return pass(started);
   rpc = std::move(*started);
   return {};
@@ -284,12 +326,17 @@ NodeProcess::~NodeProcess() = default;
 Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
   if (config.groups.empty()) return fail(Code::bad_config, "a node needs at least one group");
   if (const auto divided = divide_memory(config); !divided) return divided;
+  site_ports.emplace(settings, metrics, log);
   if (!development) look_at_certificates();
   for (const GroupFolder& group : config.groups)
     if (const auto opened = open_group(config, group); !opened) return opened;
+  hello.chain_id = config.chain_id;
+  for (const Group& group : groups) hello.groups.push_back({group.id, group.suite});
   start_amop(config);
   if (!development)  // else it is alone
     if (const auto started = start_gateway(config); !started) return started;
+  if (config.site.rpc_port && !development)
+    if (auto served = serve_rpc_services(config); !served) return served;
   return start_rpc(config);
 }
 
@@ -321,6 +368,7 @@ void NodeProcess::Impl::reload_lists() {
 void NodeProcess::Impl::reload_certificates() {
   auto taken = gateway->reload_certificates();
   if (taken) taken = rpc->reload_certificates();
+  if (taken) taken = site_ports->reload_certificates();
   {
     const std::lock_guard lock(certificates_mutex);
     certificates_refused = taken ? "" : taken.error().text;

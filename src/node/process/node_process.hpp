@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A node process in the Air form: every group of the configuration with its store, the gateway and the RPC server, joined
-// by local calls. Several can live in one process (`hanse dev`). Signals and waiting are the caller's.
+// A node process: every group of the configuration with its store. In the Air form the gateway and the RPC server are
+// in it too, joined by local calls; in the Pro form they are services that dial in (site_ports.hpp). Several nodes can
+// live in one process (`hanse dev`). Signals and waiting are the caller's.
 #pragma once
 
 #include <cstdint>

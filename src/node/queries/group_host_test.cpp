@@ -134,8 +134,11 @@ class Cluster {
       for (std::size_t i = 0; i < hosts_.size() && joined_; ++i)
         if (i != index && i != away_ && index != away_) each(i);
     };
-    return {[=, this](const NodeId& to, SharedBytes message) {
-              others([&](std::size_t i) { if (keys_[i].public_key == to) hosts_[i]->on_message(keys_[index].public_key, *message); });
+    return {[=, this](std::span<const NodeId> to, SharedBytes message) {
+              others([&](std::size_t i) {
+                if (std::ranges::count(to, keys_[i].public_key) != 0)
+                  hosts_[i]->on_message(keys_[index].public_key, *message);
+              });
             },
             [=, this](SharedBytes message) {
               others([&](std::size_t i) { hosts_[i]->on_message(keys_[index].public_key, *message); });

@@ -21,7 +21,7 @@ class ClientJobs final : public Jobs {
   ~ClientJobs() override;
 
   void post(std::move_only_function<void()> job) override;
-  void wait() override;   // what has not begun is dropped, with its reply: nobody waits for hours for a node that stops
+  void wait() override;  // drops the jobs that have not begun, whose replies then say that the node stops
 
  private:
   void run();

@@ -27,13 +27,18 @@ enum class ProblemKind : std::uint8_t {
   clock_off,
   certificate,
   disk_room,
+  site_link,
 };
 // As metrics and JSON name them.
-inline constexpr std::array<std::string_view, 12> kProblemNames{
-    "halted",  "disk_failing", "not_member",    "behind",    "no_peers",    "no_quorum",
-    "stalled", "votes_lost",   "duplicate_key", "clock_off", "certificate", "disk_room"};
-constexpr std::string_view name_of(ProblemKind kind) { return kProblemNames[static_cast<std::size_t>(kind)]; }
-static_assert(name_of(ProblemKind::disk_room) == "disk_room");
+inline constexpr std::array<std::string_view, 13> kProblemNames{
+    "halted",     "disk_failing",  "not_member", "behind",      "no_peers",  "no_quorum", "stalled",
+    "votes_lost", "duplicate_key", "clock_off",  "certificate", "disk_room", "site_link"};
+// A node of a later build may tell its services of a kind that they do not know.
+constexpr std::string_view name_of(ProblemKind kind) {
+  const auto index = static_cast<std::size_t>(kind);
+  return index < kProblemNames.size() ? kProblemNames[index] : "unknown";
+}
+static_assert(name_of(ProblemKind::site_link) == "site_link");
 
 enum class Severity : std::uint8_t {
   warning,    // something is weaker than it should be, or will fail
@@ -46,10 +51,14 @@ struct Problem {
   ProblemKind kind = ProblemKind::halted;
   Severity severity = Severity::warning;
   std::string text, fix;  // a sentence each
+  static void fields(auto& self, auto&& field) {
+    field(1, self.kind), field(2, self.severity), field(3, self.text), field(4, self.fix);
+  }
 };
 
 struct GetProblems {
   using Reply = std::vector<Problem>;
+  static void fields(auto&, auto&&) {}
 };
 
 using HealthPort = std::tuple<GetProblems>;

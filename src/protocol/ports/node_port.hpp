@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The node port: what RPC (and, in the Pro form, a gateway in another process) asks of a group. Requests name their
-// reply; their order in NodePort is the wire id: append only. A service has one `handle(const R&, ReplyTo<R>)` for each.
+// The node port: what RPC asks of a group, in the same process or from another one. Requests name their reply. A
+// service has one `handle(R, ReplyTo<R>)` for each.
+//
+// A request's place in NodePort and its tags are its form on the wire (docs/WIRE.md §9), so both only grow. An older
+// node skips tags that it does not know: a field that changes the answer needs a new request.
 #pragma once
 
 #include <tuple>
 #include <variant>
 
+#include "codec/tars.hpp"
 #include "protocol/block.hpp"
 #include "protocol/genesis.hpp"
 #include "protocol/ports/trace_options.hpp"
@@ -26,28 +30,58 @@ struct BlockView {                      // a decided block with what a client ma
   std::vector<Transaction> transactions;                 // filled when asked for
   std::size_t size = 0;                                  // bytes as stored
   std::optional<Hash> prevrandao;                        // that a developer chose; none: it follows from the parent
+  static void fields(auto& self, auto&& field) {
+    field(1, self.header), field(2, self.hash), field(3, self.certificate), field(4, self.header_signatures);
+    field(5, self.transaction_hashes), field(6, self.transactions), field(7, self.size), field(8, self.prevrandao);
+  }
 };
 struct TransactionView {                // a transaction, and where it was run if it was
   Transaction transaction;
   std::optional<Receipt> receipt;       // none: pending
   Hash block_hash;
   TimeMs block_time_ms = 0;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.transaction), field(2, self.receipt), field(3, self.block_hash), field(4, self.block_time_ms);
+  }
 };
 
 struct SubmitTransaction {              // answers once it is in the pool; errors are admission codes
   using Reply = Hash;
   EncodedTransaction transaction;
+  static void fields(auto& self, auto&& field) { field(1, self.transaction); }
 };
 struct WaitReceipt {                    // answers when the transaction is decided; timeout otherwise
   using Reply = TransactionView;
   Hash hash;
   std::uint32_t timeout_ms = 0;
+  static void fields(auto& self, auto&& field) { field(1, self.hash), field(2, self.timeout_ms); }
 };
-struct GetTransaction { using Reply = TransactionView; Hash hash; };          // not_found
-struct GetBlock { using Reply = BlockView; BlockRef block; bool with_transactions = false; };   // not_found
-struct GetBlockReceipts { using Reply = std::vector<Receipt>; BlockRef block; };
+struct GetTransaction {
+  using Reply = TransactionView;
+  Hash hash;
+  static void fields(auto& self, auto&& field) { field(1, self.hash); }
+};  // not_found
+struct GetBlock {
+  using Reply = BlockView;
+  BlockRef block;
+  bool with_transactions = false;
+  static void fields(auto& self, auto&& field) { field(1, self.block), field(2, self.with_transactions); }
+};  // not_found
+struct GetBlockReceipts {
+  using Reply = std::vector<Receipt>;
+  BlockRef block;
+  static void fields(auto& self, auto&& field) { field(1, self.block); }
+};
 struct GetHead {
-  struct Reply { BlockNumber number = 0; Hash hash; TimeMs timestamp_ms = 0; };
+  struct Reply {
+    BlockNumber number = 0;
+    Hash hash;
+    TimeMs timestamp_ms = 0;
+    static void fields(auto& self, auto&& field) {
+      field(1, self.number), field(2, self.hash), field(3, self.timestamp_ms);
+    }
+  };
+  static void fields(auto&, auto&&) {}
 };
 // What a call finds instead of the state (geth's "state override set").
 struct AccountOverride {
@@ -57,6 +91,10 @@ struct AccountOverride {
   std::optional<Bytes> code;
   bool whole_storage = false;  // slots that are not named are zero
   std::vector<std::pair<Hash, Hash>> slots;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.address), field(2, self.balance), field(3, self.nonce), field(4, self.code);
+    field(5, self.whole_storage), field(6, self.slots);
+  }
 };
 struct BlockOverride {  // and instead of the block that it runs in
   std::optional<BlockNumber> number;
@@ -70,7 +108,17 @@ struct BlockOverride {  // and instead of the block that it runs in
 };
 // State is asked for after block `at`: not_found for one that is not decided, not_supported where it is no longer kept.
 struct CallContract {
-  struct Reply { std::int32_t status = 0; Bytes output; std::uint64_t gas_used = 0; std::string message; BlockNumber block = 0; };
+  struct Reply {
+    std::int32_t status = 0;
+    Bytes output;
+    std::uint64_t gas_used = 0;
+    std::string message;
+    BlockNumber block = 0;
+    static void fields(auto& self, auto&& field) {
+      field(1, self.status), field(2, self.output), field(3, self.gas_used), field(4, self.message);
+      field(5, self.block);
+    }
+  };
   Address from;
   std::optional<Address> to;
   U256 value;
@@ -84,30 +132,71 @@ struct CallContract {
   BlockOverride block;
   std::optional<std::uint64_t> chain_id;  // refused where it is not the group's
   bool is_native = false;                 // it fails where a native transaction would
+  static void fields(auto& self, auto&& field) {
+    field(1, self.from), field(2, self.to), field(3, self.value), field(4, self.input), field(5, self.gas_limit);
+    field(6, self.gas_price), field(7, self.access_list), field(8, self.at), field(9, self.in_next_block);
+    field(10, self.overrides), field(11, self.block), field(12, self.chain_id), field(13, self.is_native);
+  }
 };
-struct EstimateGas { using Reply = std::uint64_t; CallContract call; };
+struct EstimateGas {
+  using Reply = std::uint64_t;
+  CallContract call;
+  static void fields(auto& self, auto&& field) { field(1, self.call); }
+};
 struct GetAccount {
-  struct Reply { U256 balance; std::uint64_t nonce = 0; std::uint64_t pending_nonce = 0; Bytes code; std::string abi; };
+  struct Reply {
+    U256 balance;
+    std::uint64_t nonce = 0;
+    std::uint64_t pending_nonce = 0;
+    Bytes code;
+    std::string abi;
+    static void fields(auto& self, auto&& field) {
+      field(1, self.balance), field(2, self.nonce), field(3, self.pending_nonce), field(4, self.code);
+      field(5, self.abi);
+    }
+  };
   Address address;
   BlockRef at;
+  static void fields(auto& self, auto&& field) { field(1, self.address), field(2, self.at); }
 };
 struct GetStorage {
   using Reply = Hash;
   Address address;
   Hash slot;
   BlockRef at;
+  static void fields(auto& self, auto&& field) { field(1, self.address), field(2, self.slot), field(3, self.at); }
 };
 struct GetLogs {
   struct Entry { LogEntry log; BlockNumber block_number = 0; Hash block_hash; Hash transaction_hash;
-                 std::uint32_t transaction_index = 0; std::uint32_t log_index = 0; TimeMs block_time_ms = 0; };
+    std::uint32_t transaction_index = 0;
+    std::uint32_t log_index = 0;
+    TimeMs block_time_ms = 0;
+    static void fields(auto& self, auto&& field) {
+      field(1, self.log), field(2, self.block_number), field(3, self.block_hash), field(4, self.transaction_hash);
+      field(5, self.transaction_index), field(6, self.log_index), field(7, self.block_time_ms);
+    }
+  };
   using Reply = std::vector<Entry>;  // too_large beyond `limit` entries, unless one block has them all
   BlockNumber first = 0, last = 0;
   std::vector<Address> addresses;                         // any of; empty: all
   std::vector<std::vector<Hash>> topics;                  // by position: any of; empty: any
   std::uint32_t limit = 10'000;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.first), field(2, self.last), field(3, self.addresses), field(4, self.topics);
+    field(5, self.limit);
+  }
 };
 struct GetGroupInfo {
-  struct Reply { GroupConfig config; std::string genesis; NodeId self; std::string node_name; };
+  struct Reply {
+    GroupConfig config;
+    std::string genesis;
+    NodeId self;
+    std::string node_name;
+    static void fields(auto& self, auto&& field) {
+      field(1, self.config), field(2, self.genesis), field(3, self.self), field(4, self.node_name);
+    }
+  };
+  static void fields(auto&, auto&&) {}
 };
 struct GetStatus {                                        // consensus, sync and pool as an operator sees them
   struct Reply {
@@ -116,18 +205,27 @@ struct GetStatus {                                        // consensus, sync and
     BlockNumber highest_known = 0; bool halted = false; std::string halt_reason;
     std::uint64_t transaction_count = 0, failed_transaction_count = 0;
     std::vector<PeerHead> peers;                          // connected members of the group
+    static void fields(auto& self, auto&& field) {
+      field(1, self.number), field(2, self.block_hash), field(3, self.state_root), field(4, self.epoch);
+      field(5, self.view), field(6, self.leader), field(7, self.self), field(8, self.pending);
+      field(9, self.syncing), field(10, self.highest_known), field(11, self.halted), field(12, self.halt_reason);
+      field(13, self.transaction_count), field(14, self.failed_transaction_count), field(15, self.peers);
+    }
   };
+  static void fields(auto&, auto&&) {}
 };
 // Of what ran, as JSON text: its form is the tracer's. execution_failed and too_large name the limit that was met.
 struct TraceTransaction {
   using Reply = std::string;
   Hash hash;
   TraceOptions options;
+  static void fields(auto& self, auto&& field) { field(1, self.hash), field(2, self.options); }
 };
 struct TraceBlock {
   using Reply = std::string;
   BlockRef block;
   TraceOptions options;
+  static void fields(auto& self, auto&& field) { field(1, self.block), field(2, self.options); }
 };
 struct TraceCall {
   using Reply = std::string;
@@ -135,22 +233,31 @@ struct TraceCall {
   TraceOptions options;
   std::optional<std::uint64_t>
       transaction_index;  // upon what those before it did in block `call.at`; none: after all of them
+  static void fields(auto& self, auto&& field) {
+    field(1, self.call), field(2, self.options), field(3, self.transaction_index);
+  }
 };
 struct CreateAccessList {  // what the call touches
   struct Reply {
     std::vector<AccessListEntry> list;
     std::uint64_t gas_used = 0;
     std::string error;
+    static void fields(auto& self, auto&& field) { field(1, self.list), field(2, self.gas_used), field(3, self.error); }
   };
   CallContract call;
+  static void fields(auto& self, auto&& field) { field(1, self.call); }
 };
 struct GetPool {  // what waits at this node; too_large where an answer cannot hold it
   struct Reply {
     std::size_t pending_count = 0, queued_count = 0;  // could be sealed now; behind a nonce that is missing
     std::vector<Transaction> pending, queued;         // filled when asked for
+    static void fields(auto& self, auto&& field) {
+      field(1, self.pending_count), field(2, self.queued_count), field(3, self.pending), field(4, self.queued);
+    }
   };
   std::optional<Address> sender;  // none: of everybody
   bool with_transactions = false;
+  static void fields(auto& self, auto&& field) { field(1, self.sender), field(2, self.with_transactions); }
 };
 // Blocks of calls upon the state after `at`, each upon what those before it did (eth_simulateV1 of execution-apis).
 struct Simulate {
@@ -158,31 +265,44 @@ struct Simulate {
     CallContract call;                   // without its own block, state and overrides
     std::optional<std::uint64_t> nonce;  // none: the sender's next
     U256 tip;
+    static void fields(auto& self, auto&& field) { field(1, self.call), field(2, self.nonce), field(3, self.tip); }
   };
   struct Block {
     BlockOverride block;
     std::vector<AccountOverride> overrides;
     std::vector<Call> calls;
+    // Empty lists are written: the decoder grants memory by the bytes that it reads.
+    static void fields(auto& self, auto&& field) {
+      field(1, self.block), field(2, tars::required(self.overrides)), field(3, tars::required(self.calls));
+    }
   };
   struct Simulated {
     BlockView block;                // with transactions, which nobody signed
     BlockOverride instead;          // of what the header says
     std::vector<Receipt> receipts;  // of each call
+    static void fields(auto& self, auto&& field) {
+      field(1, self.block), field(2, self.instead), field(3, self.receipts);
+    }
   };
   struct Reply {
     std::vector<Simulated> blocks;
     std::int32_t refused = 0;  // the code of execution-apis for a call that cannot be sent, and why
     std::string why;
+    static void fields(auto& self, auto&& field) { field(1, self.blocks), field(2, self.refused), field(3, self.why); }
   };
   std::vector<Block> blocks;
   BlockRef at;
   bool validates = false;       // as transactions: nonces, prices and balances must be right
   bool with_transfers = false;  // value that moves is shown as a log of 0xeeee…
+  static void fields(auto& self, auto&& field) {
+    field(1, self.blocks), field(2, self.at), field(3, self.validates), field(4, self.with_transfers);
+  }
 };
 
 struct GetPendingBlock {  // what the next block would hold if it were made now, in its order. It has not run: no hash,
                           // roots, receipts
   using Reply = BlockView;
+  static void fields(auto&, auto&&) {}
 };
 
 // What comes after a place that the asker knows, once there is something; nothing when the time is over.
@@ -190,14 +310,17 @@ struct WaitBlocks {  // header hashes of the blocks above a number, in order, pe
   using Reply = std::vector<Hash>;
   BlockNumber above = 0;
   std::uint32_t timeout_ms = 0;
+  static void fields(auto& self, auto&& field) { field(1, self.above), field(2, self.timeout_ms); }
 };
 struct WaitTransactions {  // that the pool took; who asks rarely may miss some
   struct Reply {
     std::uint64_t place = 0;
     std::vector<Hash> hashes;
+    static void fields(auto& self, auto&& field) { field(1, self.place), field(2, self.hashes); }
   };  // `place`: where to go on
   std::optional<std::uint64_t> after;  // none: the place alone, at once
   std::uint32_t timeout_ms = 0;
+  static void fields(auto& self, auto&& field) { field(1, self.after), field(2, self.timeout_ms); }
 };
 
 using NodePort =

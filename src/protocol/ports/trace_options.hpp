@@ -56,7 +56,7 @@ struct TraceOptions {
   std::string script;
   std::string script_config = "{}";  // JSON, for its setup()
 
-  static void fields(auto& self, auto&& field) {  // for trace_process; not stored, so of one version alone
+  static void fields(auto& self, auto&& field) {
     field(1, self.tracer), field(2, self.timeout_ms), field(3, self.with_stack), field(4, self.with_memory);
     field(5, self.with_return_data), field(6, self.size_max), field(7, self.only_top_call), field(8, self.with_logs);
     field(9, self.as_diff), field(10, self.with_code), field(11, self.with_empty), field(12, self.with_storage);

@@ -53,24 +53,30 @@ export class World {
 
   // The nodes of a chain find each other over the switch, and their clients on the loopback of their namespace.
   begin(chain) {
-    Object.assign(this, { chain, nodes: [], ended: [] });
-    const p2p = i => `10.77.0.${i + 1}:${chain.ports.p2p + i}`;
-    for (let i = 0; i < chain.count; i++) {
-      const file = join(chain.dir, `node${i}`, 'config.ini');
-      const peers = Array.from({ length: chain.count }, (_, j) => j).filter(j => j !== i).map(p2p).join(', ');
-      writeFileSync(file, setKey('listen_host', `10.77.0.${i + 1}`)(setKey('peers', peers)(readFileSync(file, 'utf8'))));
+    Object.assign(this, { chain, nodes: [], services: [], ended: [] });
+    const sites = Array.from({ length: chain.count }, (_, i) => {
+      const node = { folder: join(chain.dir, `node${i}`), p2p: chain.ports.p2p + i }, services = chain.services(i);
+      return { node, services, host: `10.77.0.${i + 1}`, gateways: services.length ? services.filter(one => one.role === 'gateway') : [node] };
+    });
+    const change = ({ folder }, how) => writeFileSync(join(folder, 'config.ini'), how(readFileSync(join(folder, 'config.ini'), 'utf8')));
+    for (const [i, site] of sites.entries()) {
+      const peers = sites.filter(other => other !== site).flatMap(({ host, gateways }) => gateways.map(one => `${host}:${one.p2p}`));
+      change(site.node, setKey('peers', peers.join(', ')));
+      for (const gateway of site.gateways) change(gateway, setKey('listen_host', site.host));
       this.startNode(i);
+      this.services.push(...site.services.map(one => this.startProcess(i, one.role, one.folder)));
     }
   }
-  startNode(i) {
-    const node = spawn('ip', ['netns', 'exec', this.namespaces[i], hanse, 'node', 'run', '--dir', join(this.chain.dir, `node${i}`)], { stdio: 'ignore' });
-    node.gone = new Promise(done => node.once('exit', (code, signal) => {
-      if (signal !== 'SIGKILL') this.ended.push(`node ${i} ended by itself: ${signal ?? `exit code ${code}`}`);
+  startProcess(i, role, folder) {
+    const child = spawn('ip', ['netns', 'exec', this.namespaces[i], hanse, role, 'run', '--dir', folder], { stdio: 'ignore' });
+    child.gone = new Promise(done => child.once('exit', (code, signal) => {
+      if (signal !== 'SIGKILL') this.ended.push(`${role} of site ${i} ended by itself: ${signal ?? `exit code ${code}`}`);
       done();
     }));
-    this.nodes[i] = node;
+    return child;
   }
-  killAll() { this.nodes?.forEach(node => node.kill('SIGKILL')); }
+  startNode(i) { this.nodes[i] = this.startProcess(i, 'node', join(this.chain.dir, `node${i}`)); }
+  killAll() { return Promise.all([...this.nodes ?? [], ...this.services ?? []].map(child => (child.kill('SIGKILL'), child.gone))); }
   ports(i) { return { web3: this.chain.ports.web3 + i, rpc: this.chain.ports.rpc + i }; }
   all(call) { return Promise.all(this.clients.map((clients, i) => call(clients, this.ports(i), i))); }
   async answering(ms) {

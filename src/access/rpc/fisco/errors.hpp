@@ -18,4 +18,9 @@ enum : int {
 
 RpcError node_error(const Error& error);
 
+// No node of the group stands behind this port at present.
+inline bool is_away(const Error& error) {
+  return error.code == Code::unreachable || error.code == Code::group_not_found;
+}
+
 }  // namespace hanse::rpc::fisco

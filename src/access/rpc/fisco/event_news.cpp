@@ -34,9 +34,10 @@ port::GetLogs all_logs_of(BlockNumber number) { return {.first = number, .last =
 
 }  // namespace
 
-EventNews::EventNews(port::Caller<port::NodePort> node)
+EventNews::EventNews(port::Caller<port::NodePort> node, port::Caller<port::NodePort> feed)
     : node_(std::move(node)),
-      blocks_({.ask = ask_for_blocks(node_),
+      feed_(std::move(feed)),
+      blocks_({.ask = ask_for_blocks(feed_),
                .tell = [this](const Hash&, FeedDone done) { tell_of_next(std::move(done)); },
                .goes_on = [this] { return has_subscriptions(); },
                .give_up = [this] { give_up(); }}) {}
@@ -129,7 +130,7 @@ void EventNews::tell_of_next(FeedDone done) {
     any = std::ranges::any_of(subscriptions_, &Subscription::in_step);
   }
   if (!any) return done(true);
-  node_->send(all_logs_of(number), [self = shared_from_this(), number, done = std::move(done)](auto entries) mutable {
+  feed_->send(all_logs_of(number), [self = shared_from_this(), number, done = std::move(done)](auto entries) mutable {
     if (entries) self->tell_all(number, BlockLogs(std::move(*entries)));
     done(entries.has_value());
   });
@@ -187,7 +188,7 @@ void EventNews::search(const SubscriptionPtr& one) {
     range.last = std::min({range.last, told_, range.first + one->blocks_at_once - 1});
   }
   range.limit = kLogsAtOnce;
-  node_->send(range, [self = shared_from_this(), one, first = range.first, last = range.last](const auto& entries) {
+  feed_->send(range, [self = shared_from_this(), one, first = range.first, last = range.last](const auto& entries) {
     if (entries) {
       for (const auto& entry : *entries)
         if (one->found.empty() || one->found.back() != entry.block_number) one->found.push_back(entry.block_number);
@@ -205,7 +206,7 @@ void EventNews::search(const SubscriptionPtr& one) {
 void EventNews::tell_found(const SubscriptionPtr& one) {
   const BlockNumber number = one->found.front();
   one->found.pop_front();
-  node_->send(all_logs_of(number), [self = shared_from_this(), one](auto entries) {
+  feed_->send(all_logs_of(number), [self = shared_from_this(), one](auto entries) {
     const auto client = one->client.lock();
     if (!client || one->ended) return self->step_done(one);
     if (!entries) {

@@ -23,7 +23,7 @@ class EventNews : public std::enable_shared_from_this<EventNews> {
   using Client = std::weak_ptr<const Listener>;  // its subscriptions end with it
   using Answer = std::move_only_function<void(EventStatus)>;
 
-  explicit EventNews(port::Caller<port::NodePort> node);
+  EventNews(port::Caller<port::NodePort> node, port::Caller<port::NodePort> feed);  // as in GroupEndpoint
 
   // Instead of one of the same id that the client has.
   void subscribe(Client client, EventRequest request, Answer answer);
@@ -62,7 +62,7 @@ class EventNews : public std::enable_shared_from_this<EventNews> {
   void step_done(const SubscriptionPtr& one);  // null: it comes again once its client has read
   void come_again(const SubscriptionPtr& one);
 
-  const port::Caller<port::NodePort> node_;
+  const port::Caller<port::NodePort> node_, feed_;
   std::mutex mutex_;  // of what follows, but for the last two
   std::vector<SubscriptionPtr> subscriptions_;
   std::deque<SubscriptionPtr> behind_;

@@ -94,10 +94,12 @@ void get_group_info_list(const Groups& groups, Params&, Reply reply) {
       if (left.empty()) return reply(json + "]");
       const Node next = std::move(left.back());
       left.pop_back();
-      next->send(port::GetGroupInfo{}, then(std::move(reply), node_error, [self](const Info& info, Reply reply) {
-                   self->json += (self->json.empty() ? "[" : ",") + group_json(info);
-                   self->go_on(self, std::move(reply));
-                 }));
+      next->send(port::GetGroupInfo{}, [self, reply = std::move(reply)](const Result<Info>& info) mutable {
+        const bool is_last_chance = self->json.empty() && self->left.empty();
+        if (info) self->json += (self->json.empty() ? "[" : ",") + group_json(*info);
+        else if (is_last_chance || !is_away(info.error())) return reply(std::unexpected(node_error(info.error())));
+        self->go_on(self, std::move(reply));
+      });
     }
   };
   const auto gathered = std::make_shared<Gathered>();

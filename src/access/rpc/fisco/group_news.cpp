@@ -24,10 +24,10 @@ std::string group_message(const std::string& json) { return encode({.type = Wire
 
 GroupNews::GroupNews(GroupEndpoint group)
     : group_(std::move(group)),
-      blocks_({.ask = ask_for_blocks(group_.node),
+      blocks_({.ask = ask_for_blocks(group_.feed),
                .tell =
                    [this](const Hash&, FeedDone done) {
-                     group_.node->send(port::GetGroupInfo{},
+                     group_.feed->send(port::GetGroupInfo{},
                                        [weak = weak_from_this(), done = std::move(done)](const auto& info) mutable {
                                          if (const auto self = weak.lock(); self && info) self->tell_of_next(*info);
                                          done(info.has_value());

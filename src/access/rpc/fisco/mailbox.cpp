@@ -35,6 +35,9 @@ amop::Listener listener_of(const std::weak_ptr<const Listener>& owner) {
           },
           [owner](const amop::Message& message, amop::Read read) {
             tell(owner, WireType::amop_broadcast, {}, message, std::move(read));
+          },
+          [owner] {
+            if (const auto listener = owner.lock()) listener->close();
           }};
 }
 
@@ -54,7 +57,7 @@ class Answerer {
 
 }  // namespace
 
-Mailbox::Mailbox(amop::Amop& amop, const std::weak_ptr<const Listener>& owner)
+Mailbox::Mailbox(amop::Broker& amop, const std::weak_ptr<const Listener>& owner)
     : amop_(amop), client_(amop.join(listener_of(owner))) {}
 
 Result<void> Mailbox::subscribe(const WireMessage& message) {

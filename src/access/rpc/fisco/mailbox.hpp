@@ -5,7 +5,7 @@
 
 #include <memory>
 
-#include "access/amop/amop.hpp"
+#include "access/amop/broker.hpp"
 #include "access/rpc/fisco/wire_message.hpp"
 #include "access/rpc/listener.hpp"
 
@@ -13,7 +13,7 @@ namespace hanse::rpc::fisco {
 
 class Mailbox {
  public:
-  Mailbox(amop::Amop& amop, const std::weak_ptr<const Listener>& owner);
+  Mailbox(amop::Broker& amop, const std::weak_ptr<const Listener>& owner);
 
   // Errors end the session: there is no answer that could carry them.
   Result<void> subscribe(const WireMessage& message);
@@ -27,8 +27,8 @@ class Mailbox {
   void set_list(const WireMessage& message, MessageReply reply);
 
  private:
-  amop::Amop& amop_;  // outlives the server
-  const std::shared_ptr<amop::Amop::Client> client_;
+  amop::Broker& amop_;  // outlives the server
+  const std::shared_ptr<amop::Broker::Client> client_;
 };
 
 }  // namespace hanse::rpc::fisco

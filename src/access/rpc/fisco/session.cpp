@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "access/rpc/fisco/errors.hpp"
 #include "access/rpc/fisco/group_info.hpp"
 
 namespace hanse::rpc::fisco {
@@ -16,7 +17,25 @@ struct Session::Greeting {
   std::vector<Introduced> groups;
   MessageReply reply;
   bool joins = true;
+  std::size_t asked = 0;  // groups
 };
+
+namespace {
+
+void introduce(const port::Caller<port::NodePort>& node, const std::string& group_id,
+               port::OneReply<Introduced> reply) {
+  node->send(port::GetGroupInfo{}, [node, group_id, reply = std::move(reply)](const auto& info) mutable {
+    if (!info) return reply(pass(info));
+    node->send(port::GetHead{}, [group = Introduced{group_id, group_json(*info), info->node_name},
+                                 reply = std::move(reply)](const auto& head) mutable {
+      if (!head) return reply(pass(head));
+      group.number = head->number;
+      reply(std::move(group));
+    });
+  });
+}
+
+}  // namespace
 
 Session::Session(std::shared_ptr<const Served> served, Listener listener, std::string peer)
     : served_(std::move(served)),
@@ -66,25 +85,39 @@ void Session::shake_hands(const WireMessage& message, MessageReply reply) {
                                             std::move(reply), !std::exchange(greeted_, true)));
 }
 
-// The answer leaves first: what comes before it the client throws away.
+// A group whose node is away is left out while another one is there, and the client hears of it once it is back.
 void Session::introduce_next(std::shared_ptr<Greeting> greeting) {
-  if (greeting->groups.size() == served_->groups.size()) {
-    const WireMessage request{.sequence = std::move(greeting->sequence), .extension = greeting->extension};
-    greeting->reply(encode_answer(request, WireType::handshake, handshake_json(greeting->version, greeting->groups)));
-    for (std::size_t i = 0; greeting->joins && i < greeting->groups.size(); ++i)
-      served_->groups[i].news->join(listener_, greeting->groups[i]);
-    return;
-  }
-  const GroupEndpoint& group = served_->groups[greeting->groups.size()].news->group();
-  group.node->send(port::GetGroupInfo{}, [self = shared_from_this(), &group, greeting](const auto& info) {
-    if (!info) return self->close(info.error());
-    greeting->groups.push_back({group.group_id, group_json(*info), info->node_name});
-    group.node->send(port::GetHead{}, [self, greeting](const auto& head) {
-      if (!head) return self->close(head.error());
-      greeting->groups.back().number = head->number;
-      self->introduce_next(greeting);
-    });
+  if (greeting->asked == served_->groups.size()) return greet(*greeting);
+  const GroupEndpoint& group = served_->groups[greeting->asked++].news->group();
+  introduce(group.node, group.group_id, [self = shared_from_this(), greeting](Result<Introduced> one) {
+    const bool is_last_chance = greeting->groups.empty() && greeting->asked == self->served_->groups.size();
+    if (one) greeting->groups.push_back(std::move(*one));
+    else if (is_last_chance || !is_away(one.error())) return self->close(one.error());
+    self->introduce_next(greeting);
   });
+}
+
+// The answer leaves first: what comes before it the client throws away.
+void Session::greet(Greeting& greeting) {
+  const WireMessage request{.sequence = std::move(greeting.sequence), .extension = greeting.extension};
+  greeting.reply(encode_answer(request, WireType::handshake, handshake_json(greeting.version, greeting.groups)));
+  if (!greeting.joins) return;
+  for (const auto& [news, events] : served_->groups) {
+    const auto known = std::ranges::find(greeting.groups, news->group().group_id, &Introduced::id);
+    if (known != greeting.groups.end()) news->join(listener_, *known);
+    else join_later(news);
+  }
+}
+
+void Session::join_later(const std::shared_ptr<GroupNews>& news) {
+  introduce(news->group().feed, news->group().group_id,
+            [news, client = std::weak_ptr(listener_)](Result<Introduced> group) {
+              const auto listener = client.lock();
+              if (!listener || !group) return;
+              listener->tell(encode({.type = WireType::group_news, .payload = group->json}), {});
+              group->number = std::max<BlockNumber>(group->number - 1, 0);  // so that it is told of the latest block
+              news->join(client, *group);
+            });
 }
 
 const ServedGroup* Session::find(std::string_view group_id) const {

@@ -94,10 +94,11 @@ Feed::Work News::work_on(Followed& followed, decltype(Feed::Work::ask) ask, void
           .give_up = [this, &followed] { give_up(followed); }};
 }
 
-News::News(port::Caller<port::NodePort> node)
+News::News(port::Caller<port::NodePort> node, port::Caller<port::NodePort> feed)
     : node_(std::move(node)),
-      blocks_{Feed(work_on(blocks_, ask_for_blocks_on_any_way(node_), &News::tell_of_block))},
-      pool_{Feed(work_on(pool_, ask_for_transactions(node_), &News::tell_of_transaction))} {}
+      feed_(std::move(feed)),
+      blocks_{Feed(work_on(blocks_, ask_for_blocks_on_any_way(feed_), &News::tell_of_block))},
+      pool_{Feed(work_on(pool_, ask_for_transactions(feed_), &News::tell_of_transaction))} {}
 
 void News::subscribe(Subscription subscription, Reply reply) {
   if (subscription.subject == Subject::heads || subscription.subject == Subject::logs) {
@@ -181,7 +182,7 @@ void News::give_up(Followed& followed) {
 
 void News::tell_of_block(const Hash& hash, FeedDone done) {
   auto told = [done = std::move(done)](const Outcome& outcome) mutable { done(outcome && *outcome == kTold); };
-  with_whole_block(node_, hash, false, std::move(told), [weak = weak_from_this()](const WholeBlock& whole) {
+  with_whole_block(feed_, hash, false, std::move(told), [weak = weak_from_this()](const WholeBlock& whole) {
     if (const auto self = weak.lock()) self->tell(whole);
     return std::string(kTold);
   });
@@ -193,7 +194,7 @@ void News::tell_of_transaction(const Hash& hash, FeedDone done) {
     tell(hash, nullptr);
     return done(true);
   }
-  node_->send(port::GetTransaction{hash},
+  feed_->send(port::GetTransaction{hash},
               [weak = weak_from_this(), hash, done = std::move(done)](const auto& view) mutable {
                 if (const auto self = weak.lock())
                   self->tell(hash, view ? &view->transaction : nullptr);  // it may have left the pool already

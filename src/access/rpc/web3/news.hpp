@@ -32,7 +32,7 @@ struct Subscription {
 
 class News : public std::enable_shared_from_this<News> {
  public:
-  explicit News(port::Caller<port::NodePort> node);
+  News(port::Caller<port::NodePort> node, port::Caller<port::NodePort> feed);  // as in GroupEndpoint
 
   void subscribe(Subscription subscription, Reply reply);  // answers the id
   bool unsubscribe(const std::shared_ptr<Subscriber>& subscriber, std::string_view id);
@@ -57,7 +57,7 @@ class News : public std::enable_shared_from_this<News> {
   void tell(const WholeBlock& whole);
   void tell(const Hash& hash, const Transaction* transaction);
 
-  const port::Caller<port::NodePort> node_;
+  const port::Caller<port::NodePort> node_, feed_;
   std::mutex mutex_;
   Followed blocks_, pool_;
 };

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Which node an RPC service asks for a group, and what happens to a call whose node is lost.
+//
+// All calls of a group go to one node, so that a client reads what it wrote. Another node takes over when that one is
+// gone, halted or catching up, but only once it has the highest block that this service has shown; calls wait for that
+// for up to a second. A call whose node is lost is repeated at each other node at most once. That is safe for every
+// request of the node port: all but one only read, and a transaction runs once however often it is submitted.
+//
+// Without a node a client's call fails at once. The calls of subscriptions wait until a node is back, so that their
+// sessions stay and miss no block. No socket and no clock decides here. Any thread.
+#pragma once
+
+#include <bitset>
+
+#include "access/port/call_log.hpp"
+#include "access/port/remote.hpp"
+#include "base/prng.hpp"
+
+namespace hanse::port {
+
+struct GroupName {
+  std::string id;
+  Suite suite = Suite::standard;
+  bool operator==(const GroupName&) const = default;
+  static void fields(auto& self, auto&& field) { field(1, self.id), field(2, self.suite); }
+};
+
+struct GroupState {
+  BlockNumber number = 0;
+  bool is_serving = false;  // neither halted nor catching up
+  bool operator==(const GroupState&) const = default;
+  static void fields(auto& self, auto&& field) { field(1, self.number), field(2, self.is_serving); }
+};
+
+class Balancer {
+ public:
+  static constexpr std::size_t kNodesMax = 64;
+  enum class WithoutNode : std::uint8_t { fail, wait };
+
+  // `nodes` are their names for the log. Call ids follow from `seed`. `metrics` outlives it.
+  Balancer(const std::vector<GroupName>& groups, const std::vector<std::string>& nodes, std::uint64_t seed,
+           Registry& metrics, Log log);
+  ~Balancer() { stop(); }
+
+  GroupPorts ports(std::size_t group, WithoutNode without_node);  // they are not used after the balancer has gone
+
+  // A node counts once its states are known, which are those of `hosted`, in order.
+  void node_up(std::size_t node, std::shared_ptr<Channel> channel, std::vector<GroupName> hosted);
+  void set_states(std::size_t node, std::vector<GroupState> states);
+  void node_down(std::size_t node);  // ends its channel
+  void advance(TimeMs passed_ms);    // several times a second
+  void stop();                       // every call, under way or still to come, hears that the service stops
+
+ private:
+  struct Node {
+    std::string name;
+    std::shared_ptr<Channel> channel;  // null: it is down
+    std::vector<GroupName> hosted;
+    std::vector<GroupState> states;
+  };
+  struct Group {
+    GroupName name;
+    std::optional<std::size_t> node;  // that was asked last
+    BlockNumber shown = 0;
+  };
+  struct Call {
+    EncodedCall encoded;
+    RawReply reply;
+    std::size_t group = 0;
+    WithoutNode without_node = WithoutNode::fail;
+    CallLog::Clock::time_point began;
+    std::bitset<kNodesMax> lost_at;  // the nodes that had it and gave no answer
+    BlockNumber not_before = 0;
+    std::optional<TimeMs> behind_since_ms;
+  };
+  using CallPtr = std::unique_ptr<Call>;
+  struct Target {
+    std::size_t node = 0;
+    std::uint16_t group = 0;  // its place at that node
+    GroupState state;
+  };
+
+  void dispatch(CallPtr call);
+  void on_answer(CallPtr call, std::size_t node, Result<EncodedReply> result);
+  void finish(Call& call, std::string_view node, Result<EncodedReply> result);
+  void dispatch_held();
+
+  // Under the lock.
+  std::optional<Target> target_at(std::size_t node, const Group& group) const;
+  std::optional<Target> choose(const Call& call) const;
+  std::optional<Error> why_not_held(Call& call);
+
+  CallLog log_;
+  std::mutex mutex_;  // of all that follows, except the names
+  std::vector<Group> groups_;
+  std::vector<Node> nodes_;
+  std::vector<CallPtr> held_;
+  Prng prng_;
+  TimeMs now_ms_ = 0;
+  bool is_stopped_ = false;
+};
+
+}  // namespace hanse::port

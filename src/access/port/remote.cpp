@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "access/port/remote.hpp"
+
+namespace hanse::port {
+namespace {
+
+constexpr TimeMs kAnswerWithinMs = 120'000;  // a trace may run for 60 s, and wait as long for its turn
+constexpr TimeMs kAfterWaitMs = 5'000;       // for a request that names its own time
+constexpr TimeMs kSubmitWithinMs = 15'000;   // a node gives up after 10 s
+
+constexpr std::string_view kNodeRequests[] = {
+    "SubmitTransaction", "WaitReceipt",      "GetTransaction", "GetBlock",       "GetBlockReceipts", "GetHead",
+    "CallContract",      "EstimateGas",      "GetAccount",     "GetStorage",     "GetLogs",          "GetGroupInfo",
+    "GetStatus",         "TraceTransaction", "TraceBlock",     "TraceCall",      "CreateAccessList", "WaitBlocks",
+    "WaitTransactions",  "GetPool",          "Simulate",       "GetPendingBlock"};
+static_assert(std::size(kNodeRequests) == std::tuple_size_v<NodePort>);
+
+template <class PortWire>
+struct Encoder {
+  template <class Request>
+  void handle(const Request& request, ReplyTo<Request> reply) {
+    EncodedCall call{PortWire::template head_of<Request>(), PortWire::body_of(request), kAnswerWithinMs};
+    if constexpr (requires { request.timeout_ms; }) call.timeout_ms = request.timeout_ms + kAfterWaitMs;
+    if constexpr (std::same_as<Request, SubmitTransaction>) call.timeout_ms = kSubmitWithinMs;
+    transport(std::move(call), decoding(std::move(reply)));
+  }
+  Transport transport;
+};
+
+bool is_well_formed(const TraceOptions& options) {
+  return options.tracer <= TracerKind::javascript && std::ranges::all_of(options.tracers, [](const NamedTracer& one) {
+           return one.options.tracer != TracerKind::several && is_well_formed(one.options);
+         });
+}
+
+template <class Request>
+bool is_well_formed(const Request& request) {
+  if constexpr (std::same_as<Request, SubmitTransaction>) return request.transaction.kind <= TransactionKind::web3;
+  if constexpr (std::same_as<Request, WaitBlocks>)
+    return request.above >= 0 && request.above < std::numeric_limits<BlockNumber>::max();
+  if constexpr (std::same_as<Request, GetLogs>) return request.first >= 0 && request.limit <= GetLogs().limit;
+  if constexpr (requires { request.options; }) return is_well_formed(request.options);
+  return true;
+}
+
+struct Checker {
+  template <class Request>
+  void handle(Request request, ReplyTo<Request> reply) {
+    if (!is_well_formed(request)) return reply(fail(Code::bad_request, "a field of the request is out of its range"));
+    if constexpr (requires { request.options; })
+      if (!runs_scripts && has_script(request.options))
+        return reply(fail(Code::refused, "tracers in JavaScript need [rpc] javascript_tracers = yes at the node too"));
+    group.node->send(std::move(request), std::move(reply));
+  }
+  void handle(GetProblems request, ReplyTo<GetProblems> reply) { group.health->send(request, std::move(reply)); }
+
+  const GroupPorts& group;
+  bool runs_scripts = false;
+};
+
+}  // namespace
+
+GroupPorts remote(const Transport& transport) {
+  return {owning<NodePort>(Encoder<NodeWire>{transport}), owning<HealthPort>(Encoder<HealthWire>{transport})};
+}
+
+void serve(const GroupPorts& group, bool runs_scripts, const Head& head, BytesView body, RawReply reply) {
+  Checker checker{group, runs_scripts};
+  if (head.port == PortId::health) HealthWire::serve(checker, head, body, std::move(reply));
+  else NodeWire::serve(checker, head, body, std::move(reply));
+}
+
+GroupPorts encoded(GroupPorts group) {
+  return remote([group = std::move(group)](const EncodedCall& call, RawReply reply) {
+    serve(group, true, call.head, *call.body, std::move(reply));
+  });
+}
+
+std::string_view request_name(const Head& head) {
+  if (head.port == PortId::health) return "GetProblems";
+  return head.port == PortId::node && head.request < std::size(kNodeRequests) ? kNodeRequests[head.request] : "unknown";
+}
+
+}  // namespace hanse::port

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Exactly one reply. Whoever holds a OneReply owes an answer; one that is dropped unanswered, as in the queues of a
+// node that stops, answers `unreachable` by itself. So it must not be dropped under a lock that its receiver may take.
+#pragma once
+
+#include <concepts>
+#include <functional>
+#include <utility>
+
+#include "base/check.hpp"
+#include "base/result.hpp"
+
+namespace hanse::port {
+
+template <class Value>
+class OneReply {
+ public:
+  OneReply() = default;
+  template <class Receiver>
+    requires(!std::same_as<Receiver, OneReply> && std::invocable<Receiver&, Result<Value>>)
+  OneReply(Receiver receiver) : receiver_(std::move(receiver)) {}
+  OneReply(OneReply&& other) noexcept : receiver_(std::exchange(other.receiver_, nullptr)) {}
+  OneReply& operator=(OneReply&& other) noexcept {
+    OneReply replaced(std::move(other));
+    receiver_.swap(replaced.receiver_);
+    return *this;
+  }
+  ~OneReply() {
+    if (receiver_) abandon();
+  }
+
+  explicit operator bool() const { return static_cast<bool>(receiver_); }  // an answer is owed
+  void operator()(Result<Value> result) {
+    CHECK(receiver_);
+    std::exchange(receiver_, nullptr)(std::move(result));
+  }
+
+ private:
+  [[gnu::cold, gnu::noinline]] void abandon() {
+    (*this)(std::unexpected(Error{Code::unreachable, "the node is stopping"}));
+  }
+
+  std::move_only_function<void(Result<Value>)> receiver_;
+};
+
+template <class Request>
+using ReplyTo = OneReply<typename Request::Reply>;
+
+}  // namespace hanse::port

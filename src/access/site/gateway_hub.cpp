@@ -1,0 +1,272 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "access/site/gateway_hub.hpp"
+
+#include "access/gateway/admission.hpp"
+
+namespace hanse::site {
+namespace {
+
+constexpr std::size_t kPeersMax = 4'096;    // that gateways can make the node remember, in each group
+constexpr TimeMs kHandoverMs = 500;         // for which only the chosen gateway dials
+constexpr TimeMs kSettleMs = 1'000;         // after a gateway or peer came, before the next handover
+constexpr TimeMs kGoneAfterMs = 300;        // AMOP keeps a process's topics while another gateway takes over
+constexpr TimeMs kAnnounceAgainMs = 1'200;  // its first words may have gone into a session that did not last
+
+}  // namespace
+
+class GatewayHub::GatewayEnd final : public Endpoint {
+ public:
+  GatewayEnd(GatewayHub& hub, GatewayId id) : hub_(hub), id_(id) {}
+  ~GatewayEnd() override { hub_.leave(id_); }
+
+  void serve(const port::Head& head, BytesView body, port::RawReply reply) override {
+    FromGatewayWire::serve(*this, head, body, std::move(reply));
+  }
+  void tick() override {
+    if (id_ == hub_.gateways_.begin()->first) hub_.tick();
+  }
+
+  void handle(const ProveSession& request, port::ReplyTo<ProveSession> reply) {
+    hub_.node_.introduce(request.session, std::move(reply));
+  }
+  void handle(Received received) {
+    if (received.group >= hub_.groups_.size()) return;
+    const RelayedGroup& group = hub_.groups_[received.group];
+    if (group.is_member(received.from)) group.on_message(received.from, std::move(received.message));
+  }
+  void handle(const PeerChanged& change) {
+    if (change.group < hub_.groups_.size()) hub_.set_peer(id_, change.group, change.peer, change.is_connected);
+  }
+  void handle(const ProcessChanged& change) {
+    hub_.set_process(id_, change.process, change.is_connected);
+    hub_.tell_held_elsewhere();
+  }
+  void handle(const ProcessMessage& received) {
+    if (hub_.process_routes_.carrier_of(received.process))
+      hub_.processes_.on_message(received.process, to_bytes(received.message));
+  }
+  void handle(GatewayReport report) {
+    if (report.groups.size() != hub_.groups_.size()) return;
+    const std::lock_guard lock(hub_.mutex_);
+    if (std::exchange(hub_.gateways_.at(id_).report, std::move(report))) return;
+    hub_.handed_over_.clear();
+    hub_.next_handover_ms_ = hub_.now_ms_ + kSettleMs;
+  }
+
+ private:
+  GatewayHub& hub_;
+  const GatewayId id_;
+};
+
+GatewayHub::GatewayHub(gateway::GatewayConfig config, std::shared_ptr<const net::TlsContext> tls,
+                       gateway::NodeIdentity node, std::vector<RelayedGroup> groups, gateway::ProcessMessages processes)
+    : node_(std::move(node)),
+      groups_(std::move(groups)),
+      processes_(std::move(processes)),
+      config_(std::move(config)),
+      tls_(std::move(tls)),
+      peer_routes_(groups_.size()) {
+  for (std::size_t group = 0; group < groups_.size(); ++group) members_.push_back({static_cast<std::uint16_t>(group)});
+}
+
+// The assignment comes last: the gateway starts with it.
+std::unique_ptr<Endpoint> GatewayHub::join(std::shared_ptr<port::Channel> channel) {
+  tell_members();
+  for (const Members& members : members_) ToGatewayWire::notify(*channel, members);
+  const std::lock_guard lock(mutex_);
+  const Gateway& joined = gateways_[++last_id_] = {std::move(channel)};
+  tell_held_elsewhere();
+  assign(*joined.channel);
+  return std::make_unique<GatewayEnd>(*this, last_id_);
+}
+
+void GatewayHub::leave(GatewayId id) {
+  for (std::size_t group = 0; group < groups_.size(); ++group)
+    for (const NodeId& peer : peer_routes_[group].held_by(id)) set_peer(id, group, peer, false);
+  for (const Hash& process : process_routes_.held_by(id)) set_process(id, process, false);
+  {
+    const std::lock_guard lock(mutex_);
+    gateways_.erase(id);
+  }
+  handover_.reset();
+  tell_held_elsewhere();
+  if (!gateways_.empty()) return;
+  for (const auto& entry : std::exchange(announce_at_ms_, {})) processes_.on_process(entry.first, false);
+}
+
+// Messages may have been lost with the gateway that carried them, so the group hears of a move as of a new session.
+void GatewayHub::set_peer(GatewayId id, std::size_t group, const NodeId& peer, bool is_connected) {
+  using Change = Routes<NodeId>::Change;
+  if (is_connected && (peer_routes_[group].size() >= kPeersMax || peer == groups_[group].node_id)) return;
+  std::unique_lock lock(mutex_);
+  const Change change = peer_routes_[group].set(peer, id, is_connected);
+  lock.unlock();
+  if (change == Change::gone || change == Change::moved) groups_[group].on_peer(peer, false);
+  if (change == Change::came || change == Change::moved) groups_[group].on_peer(peer, true);
+}
+
+void GatewayHub::set_process(GatewayId id, const Hash& process, bool is_connected) {
+  using Change = Routes<Hash>::Change;
+  if (is_connected && process_routes_.size() + announce_at_ms_.size() >= 2 * kPeersMax) return;
+  std::unique_lock lock(mutex_);
+  const Change change = process_routes_.set(process, id, is_connected);
+  lock.unlock();
+  if (change == Change::none) return;
+  announce_at_ms_[process] = now_ms_ + (change == Change::gone ? kGoneAfterMs : kAnnounceAgainMs);
+  if (change == Change::gone) return;
+  processes_.on_process(process, true);
+  if (!handover_) next_handover_ms_ = now_ms_ + kSettleMs;
+}
+
+void GatewayHub::tick() {
+  now_ms_ += kTickMs;
+  tell_members();
+  std::erase_if(announce_at_ms_, [this](const auto& entry) {
+    const bool is_due = entry.second <= now_ms_;
+    if (is_due) processes_.on_process(entry.first, process_routes_.carrier_of(entry.first).has_value());
+    return is_due;
+  });
+  if (now_ms_ < next_handover_ms_) return;
+  next_handover_ms_ = now_ms_ + kHandoverMs;
+  if (std::exchange(handover_, std::nullopt)) tell_held_elsewhere();
+  else hand_over_one();
+}
+
+void GatewayHub::tell_members() {
+  for (Members& told : members_) {
+    auto members = groups_[told.group].members();
+    if (members == told.nodes) continue;
+    told.nodes = std::move(members);
+    for (const auto& [id, gateway] : gateways_) ToGatewayWire::notify(*gateway.channel, told);
+  }
+}
+
+void GatewayHub::tell_held_elsewhere() {
+  for (auto& [id, gateway] : gateways_) {
+    std::vector<Hash> held = process_routes_.held_beside(id);
+    if (handover_ && handover_->to != id) held.push_back(handover_->process);
+    if (held == gateway.held_elsewhere) continue;
+    gateway.held_elsewhere = held;
+    ToGatewayWire::notify(*gateway.channel, HeldElsewhere{std::move(held)});
+  }
+}
+
+void GatewayHub::hand_over_one() {
+  std::vector<std::pair<std::size_t, GatewayId>> loads;
+  for (const auto& [id, gateway] : gateways_)
+    if (gateway.report) loads.emplace_back(process_routes_.held_by(id).size(), id);
+  std::ranges::sort(loads);
+  if (loads.empty() || loads.back().first < loads.front().first + 2) return;
+  const GatewayId from = loads.back().second;
+  for (const Hash& process : process_routes_.held_by(from)) {
+    if (handed_over_.size() >= kPeersMax || !handed_over_.insert(process).second) continue;
+    handover_ = {process, loads.front().second};
+    tell_held_elsewhere();
+    return ToGatewayWire::notify(*gateways_.at(from).channel, Release{process});
+  }
+}
+
+std::size_t GatewayHub::index_of(const std::string& group_id) const {
+  const auto found = std::ranges::find(groups_, group_id, &RelayedGroup::group_id);
+  CHECK(found != groups_.end());
+  return static_cast<std::size_t>(found - groups_.begin());
+}
+
+// One frame for each gateway, which copies the message to its peers. Encoding megabytes holds no lock.
+void GatewayHub::multicast(const std::string& group_id, std::span<const NodeId> to, port::SharedBytes message) {
+  const std::size_t group = index_of(group_id);
+  std::vector<std::pair<std::shared_ptr<port::Channel>, Send>> sends;
+  for (const NodeId& peer : to) {
+    if (!groups_[group].is_member(peer)) continue;
+    const std::lock_guard lock(mutex_);
+    const auto carrier = peer_routes_[group].carrier_of(peer);
+    if (!carrier) continue;
+    const auto& channel = gateways_.at(*carrier).channel;
+    auto same = std::ranges::find_if(sends, [&](const auto& one) { return one.first == channel; });
+    if (same == sends.end())
+      same = sends.insert(same, {channel, Send{static_cast<std::uint16_t>(group), {}, *message}});
+    same->second.to.push_back(peer);
+  }
+  for (const auto& [channel, send] : sends) ToGatewayWire::notify(*channel, send);
+}
+
+void GatewayHub::broadcast(const std::string& group_id, port::SharedBytes message) {
+  std::unique_lock lock(mutex_);
+  const std::vector<NodeId> all = peer_routes_[index_of(group_id)].all();
+  lock.unlock();
+  multicast(group_id, all, std::move(message));
+}
+
+void GatewayHub::send_to_process(const Hash& process, port::SharedBytes message) {
+  std::unique_lock lock(mutex_);
+  const auto carrier = process_routes_.carrier_of(process);
+  if (!carrier) return;
+  const auto channel = gateways_.at(*carrier).channel;
+  lock.unlock();
+  ToGatewayWire::notify(*channel, ProcessMessage{process, *message});
+}
+
+void GatewayHub::assign(port::Channel& channel) const {
+  Assignment assignment{.instance = node_.instance,
+                        .peers = config_.peers,
+                        .allow = config_.allow,
+                        .deny = config_.deny,
+                        .tls = tls_ ? tls_->files() : net::TlsFiles(),
+                        .frame_bytes_max = config_.frame_bytes_max,
+                        .queue_bytes_max = config_.queue_bytes_max,
+                        .peer_bytes_per_second_max = config_.peer_bytes_per_second_max};
+  for (const RelayedGroup& group : groups_) assignment.node_ids.push_back(group.node_id);
+  ToGatewayWire::notify(channel, assignment);
+}
+
+Result<void> GatewayHub::set_lists(const std::vector<std::string>& allow, const std::vector<std::string>& deny) {
+  if (const auto lists = gateway::AccessLists::parse(allow, deny); !lists) return pass(lists);
+  const std::lock_guard lock(mutex_);
+  config_.allow = allow, config_.deny = deny;
+  for (const auto& [id, gateway] : gateways_) assign(*gateway.channel);
+  return {};
+}
+
+Result<void> GatewayHub::reload_certificates() {
+  std::unique_lock lock(mutex_);
+  const auto [files, present] = std::pair(config_, tls_);
+  lock.unlock();
+  auto next = gateway::read_next_tls(files, *present);
+  if (!next) return pass(next);
+  lock.lock();
+  tls_ = std::move(*next);
+  for (const auto& [id, gateway] : gateways_) assign(*gateway.channel);
+  return {};
+}
+
+std::size_t GatewayHub::gateway_count() const {
+  const std::lock_guard lock(mutex_);
+  return static_cast<std::size_t>(
+      std::ranges::count_if(gateways_, [](const auto& one) { return one.second.report.has_value(); }));
+}
+
+std::vector<gateway::Neighbour> GatewayHub::neighbours() const {
+  std::vector<gateway::Neighbour> all;
+  std::set<Hash> seen;
+  const std::lock_guard lock(mutex_);
+  for (const auto& [id, gateway] : gateways_)
+    if (gateway.report)
+      std::ranges::copy_if(gateway.report->neighbours, std::back_inserter(all),
+                           [&](const auto& one) { return seen.insert(one.certificate).second; });
+  return all;
+}
+
+gateway::Outlook GatewayHub::outlook(const std::string& group_id) const {
+  gateway::Outlook all;
+  const std::lock_guard lock(mutex_);
+  for (const auto& [id, gateway] : gateways_) {
+    if (!gateway.report) continue;
+    const GroupOutlook& one = gateway.report->groups[index_of(group_id)];
+    all.names.insert(one.names.begin(), one.names.end());
+    all.two_processes.insert(one.two_processes.begin(), one.two_processes.end());
+  }
+  return all;
+}
+
+}  // namespace hanse::site

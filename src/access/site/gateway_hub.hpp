@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// A node's side of its gateway services. All of them show the node's certificate and instance, so to a peer the site is
+// one process with several addresses, of which it keeps one session as it does with any process. The hub signs their
+// hellos, routes each message to the gateway that has the session, and tells each gateway whom the others hold: when
+// one is lost, the others dial its peers at once. After a gateway has joined, peers are handed over until all have a
+// fair share.
+//
+// It has no socket and no clock. All endpoints are called on one thread; the functions of PeerNetwork on any.
+#pragma once
+
+#include <set>
+
+#include "access/site/endpoint.hpp"
+#include "access/site/messages.hpp"
+#include "access/site/routes.hpp"
+
+namespace hanse::site {
+
+struct RelayedGroup : gateway::GroupMembership {
+  std::function<std::optional<std::vector<NodeId>>()> members;  // all for whom is_member holds; none: everybody
+};
+
+class GatewayHub final : public gateway::PeerNetwork {
+ public:
+  // `tls` is what the files of `config` hold; the simulator has none.
+  GatewayHub(gateway::GatewayConfig config, std::shared_ptr<const net::TlsContext> tls, gateway::NodeIdentity node,
+             std::vector<RelayedGroup> groups, gateway::ProcessMessages processes);
+
+  std::unique_ptr<Endpoint> join(std::shared_ptr<port::Channel> channel);  // the endpoint goes before the hub
+  std::size_t gateway_count() const;                                       // that listen
+
+  void multicast(const std::string& group_id, std::span<const NodeId> to, port::SharedBytes message) override;
+  void broadcast(const std::string& group_id, port::SharedBytes message) override;
+  void send_to_process(const Hash& process, port::SharedBytes message) override;
+  Result<void> set_lists(const std::vector<std::string>& allow, const std::vector<std::string>& deny) override;
+  Result<void> reload_certificates() override;
+  std::vector<gateway::Neighbour> neighbours() const override;
+  gateway::Outlook outlook(const std::string& group_id) const override;
+
+ private:
+  class GatewayEnd;
+  struct Gateway {
+    std::shared_ptr<port::Channel> channel;
+    std::optional<GatewayReport> report;
+    std::vector<Hash> held_elsewhere;  // as it was told
+  };
+  struct Handover {
+    Hash process;
+    GatewayId to = 0;
+  };
+
+  // On the endpoints' thread.
+  void leave(GatewayId id);
+  void set_peer(GatewayId id, std::size_t group, const NodeId& peer, bool is_connected);
+  void set_process(GatewayId id, const Hash& process, bool is_connected);
+  void tick();
+  void tell_members();
+  void tell_held_elsewhere();
+  void hand_over_one();
+
+  std::size_t index_of(const std::string& group_id) const;
+  void assign(port::Channel& channel) const;  // under the lock
+
+  const gateway::NodeIdentity node_;
+  const std::vector<RelayedGroup> groups_;
+  const gateway::ProcessMessages processes_;
+
+  // Of the endpoints' thread.
+  GatewayId last_id_ = 0;
+  TimeMs now_ms_ = 0, next_handover_ms_ = 0;
+  std::vector<Members> members_;           // as the gateways were told
+  std::map<Hash, TimeMs> announce_at_ms_;  // processes whose route changed, and when AMOP hears how it ended
+  std::optional<Handover> handover_;
+  std::set<Hash> handed_over_;  // since a gateway joined: a peer that only one gateway can reach is not moved for ever
+
+  // The endpoints' thread, which alone changes gateways and routes, reads them without the lock.
+  mutable std::mutex mutex_;
+  gateway::GatewayConfig config_;
+  std::shared_ptr<const net::TlsContext> tls_;  // second owner: whoever read it
+  std::map<GatewayId, Gateway> gateways_;
+  std::vector<Routes<NodeId>> peer_routes_;  // by group
+  Routes<Hash> process_routes_;
+};
+
+}  // namespace hanse::site

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// A gateway service: a relay for each node that is linked, and the pages for operators.
+#include "access/rpc/monitoring.hpp"
+#include "access/site/node_links.hpp"
+#include "access/site/relay.hpp"
+#include "base/cores.hpp"
+
+namespace hanse::site {
+namespace {
+
+class RelayEnd final : public Endpoint {
+ public:
+  explicit RelayEnd(Relay& relay) : relay_(relay) {}
+  void serve(const port::Head& head, BytesView body, port::RawReply reply) override {
+    ToGatewayWire::serve(relay_, head, body, std::move(reply));
+  }
+  void tick() override { relay_.report(); }
+
+ private:
+  Relay& relay_;
+};
+
+class GatewayService final : public Service {
+ public:
+  GatewayService(const ServiceConfig& config, Log log)
+      : config_(config), log_(std::move(log)), relays_(config.nodes.size()) {}
+  ~GatewayService() override {
+    links_.stop();
+    log_.info("stopped");
+  }
+
+  Result<void> start() {
+    CHECK(config_.p2p_ports.size() == config_.nodes.size());
+    for (const std::uint16_t port : config_.p2p_ports)  // a relay listens only once its node is there
+      if (auto free = net::check_port_is_free(config_.p2p_host, port); !free) return free;
+    const auto on_open = [this](std::size_t node, NodeDialer& dialer, const Peer& peer) {
+      relays_[node] = std::make_unique<Relay>(net::HostPort{config_.p2p_host, config_.p2p_ports[node]}, peer, dialer,
+                                              metrics_, log_);
+      return std::make_unique<RelayEnd>(*relays_[node]);
+    };
+    const std::size_t threads = std::clamp<std::size_t>(core_count() / 4, 1, 8);
+    auto opened =
+        links_.open(config_, threads, metrics_, log_, {on_open, [this](std::size_t node) { relays_[node].reset(); }});
+    if (opened && config_.rpc.console_port) opened = start_console();
+    if (opened) links_.start();
+    return opened;
+  }
+
+  void reload() override {
+    log_.flush();
+    if (const auto taken = links_.reload_certificates(config_)) log_.info("certificates read again");
+    else log_.error("the certificates stay as they are: {}", taken.error().text);
+  }
+
+  void handle(port::GetProblems, port::ReplyTo<port::GetProblems> reply) {
+    reply(links_.problems(port::Severity::not_ready));
+  }
+
+ private:
+  Result<void> start_console() {
+    net::HttpServerConfig http{.host = config_.rpc.listen_host, .port = *config_.rpc.console_port};
+    http.limits.body_bytes_max = rpc::kConsoleBodyBytesMax;
+    const rpc::GroupEndpoint all{.group_id = "site", .health = port::local<port::HealthPort>(*this)};
+    auto console = net::HttpServer::start(console_io_, http, rpc::monitoring_handler({all}, metrics_));
+    if (!console) return pass(console);
+    console_ = std::move(*console);
+    return {};
+  }
+
+  const ServiceConfig config_;
+  const Log log_;
+  Registry metrics_;
+  std::vector<std::unique_ptr<Relay>> relays_;  // by node; null: it has no link
+  NodeLinks links_;
+  net::IoPool console_io_{1};
+  std::unique_ptr<net::HttpServer> console_;
+};
+
+}  // namespace
+
+Result<std::unique_ptr<Service>> start_gateway_service(const ServiceConfig& config, const Log& log) {
+  auto service = std::make_unique<GatewayService>(config, log);
+  if (const auto started = service->start(); !started) return pass(started);
+  return service;
+}
+
+}  // namespace hanse::site

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "access/site/node_dialer.hpp"
+
+namespace hanse::site {
+namespace {
+
+// A node is near and has few services, so asking often costs nothing. A refusal needs a person.
+constexpr std::chrono::milliseconds kRedialAfter{100}, kAfterRefusal{1'000};
+
+}  // namespace
+
+NodeDialer::NodeDialer(net::HostPort node, std::size_t thread_count, LinkSide side, std::function<void()> on_ended)
+    : node_(std::move(node)),
+      address_(net::to_text(node_)),
+      thread_count_(thread_count),
+      side_(std::move(side)),
+      on_ended_(std::move(on_ended)),
+      config_(side_.config) {
+  link_up_metric(side_.metrics, address_);
+}
+
+void NodeDialer::stop() {
+  std::unique_lock lock(mutex_);
+  is_stopping_ = true;
+  if (link_) link_->close({Code::unreachable, "the service stops"});
+  changed_.wait(lock, [this] { return !link_; });
+  lock.unlock();
+  control_.stop();
+  io_.reset();
+}
+
+void NodeDialer::start() {
+  post([this] { dial(); });
+}
+
+void NodeDialer::set_tls(std::shared_ptr<const net::TlsContext> tls) {
+  post([this, tls = std::move(tls)] { config_.tls = tls; });
+}
+
+void NodeDialer::dial() {
+  io_ = std::make_shared<net::IoPool>(thread_count_);
+  net::Link::dial(io_->at(0), node_.host, node_.port, config_, [this](const Result<std::shared_ptr<net::Link>>& link) {
+    if (link) return on_dialed(*link);
+    Error why = link.error();
+    if (why.text.starts_with(address_ + ": ")) why.text.erase(0, address_.size() + 2);
+    post([this, why] { on_ended(why); });
+  });
+}
+
+void NodeDialer::on_dialed(const std::shared_ptr<net::Link>& link) {
+  {
+    const std::lock_guard lock(mutex_);
+    if (is_stopping_) return;
+    link_ = link;
+  }
+  run_link(link, side_, address_, [this](const Error& why, bool) { post([this, why] { on_ended(why); }); });
+}
+
+void NodeDialer::on_ended(const Error& why) {
+  on_ended_();
+  io_->stop();
+  const std::lock_guard lock(mutex_);
+  link_.reset();  // before the loop that its socket belongs to
+  io_.reset();
+  has_tried_ = true;
+  changed_.notify_all();
+  if (is_stopping_) return;
+  if (std::exchange(trouble_, why.text) != why.text)
+    side_.log.warn("no link to the node at {}: {}; trying on", address_, why.text);
+  const bool is_away = why.code == Code::unreachable || why.code == Code::timeout;
+  control_.after(is_away ? kRedialAfter : kAfterRefusal, [this] { dial(); });
+}
+
+void NodeDialer::close(const Error& why) {
+  const std::lock_guard lock(mutex_);
+  if (link_) link_->close(why);
+}
+
+void NodeDialer::set_ready() {
+  const std::lock_guard lock(mutex_);
+  trouble_.reset();
+  has_tried_ = true;
+  changed_.notify_all();
+}
+
+std::optional<std::string> NodeDialer::trouble() const {
+  const std::lock_guard lock(mutex_);
+  if (!trouble_) return std::nullopt;
+  return fmt::format("no link to the node at {}: {}", address_, *trouble_);
+}
+
+void NodeDialer::wait_for_first_attempt(std::chrono::steady_clock::time_point until) const {
+  std::unique_lock lock(mutex_);
+  changed_.wait_until(lock, until, [this] { return has_tried_; });
+}
+
+}  // namespace hanse::site

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// A node's side of its RPC services: it serves the ports of its groups and its AMOP router, and keeps each service told
+// of what its façades need without asking. It has no socket. Endpoints may be called on different threads.
+#pragma once
+
+#include "access/site/endpoint.hpp"
+#include "access/site/messages.hpp"
+
+namespace hanse::site {
+
+struct ServedGroup {
+  port::GroupPorts ports;
+  std::function<BlockNumber()> number;  // of its latest block; asked for each reply
+  std::function<bool()> is_serving;
+};
+
+struct RpcOffer {
+  std::vector<ServedGroup> groups;  // in the order of the node's hello
+  amop::Broker* amop = nullptr;     // outlives the hub; the simulator has none
+  std::function<std::vector<gateway::Neighbour>()> neighbours = [] { return std::vector<gateway::Neighbour>(); };
+  bool runs_scripts = false;
+};
+
+// Outlives its endpoints, and the groups' last reply.
+class RpcHub {
+ public:
+  RpcHub(RpcOffer offer, Registry& metrics, Log log) : offer_(std::move(offer)), log_(metrics, std::move(log)) {}
+
+  std::unique_ptr<Endpoint> join(std::shared_ptr<port::Channel> channel, std::string name);
+  std::size_t service_count() const;
+  void set_client_tls(net::TlsFiles files);  // for the port of FISCO BCOS's clients
+
+ private:
+  class RpcEnd;
+
+  const RpcOffer offer_;
+  port::CallLog log_;
+  mutable std::mutex mutex_;  // of the next two
+  std::vector<std::shared_ptr<port::Channel>> channels_;
+  ClientTls client_tls_;
+};
+
+}  // namespace hanse::site

@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// An RPC service: the server of an Air node, whose ports lead to nodes in other processes.
+#include <random>
+
+#include "access/site/node_links.hpp"
+#include "access/site/remote_broker.hpp"
+
+namespace hanse::site {
+namespace {
+
+using port::Balancer;
+
+std::vector<port::GroupName> groups_of(const ServiceConfig& config) {
+  std::vector<port::GroupName> groups;
+  groups.reserve(config.groups.size());
+  for (const auto& [id, suite] : config.groups) groups.push_back({id, suite});
+  return groups;
+}
+
+// The problems of a group's node, and those of the way to it. None of them is mended by a restart of this process, so
+// none is worse than not_ready.
+struct GroupHealth {
+  void handle(port::GetProblems request, port::ReplyTo<port::GetProblems> reply) {
+    node->send(request, [&links = links, reply = std::move(reply)](Result<std::vector<port::Problem>> found) mutable {
+      using port::Severity;
+      auto problems = links.problems(found ? Severity::warning : Severity::not_ready);
+      if (found) problems.insert(problems.begin(), found->begin(), found->end());
+      else if (problems.empty())
+        problems.push_back(
+            {port::ProblemKind::site_link, Severity::not_ready, found.error().text,
+             "compare [groups] and [site] nodes in this service's config.ini with the groups of the nodes"});
+      for (port::Problem& problem : problems) problem.severity = std::min(problem.severity, Severity::not_ready);
+      reply(std::move(problems));
+    });
+  }
+  port::Caller<port::HealthPort> node;
+  const NodeLinks& links;
+};
+
+class RpcService final : public Service {
+ public:
+  RpcService(const ServiceConfig& config, const Log& log)
+      : config_(config),
+        log_(log),
+        balancer_(groups_of(config), config.nodes, std::random_device()(), metrics_, log.with("site")) {}
+  ~RpcService() override {
+    if (server_) server_->drain([this] { balancer_.stop(); });
+    timer_.stop();
+    balancer_.stop();
+    links_.stop();
+    log_.info("stopped");
+  }
+
+  Result<void> start() {
+    const auto on_open = [this](std::size_t node, NodeDialer& dialer, const Peer& peer) {
+      return std::make_unique<NodeEnd>(*this, node, dialer, peer);
+    };
+    if (auto opened = links_.open(config_, 1, metrics_, log_, {on_open}); !opened) return opened;
+    links_.start();  // first: a client that finds the port open is served
+    std::vector<rpc::GroupEndpoint> groups;
+    for (const auto& [id, suite] : config_.groups) {
+      const port::GroupPorts ports = balancer_.ports(groups.size(), Balancer::WithoutNode::fail);
+      groups.push_back({id, suite, ports.node, port::owning<port::HealthPort>(GroupHealth{ports.health, links_}),
+                        balancer_.ports(groups.size(), Balancer::WithoutNode::wait).node});
+    }
+    const std::lock_guard lock(tls_mutex_);
+    auto server = rpc::Server::start(config_.rpc, std::move(groups), *broker_, metrics_, log_, {},
+                                     [this] { return neighbours(); });
+    if (!server) return pass(server);
+    server_ = std::move(*server);
+    use_tls_of_first_node();
+    tick();
+    return {};
+  }
+
+  void reload() override {
+    log_.flush();
+    auto taken = links_.reload_certificates(config_);
+    if (taken) taken = server_->reload_certificates();
+    if (taken) log_.info("certificates read again");
+    else log_.error("the certificates stay as they are: {}", taken.error().text);
+  }
+
+ private:
+  class NodeEnd final : public Endpoint {
+   public:
+    NodeEnd(RpcService& service, std::size_t node, NodeDialer& dialer, const Peer& peer)
+        : service_(service), node_(node), dialer_(dialer) {
+      service.balancer_.node_up(node, peer.channel, peer.hello.groups);
+      service.broker_->node_up(node, peer.channel, peer.hello.amop);
+    }
+    ~NodeEnd() override {
+      service_.broker_->node_down(node_);
+      service_.balancer_.node_down(node_);
+      handle(Neighbours());
+      const std::lock_guard lock(service_.tls_mutex_);
+      service_.client_tls_.erase(node_);
+      service_.use_tls_of_first_node();
+    }
+    void serve(const port::Head& head, BytesView body, port::RawReply reply) override {
+      ToRpcWire::serve(*this, head, body, std::move(reply));
+    }
+
+    void handle(GroupStates told) { service_.balancer_.set_states(node_, std::move(told.states)); }
+    void handle(const Deliver& delivery, port::ReplyTo<Deliver> read) {
+      service_.broker_->deliver(delivery, std::move(read));
+    }
+    void handle(Neighbours told) {
+      const std::lock_guard lock(service_.neighbours_mutex_);
+      service_.neighbours_[node_] = std::move(told.processes);
+    }
+    void handle(ClientTls told) {
+      if (auto tls = net::TlsContext::from(std::move(told.files), net::TlsPeers::clients)) {
+        const std::lock_guard lock(service_.tls_mutex_);
+        service_.client_tls_[node_] = std::move(*tls);
+        service_.use_tls_of_first_node();
+      } else {
+        service_.log_.error("the node's certificates for clients cannot be used: {}", tls.error().text);
+      }
+      dialer_.set_ready();
+    }
+
+   private:
+    RpcService& service_;
+    const std::size_t node_;
+    NodeDialer& dialer_;
+  };
+
+  // Under tls_mutex_. Without a node the last ones stay.
+  void use_tls_of_first_node() {
+    if (server_ && config_.rpc.ca_file.empty() && !client_tls_.empty()) server_->set_tls(client_tls_.begin()->second);
+  }
+
+  std::vector<gateway::Neighbour> neighbours() {
+    std::vector<gateway::Neighbour> all;
+    std::map<Hash, std::size_t> places;
+    const std::lock_guard lock(neighbours_mutex_);
+    for (const auto& entry : neighbours_)
+      for (const gateway::Neighbour& one : entry.second) {
+        const auto [place, is_new] = places.try_emplace(one.certificate, all.size());
+        if (is_new) all.push_back(one);
+        auto& known = all[place->second].nodes;  // each of our nodes knows only those of its own groups
+        for (const auto& node : one.nodes)
+          if (std::ranges::count(known, node) == 0) known.push_back(node);
+      }
+    return all;
+  }
+
+  void tick() {
+    timer_.after(std::chrono::milliseconds(kTickMs), [this] { balancer_.advance(kTickMs), tick(); });
+  }
+
+  const ServiceConfig config_;
+  const Log log_;
+  Registry metrics_;
+  Balancer balancer_;
+  const std::shared_ptr<RemoteBroker> broker_ = std::make_shared<RemoteBroker>();
+  std::mutex neighbours_mutex_;
+  std::map<std::size_t, std::vector<gateway::Neighbour>> neighbours_;  // by node
+  NodeLinks links_;
+  net::IoLoop timer_;
+  std::mutex tls_mutex_;  // of the next one, and of the server's start
+  std::map<std::size_t, std::shared_ptr<const net::TlsContext>> client_tls_;  // by node; second owner: the server
+  std::unique_ptr<rpc::Server> server_;
+};
+
+}  // namespace
+
+Result<std::unique_ptr<Service>> start_rpc_service(const ServiceConfig& config, const Log& log) {
+  auto service = std::make_unique<RpcService>(config, log);
+  if (const auto started = service->start(); !started) return pass(started);
+  return service;
+}
+
+}  // namespace hanse::site

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The port of a node at which its services of one role dial in. A node knows no list of them: whoever has a certificate
+// of that role from the site's authority is let in, so a service is added or moved without touching the node.
+#pragma once
+
+#include <condition_variable>
+#include <set>
+
+#include "access/gateway/refusal_lines.hpp"
+#include "access/site/site_link.hpp"
+
+namespace hanse::site {
+
+class ServiceListener {
+ public:
+  // Errors: bad_config (host), io (the port is taken).
+  static Result<std::unique_ptr<ServiceListener>> start(const std::string& host, std::uint16_t port,
+                                                        std::size_t thread_count, LinkSide side);
+  ~ServiceListener();  // ends every link and its endpoint
+
+  void set_tls(const std::shared_ptr<const net::TlsContext>& tls);  // ends the links that it does not admit
+  std::uint16_t port() const { return listener_->port(); }
+
+ private:
+  ServiceListener(std::size_t thread_count, LinkSide side) : io_(thread_count), side_(std::move(side)) {}
+  void accept(const std::shared_ptr<net::Link>& link);
+  void log_refusal(const std::string& text);
+
+  net::IoPool io_;  // first: what lives on its loops goes before it
+  const LinkSide side_;
+  std::mutex mutex_;  // of the next four
+  std::condition_variable link_ended_;
+  std::set<std::shared_ptr<net::Link>> links_;  // second owner: their pending operations
+  gateway::RefusalLines refusal_lines_{std::chrono::steady_clock::now()};
+  bool is_stopping_ = false;
+  std::unique_ptr<net::LinkListener> listener_;
+};
+
+}  // namespace hanse::site

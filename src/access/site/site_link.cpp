@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "access/site/site_link.hpp"
+
+#include "crypto/x509.hpp"
+
+namespace hanse::site {
+namespace {
+
+// What may wait for a reader that is behind. Long frames are dropped first, then short ones. Frames that must arrive
+// have the rest, and end the link when even that is full.
+constexpr std::size_t kLongQueueBytes = 64u << 20;
+constexpr std::size_t kShortQueueBytes = kLongQueueBytes + port::kBodyBytesMax + (16u << 20);
+constexpr std::size_t kQueueBytesMax = kShortQueueBytes + (16u << 20);
+constexpr std::uint32_t kKeepAliveMs = 150;
+constexpr std::uint32_t kPatientSilenceMs = 5'000;  // on the side that has nobody else to turn to
+constexpr TimeMs kHelloWithinMs = 5'000;
+
+class SiteLink : public std::enable_shared_from_this<SiteLink> {
+ public:
+  SiteLink(std::shared_ptr<net::Link> link, const LinkSide& side, std::string label)
+      : link_(std::move(link)), side_(side), label_(std::move(label)) {}
+
+  void start(std::function<void(const Error&, bool)> on_closed) {
+    const std::string name = link_->peer().name();
+    if (name.starts_with(name_of(side_.peer_role))) LinkWire::notify(*channel_, side_.hello);
+    else refuse(fmt::format("{} has not the role {}, which is expected at this port", name, name_of(side_.peer_role)));
+    tick_later();
+    link_->start({[self = shared_from_this()](net::Frame frame) { self->receive(std::move(frame)); },
+                  [self = shared_from_this(), on_closed = std::move(on_closed)](const Error& why) {
+                    on_closed(why, self->end(why));
+                  }});
+  }
+
+  void handle(const Bye& bye) { link_->close({Code::refused, "it says: " + bye.reason.substr(0, 500)}); }
+  void handle(Hello hello) {
+    const Hello& own = side_.hello;
+    if (endpoint_) return refuse("a second hello");
+    if (hello.version < own.oldest_version || hello.oldest_version > own.version)
+      return refuse(fmt::format("builds {} and {} speak no common version inside a site: upgrade {}", hello.build,
+                                own.build, hello.version < own.version ? hello.build : own.build));
+    if (hello.chain_id != own.chain_id)
+      return refuse(fmt::format("one side is of chain \"{}\", the other of \"{}\"", hello.chain_id, own.chain_id));
+    link_->set_body_bytes_max(port::kBodyBytesMax);
+    side_.log.info("linked to {} at {}, build {}", link_->peer().name(), link_->remote(), hello.build);
+    meters_.emplace(side_.metrics, label_);
+    endpoint_ = side_.on_open({link_->peer().name(), std::move(hello), channel_});
+    link_up_metric(side_.metrics, label_).add(1);
+  }
+
+ private:
+  struct Meters {
+    Meters(Registry& metrics, const std::string& to)
+        : bytes_in(metrics.counter("hanse_link_bytes_total", kBytesHelp, {{"to", to}, {"direction", "in"}})),
+          bytes_out(metrics.counter("hanse_link_bytes_total", kBytesHelp, {{"to", to}, {"direction", "out"}})),
+          drops(metrics.counter("hanse_link_drops_total", "Frames that found no room on a link inside the site.",
+                                {{"to", to}})),
+          queued(metrics.gauge("hanse_link_queued_bytes", "What waits to be sent on a link inside the site.",
+                               {{"to", to}})),
+          calls(metrics.gauge("hanse_link_calls", "Calls under way on a link inside the site.", {{"to", to}})) {}
+    static constexpr const char* kBytesHelp = "Bytes of frames on a link inside the site.";
+    Counter &bytes_in, &bytes_out, &drops;
+    Gauge &queued, &calls;
+  };
+
+  // Any thread, under the channel's lock.
+  bool write(BytesView head, port::SharedBytes body, port::Delivery delivery) {
+    const std::size_t bytes = head.size() + body->size(), queued = link_->queued_bytes();
+    const bool is_long = delivery.is_ordered || body->size() > net::kShortBytesMax;
+    if (delivery.may_drop && queued > (is_long ? kLongQueueBytes : kShortQueueBytes)) {
+      if (meters_) meters_->drops.add();
+      return false;
+    }
+    if (meters_) meters_->bytes_out.add(bytes);
+    if (queued + bytes > kQueueBytesMax) link_->close({Code::rate_limited, "it reads too slowly"});
+    else link_->send(head, std::make_shared<const net::FrameBody>(std::move(body)), delivery.is_ordered);
+    return true;  // or the link ends, and every call with it
+  }
+
+  void receive(net::Frame frame) {
+    if (meters_) meters_->bytes_in.add(frame.head.size() + frame.body.size());
+    const auto taken = channel_->receive(frame.head, std::move(frame.body),
+                                         [this](const port::Head& head, BytesView body, port::RawReply reply) {
+                                           if (head.port == port::PortId::link)
+                                             LinkWire::serve(*this, head, body, std::move(reply));
+                                           else if (endpoint_) endpoint_->serve(head, body, std::move(reply));
+                                           else refuse("a frame came before the hello");
+                                         });
+    if (!taken) refuse(taken.error().text);
+  }
+
+  void refuse(const std::string& reason) {
+    LinkWire::notify(*channel_, Bye{reason});
+    link_->close({Code::refused, reason});
+  }
+
+  void tick_later() {
+    link_->loop().after(std::chrono::milliseconds(kTickMs), [weak = weak_from_this()] {
+      if (const auto self = weak.lock()) self->tick();
+    });
+  }
+  void tick() {
+    tick_later();
+    age_ms_ += kTickMs;
+    if (!endpoint_) return age_ms_ == kHelloWithinMs ? refuse("no hello came in time") : void();
+    channel_->advance(kTickMs);
+    endpoint_->tick();
+    meters_->queued.set(static_cast<double>(link_->queued_bytes()));
+    meters_->calls.set(static_cast<double>(channel_->call_count()));
+  }
+
+  bool end(const Error& why) {
+    const bool was_open = endpoint_ != nullptr;
+    endpoint_.reset();
+    channel_->close("the link inside the site has ended: " + why.text);
+    if (!was_open) return false;
+    side_.log.info("lost the link to {} at {}: {}", link_->peer().name(), link_->remote(), why.text);
+    link_up_metric(side_.metrics, label_).add(-1);
+    meters_->queued.set(0), meters_->calls.set(0);
+    return true;
+  }
+
+  const std::shared_ptr<net::Link> link_;  // second owner: its own pending operations
+  const LinkSide& side_;
+  const std::string label_;
+  const std::shared_ptr<port::Channel> channel_ =
+      std::make_shared<port::Channel>(std::bind_front(&SiteLink::write, this));
+  std::optional<Meters> meters_;  // from the hello on, before any other thread knows the channel
+  std::unique_ptr<Endpoint> endpoint_;
+  TimeMs age_ms_ = 0;
+};
+
+}  // namespace
+
+Result<net::LinkConfig> link_config(const LinkSettings& settings, Role own, Role peer) {
+  auto tls = net::TlsContext::from_files(settings.ca_file, settings.cert_file, settings.key_file);
+  if (!tls) return pass(tls);
+  if (const auto valid = (*tls)->check_own_certificate(); !valid)
+    return fail(Code::bad_certificate, "[site] certificate {}: {}", settings.cert_file, valid.error().text);
+  const auto certificate = x509::parse_certificate((*tls)->files().certificate.text);
+  if (!certificate) return pass(certificate);
+  if (!certificate->name.starts_with(name_of(own)))
+    return fail(Code::bad_certificate,
+                "[site] certificate {} is that of {}; this process needs a name that begins with \"{}\"",
+                settings.cert_file, certificate->name, name_of(own));
+  const bool has_others = own == Role::rpc || peer == Role::gateway;
+  return net::LinkConfig{
+      .tls = std::move(*tls),
+      .body_bytes_max = port::kBodyBytesMax,
+      .queue_bytes_max = 2 * kQueueBytesMax,  // so that the link itself never drops a frame
+      .keepalive_ms = kKeepAliveMs,
+      .silence_ms_max = has_others ? settings.silence_ms : std::max(settings.silence_ms, kPatientSilenceMs),
+      .compresses = false};
+}
+
+Gauge& link_up_metric(Registry& metrics, const std::string& to) {
+  return metrics.gauge("hanse_link_up", "1 while the link to this process of the site stands.", {{"to", to}});
+}
+
+void run_link(const std::shared_ptr<net::Link>& link, const LinkSide& side, std::string label,
+              std::function<void(const Error& why, bool was_open)> on_closed) {
+  std::make_shared<SiteLink>(link, side, std::move(label))->start(std::move(on_closed));
+}
+
+}  // namespace hanse::site

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// A link between a node and one of its services: mutual TLS under the site's own authority, a hello from each side,
+// then a channel. It lives on the loop of its net::Link, which owns it until it closes.
+#pragma once
+
+#include "access/net/link.hpp"
+#include "access/site/config.hpp"
+#include "access/site/endpoint.hpp"
+#include "access/site/messages.hpp"
+
+namespace hanse::site {
+
+struct Peer {
+  std::string name;  // in its certificate
+  Hello hello;
+  std::shared_ptr<port::Channel> channel;
+};
+
+struct LinkSide {
+  Hello hello;                  // our own
+  Role peer_role = Role::node;  // the only one that is let in
+  net::LinkConfig config;
+  Registry& metrics;  // outlives the links
+  Log log;
+  std::function<std::unique_ptr<Endpoint>(const Peer& peer)> on_open;
+};
+
+// Errors: those of net::TlsContext, and bad_certificate for a certificate of another role than `own`.
+Result<net::LinkConfig> link_config(const LinkSettings& settings, Role own, Role peer);
+
+Gauge& link_up_metric(Registry& metrics, const std::string& to);
+
+// On the link's loop. `side` outlives the link. `label` names the peer in metrics. `on_closed` comes once, after the
+// endpoint has gone; `was_open` says whether there was one.
+void run_link(const std::shared_ptr<net::Link>& link, const LinkSide& side, std::string label,
+              std::function<void(const Error& why, bool was_open)> on_closed);
+
+}  // namespace hanse::site

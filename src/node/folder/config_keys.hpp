@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The keys of a config.ini are a table: a function that calls key(section, name, member, form, meaning) for each.
+// Reading, writing and docs/CONFIG.md follow from it. Here are the forms of values, these three uses, and the rows that
+// nodes and services share.
+#pragma once
+
+#include <algorithm>
+#include <concepts>
+#include <filesystem>
+#include <limits>
+#include <ranges>
+
+#include "access/net/address.hpp"
+#include "access/site/config.hpp"
+#include "base/config_file.hpp"
+#include "base/hex.hpp"
+
+namespace hanse::node::keys {
+
+namespace fs = std::filesystem;
+
+inline std::string absolute(const std::string& folder, const std::string& path) {
+  return (fs::path(folder) / path).lexically_normal().string();
+}
+
+inline std::vector<std::string> items_of(std::string_view text) {
+  std::vector<std::string> items;
+  for (const auto part : std::views::split(text, ',')) {
+    std::string item(part.begin(), part.end());
+    std::erase_if(item, [](char c) { return c == ' ' || c == '\t'; });
+    if (!item.empty()) items.push_back(std::move(item));
+  }
+  return items;
+}
+
+// What a value may be. read() takes it from the file into a member, and answers the part of the text that is wrong, if
+// one is; write() gives its text (none: the line is left out); values() tells a person what may stand there.
+using Wrong = std::optional<std::string>;
+
+struct Text {
+  Wrong read(const std::string& text, std::string& out) const { return out = text, std::nullopt; }
+  std::optional<std::string> write(const std::string& value) const { return value; }
+  std::string values() const { return "text"; }
+};
+
+struct Path {
+  const std::string& folder;
+
+  Wrong read(const std::string& text, std::string& out) const {
+    out = text.empty() ? "" : absolute(folder, text);
+    return std::nullopt;
+  }
+  std::optional<std::string> write(const std::string& path) const {
+    if (path.empty()) return std::nullopt;
+    const fs::path inside = fs::path(path).lexically_relative(folder);
+    return inside.empty() || *inside.begin() == ".." ? path : inside.string();
+  }
+  std::string values() const { return "a path, relative to the folder"; }
+};
+
+struct List {
+  std::string_view items;  // for a person
+  bool (*is_one)(const std::string& item);
+
+  Wrong read(const std::string& text, std::vector<std::string>& out) const {
+    out = items_of(text);
+    const auto wrong = std::ranges::find_if_not(out, is_one);
+    return wrong == out.end() ? std::nullopt : Wrong(*wrong);
+  }
+  std::optional<std::string> write(const std::vector<std::string>& all) const {
+    return fmt::format("{}", fmt::join(all, ", "));
+  }
+  std::string values() const { return fmt::format("{}, separated by commas", items); }
+};
+inline constexpr List kAddresses{"host:port",
+                                 [](const std::string& item) { return net::parse_host_port(item).has_value(); }};
+inline constexpr List kNodeIds{"node ids of 128 hex digits",
+                               [](const std::string& item) { return fixed_from_hex<NodeId::kSize>(item).has_value(); }};
+
+// One of the names of an enum's values, which stand in the order of the enum.
+struct Choice {
+  std::string_view names;
+
+  template <class Enum>
+  Wrong read(const std::string& text, Enum& out) const {
+    const auto all = items_of(names);
+    const auto found = std::ranges::find(all, text);
+    if (found == all.end()) return text;
+    out = static_cast<Enum>(found - all.begin());
+    return std::nullopt;
+  }
+  template <class Enum>
+  std::optional<std::string> write(Enum value) const {
+    return items_of(names).at(static_cast<std::size_t>(value));
+  }
+  std::string values() const { return std::string(names); }
+};
+
+inline constexpr std::uint64_t kNoMax = std::numeric_limits<std::int64_t>::max();
+
+struct Number {
+  std::uint64_t min, max;
+  std::string_view unit = {};
+  std::string_view max_name = {};  // stands for the highest
+
+  template <std::integral Int>
+  Wrong read(const std::string& text, Int& out) const {
+    const auto number = !max_name.empty() && text == max_name ? max : number_in(text, min, max);
+    if (!number) return text;
+    out = static_cast<Int>(*number);
+    return std::nullopt;
+  }
+  template <std::integral Int>
+  std::optional<std::string> write(Int value) const {
+    return !max_name.empty() && static_cast<std::uint64_t>(value) == max ? std::string(max_name)
+                                                                         : std::to_string(value);
+  }
+  template <class Int>
+  Wrong read(const std::string& text, std::optional<Int>& out) const {
+    return read(text, out.emplace());
+  }
+  template <class Int>
+  std::optional<std::string> write(const std::optional<Int>& value) const {
+    return value ? write(*value) : std::nullopt;
+  }
+  std::string values() const {
+    const std::string text = shown(min) + (max == kNoMax ? " or more" : " to " + shown(max));
+    return max_name.empty() ? text : fmt::format("{}, or {}", text, max_name);
+  }
+  std::string shown(std::uint64_t value) const {  // 33554432 (32 MiB)
+    constexpr std::uint64_t kMiB = 1u << 20;
+    return unit == "bytes" && value >= kMiB && value % kMiB == 0 ? fmt::format("{} ({} MiB)", value, value / kMiB)
+                                                                 : std::to_string(value);
+  }
+};
+inline constexpr Number kPort{0, 65535};
+
+struct Reader {
+  void operator()(std::string_view section, std::string_view key, auto& member, const auto& form, std::string_view) {
+    const auto text = file.find(section, key);
+    if (!text) return;
+    if (const Wrong wrong = form.read(*text, member))
+      refuse(section, key, fmt::format("= {}: must be {}", *wrong, form.values()));
+  }
+  void refuse(std::string_view section, std::string_view key, std::string_view why) {
+    if (!error) error = file.error_at(section, key, why);
+  }
+  void refuse_unknown_keys() {
+    if (const auto all_read = file.check_all_read(); !all_read && !error) error = all_read.error();
+  }
+  void require_tls(std::string_view section, const auto& files) {
+    for (const auto& [path, key] :
+         {std::pair{&files.ca_file, "ca"}, {&files.cert_file, "certificate"}, {&files.key_file, "key"}})
+      if (path->empty()) refuse(section, key, "is missing");
+  }
+
+  ConfigFile& file;
+  std::optional<Error> error = {};  // the first one
+};
+
+struct Writer {
+  void operator()(std::string_view section, std::string_view key, auto& member, const auto& form, std::string_view) {
+    if (section == left_out) return;
+    if (section != std::exchange(last, section)) text += fmt::format("{}[{}]\n", text.empty() ? "" : "\n", section);
+    if (const auto value = form.write(member)) text += fmt::format("{} = {}\n", key, *value);
+  }
+
+  std::string text;
+  std::string_view left_out, last;  // sections
+};
+
+struct Describer {
+  void operator()(std::string_view section, std::string_view key, auto& member, const auto& form,
+                  std::string_view meaning) {
+    if (section != std::exchange(last, section))
+      text += fmt::format("\n## `[{}]`{}\n\n| key | default | values | unit | what it means |\n|---|---|---|---|---|\n",
+                          section, whose);
+    std::string value = form.write(member).value_or("");
+    std::string_view unit;
+    if constexpr (requires { form.shown(member); }) value = form.shown(member);
+    if constexpr (requires { form.unit; }) unit = form.unit;
+    text += fmt::format("| `{}` | {} | {} | {} | {} |\n", key, value.empty() ? "none" : value, form.values(), unit,
+                        meaning);
+  }
+
+  std::string text;
+  std::string_view whose, last;
+};
+
+// clang-format off: tables
+void rpc_keys(rpc::RpcConfig& rpc, const Path& path, auto&& key) {
+  key("rpc", "listen_host", rpc.listen_host, Text(), "the address on which the node listens for clients, on the three ports below");
+  key("rpc", "native_port", rpc.native_port, kPort, "the port for FISCO BCOS's clients; 0 takes any free one, and without this key it is closed");
+  key("rpc", "web3_port", rpc.web3_port, kPort, "the port for Ethereum's clients; 0 takes any free one, and without this key it is closed");
+  key("rpc", "console_port", rpc.console_port, kPort, "the port for metrics and health; 0 takes any free one, and without this key it is closed");
+  key("rpc", "ca", rpc.ca_file, path, "the authority that certifies FISCO BCOS's clients; without this key that of `[p2p]`");
+  key("rpc", "certificate", rpc.cert_file, path, "the certificate that FISCO BCOS's clients are shown; without this key that of `[p2p]`");
+  key("rpc", "key", rpc.key_file, path, "the key of that certificate; without this key that of `[p2p]`");
+  key("rpc", "plain", rpc.plain, Choice{"all, loopback, none"}, "which of FISCO BCOS's clients may come without TLS; `loopback` are those on this machine");
+  key("rpc", "body_bytes_max", rpc.body_bytes_max, Number{1024, 256u << 20, "bytes"}, "the longest request");
+  key("rpc", "javascript_tracers", rpc.javascript_tracers, Choice{"no, yes"}, "whether `debug_trace…` runs tracers that clients wrote in JavaScript: at most two at once, each in a process of its own");
+}
+
+void link_keys(site::LinkSettings& link, const Path& path, auto&& key) {
+  key("site", "ca", link.ca_file, path, "required in a site: the certificate of the site's own authority, which is not one of the chain");
+  key("site", "certificate", link.cert_file, path, "required in a site: this process's certificate from that authority; its name begins with `node`, `rpc` or `gateway`");
+  key("site", "key", link.key_file, path, "required in a site: the key of that certificate");
+  key("site", "silence_ms", link.silence_ms, Number{400, 60'000, "ms"}, "after so long a silence a node gives up a gateway, and an RPC service a node");
+}
+
+void log_keys(LogConfig& log, const Path& path, auto&& key) {
+  key("log", "level", log.level, Choice{"trace, debug, info, warn, error"}, "the least important lines that are written");
+  key("log", "file", log.file, path, "the log; without this key it goes to standard error");
+}
+// clang-format on
+
+}  // namespace hanse::node::keys

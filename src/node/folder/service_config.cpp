@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/folder/service_config.hpp"
+
+#include <set>
+
+#include "access/port/balancer.hpp"
+#include "node/folder/config_keys.hpp"
+
+namespace hanse::node {
+namespace {
+
+using namespace keys;
+using site::Role;
+using site::ServiceConfig;
+
+constexpr Choice kSuites{"standard, sm"};
+
+struct Ports {
+  Wrong read(const std::string& text, std::vector<std::uint16_t>& out) const {
+    for (const std::string& item : items_of(text))
+      if (Wrong wrong = kPort.read(item, out.emplace_back())) return wrong;
+    return std::nullopt;
+  }
+  std::optional<std::string> write(const std::vector<std::uint16_t>& all) const {
+    return fmt::format("{}", fmt::join(all, ", "));
+  }
+  std::string values() const { return "ports, separated by commas"; }
+};
+
+// clang-format off: tables
+void service_keys(ServiceConfig& config, auto&& key) {
+  key("service", "role", config.role, Choice{"rpc, gateway"}, "required: what the process is");
+  key("service", "chain", config.chain_id, Text(), "the chain's id, as at its nodes");
+  if (config.role == Role::gateway) {
+    key("p2p", "listen_host", config.p2p_host, Text(), "gateways only: the address on which it listens for other organisations");
+    key("p2p", "listen_port", config.p2p_ports, Ports(), "gateways only, required: a port for each of `[site] nodes`, in their order");
+  }
+  key("site", "nodes", config.nodes, kAddresses, "required: the nodes behind it, each at its `[site] rpc_port` or `gateway_port`; at most 64");
+}
+// clang-format on
+
+void for_each_service_key(ServiceConfig& config, auto&& key) {
+  const Path path{config.folder};
+  service_keys(config, key);
+  link_keys(config.link, path, key);
+  rpc_keys(config.rpc, path, [&](std::string_view section, std::string_view name, auto&&... rest) {
+    if (config.role == Role::rpc || name == "listen_host" || name == "console_port") key(section, name, rest...);
+  });
+  log_keys(config.log, path, key);
+}
+
+void check_service(const ServiceConfig& config, Reader& reader) {
+  const std::size_t count = config.nodes.size();
+  if (count == 0 || count > port::Balancer::kNodesMax)
+    reader.refuse("site", "nodes",
+                  fmt::format("names {} nodes; 1 to {} are possible", count, port::Balancer::kNodesMax));
+  if (std::set(config.nodes.begin(), config.nodes.end()).size() != count)
+    reader.refuse("site", "nodes", "names a node twice");
+  reader.require_tls("site", config.link);
+  if (config.role == Role::gateway && config.p2p_ports.size() != count)
+    reader.refuse(
+        "p2p", "listen_port",
+        fmt::format("names {} port(s) for {} node(s); each node needs its own", config.p2p_ports.size(), count));
+  if (config.role == Role::rpc && config.groups.empty())
+    reader.refuse("groups", "", "no group is listed; write one line `<id> = standard` or `<id> = sm` for each");
+  if (!(config.rpc.ca_file + config.rpc.cert_file + config.rpc.key_file).empty()) reader.require_tls("rpc", config.rpc);
+}
+
+Result<ServiceConfig> read_service(ConfigFile& file, const std::string& folder) {
+  if (!file.find("service", "role"))
+    return std::unexpected(file.error_at(
+        "service", "role", "is missing; is this the folder of a service (made by `hanse site split` or `add`)?"));
+  ServiceConfig config{.folder = folder};
+  Reader reader{file};
+  for_each_service_key(config, reader);
+  if (config.role == Role::rpc)
+    for (const std::string& id : file.keys("groups"))
+      reader("groups", id, config.groups.emplace_back(id, Suite::standard).second, kSuites, "");
+  reader.refuse_unknown_keys();
+  check_service(config, reader);
+  if (reader.error) return std::unexpected(*reader.error);
+  return config;
+}
+
+}  // namespace
+
+Result<ServiceConfig> parse_service_config(std::string_view text, const std::string& folder) {
+  auto file = ConfigFile::parse(text, folder + "/config.ini");
+  if (!file) return pass(file);
+  return read_service(*file, folder);
+}
+
+Result<ServiceConfig> load_service_config(const std::string& folder) {
+  auto file = ConfigFile::load((fs::path(folder) / "config.ini").string());
+  if (!file) return pass(file);
+  std::error_code ignored;
+  return read_service(*file, fs::absolute(folder.empty() ? "." : folder, ignored).lexically_normal().string());
+}
+
+std::string to_text(ServiceConfig config) {
+  Writer writer;
+  for_each_service_key(config, writer);
+  for (const auto& [id, suite] : config.groups) writer("groups", id, suite, kSuites, "");
+  return writer.text;
+}
+
+std::string service_config_page() {
+  ServiceConfig config{.role = Role::gateway};
+  Describer describer{
+      "\n# config.ini of a service\n\nA service (`SITES.md`) has `[log]` and the last four keys of `[site]` as a node "
+      "has them. "
+      "An RPC service also has `[rpc]`; without `ca`, `certificate` and `key` there it takes those of its first node "
+      "that "
+      "is linked. Its `[groups]` has one line `<id> = standard` or `<id> = sm` for each group that it serves. Of "
+      "`[rpc]` a "
+      "gateway has only `listen_host` and `console_port`.\n",
+      " of a service"};
+  service_keys(config, describer);
+  return describer.text;
+}
+
+}  // namespace hanse::node

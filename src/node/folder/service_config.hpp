@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What an RPC or gateway service reads from its folder's config.ini, by the rules of node_config.hpp.
+#pragma once
+
+#include "access/site/config.hpp"
+
+namespace hanse::node {
+
+// Reads folder/config.ini. Errors (io, bad_config) name file, line and key.
+Result<site::ServiceConfig> load_service_config(const std::string& folder);
+Result<site::ServiceConfig> parse_service_config(std::string_view text, const std::string& folder);
+std::string to_text(site::ServiceConfig config);  // which parse_service_config reads back
+
+std::string service_config_page();  // the last part of docs/CONFIG.md
+
+}  // namespace hanse::node

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/group/header_exchange.hpp"
+
+#include <algorithm>
+
+#include "scheduling/sync/sources.hpp"
+
+namespace hanse::node {
+namespace {
+
+static_assert(HeaderSignatures::kWindow <= kSignedHeadersCountMax, "what is signed together is one message");
+
+Weight quorum_weight(const std::vector<std::int64_t>& weights) {
+  Weight sum = 0;
+  for (const std::int64_t weight : weights) sum += static_cast<Weight>(weight);
+  return sum - (sum - 1) / 3;
+}
+
+}  // namespace
+
+void HeaderExchange::receive(const NodeId& from, SignedHeaders headers) {
+  const BlockNumber appended = ledger_.view()->head().number;
+  std::vector<HeaderSignature>& signatures = headers.signatures;
+  const bool are_passed_on =
+      std::ranges::any_of(signatures, [](const HeaderSignature& one) { return one.sealer.has_value(); });
+  if (are_passed_on && !sync::sources_of(*ledger_.view()->shared_config(), self_).contains(from)) return;
+  for (HeaderSignature& one : signatures)
+    signatures_.keep(one.number, one.sealer.value_or(from), std::move(one.signature), appended);
+}
+
+HeaderExchange::Lists HeaderExchange::add(const CheckedHeaders& checked) {
+  const BlockNumber appended = ledger_.view()->head().number;
+  Lists lists;
+  for (const CheckedHeaderSignature& one : checked)
+    if (auto list = signatures_.add(one, appended)) lists[one.number] = std::move(*list);
+  return lists;
+}
+
+// One job for all that came together since the last time: it is off the critical path, and a job a signature would cost
+// more in waking threads than in curve operations.
+void HeaderExchange::exchange() {
+  const BlockNumber appended = ledger_.view()->head().number;
+  to_sign_.erase(to_sign_.begin(), to_sign_.upper_bound(appended - HeaderSignatures::kWindow));
+  auto kept = signatures_.take_kept(appended);
+  if (to_sign_.empty() && kept.empty()) return;
+  jobs_.post([this, own = std::exchange(to_sign_, {}), kept = std::move(kept)]() mutable {
+    SignedHeaders message;
+    for (const auto& [number, header_hash] : own) {
+      message.signatures.push_back({number, sign(key_, header_hash)});
+      kept[number][self_] = message.signatures.back().signature;
+    }
+    if (!own.empty()) {
+      const auto bytes = std::make_shared<const Bytes>(encode_signed_headers(message));
+      peers_.send_to_sealers(bytes);
+      peers_.send_to_listeners(bytes);
+    }
+    check(kept);
+  });
+}
+
+// Those of all blocks together, which takes less time.
+void HeaderExchange::check(const HeaderSignatures::Kept& kept) {
+  CheckedHeaders good, others;
+  std::vector<SignedBy> signed_by;
+  const auto view = ledger_.view();
+  for (const auto& [number, signatures] : kept) {
+    const auto block = view->header(number);
+    if (!block) continue;
+    const auto& sealers = block->header.sealer_list;
+    for (const auto& [from, signature] : signatures) {
+      const auto index = static_cast<std::size_t>(std::ranges::find(sealers, from) - sealers.begin());
+      if (index == sealers.size()) continue;  // an observer signs nothing that counts
+      CheckedHeaderSignature one{number,
+                                 {static_cast<NodeIndex>(index), signature},
+                                 static_cast<Weight>(block->header.weights[index]),
+                                 quorum_weight(block->header.weights)};
+      if (from == self_) {
+        good.push_back(std::move(one));
+        continue;
+      }
+      others.push_back(std::move(one));
+      signed_by.push_back({from, block->hash, signature});
+    }
+  }
+  const auto verdicts = verify_all(key_.suite, signed_by);
+  const bool passes_on = !is_sealer(*view->shared_config(), self_);  // sealers hear one another
+  SignedHeaders passed_on;
+  for (std::size_t i = 0; i < others.size(); ++i) {
+    if (!verdicts[i]) {
+      dropped_.add();
+      continue;
+    }
+    if (passes_on)
+      passed_on.signatures.push_back({others[i].number, others[i].signature.signature, signed_by[i].signer});
+    good.push_back(std::move(others[i]));
+  }
+  pass_on(passed_on);
+  if (!good.empty()) on_checked_(std::move(good));
+}
+
+void HeaderExchange::pass_on(const SignedHeaders& headers) {
+  for (auto rest = std::span(headers.signatures); !rest.empty();
+       rest = rest.subspan(std::min(rest.size(), kSignedHeadersCountMax))) {
+    const auto some = rest.first(std::min(rest.size(), kSignedHeadersCountMax));
+    peers_.send_to_listeners(std::make_shared<const Bytes>(encode_signed_headers({{some.begin(), some.end()}})));
+  }
+}
+
+}  // namespace hanse::node

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/group/peers.hpp"
+
+#include "node/group/envelope.hpp"
+#include "scheduling/sync/sources.hpp"
+
+namespace hanse::node {
+namespace {
+
+constexpr std::size_t kGossipBytesMax = 1u << 20;  // of one message
+constexpr std::size_t kServedBytesMax = 8u << 20;  // blocks of one reply; the first always goes
+constexpr int kServingMax = 4;                     // replies being read at once; a request beyond is dropped
+constexpr std::size_t kBodiesBytesMax = 8u << 20;  // of one answer; who needs more asks again
+constexpr std::size_t kFewBytes = 64u << 10;       // are encoded in less time than another thread wakes up in
+
+}  // namespace
+
+void Peers::send_to_sealers(SharedBytes bytes) const {
+  const auto config = ledger_.view()->shared_config();
+  std::vector<NodeId> others;
+  others.reserve(config->sealers.size());
+  for (const Sealer& sealer : config->sealers)
+    if (sealer.node != self_) others.push_back(sealer.node);
+  if (!others.empty()) network_.send(others, std::move(bytes));
+}
+
+void Peers::send_to_listeners(SharedBytes bytes) const {
+  const auto config = ledger_.view()->shared_config();
+  if (const auto listeners = sync::listeners_of(*config, self_); !listeners.empty())
+    network_.send(listeners, std::move(bytes));
+}
+
+void Peers::gossip(std::span<const Hash> identities) const {
+  const std::vector<Body> found = bodies_.find_all(identities);
+  for (std::size_t first = 0; first < found.size();) {
+    std::size_t last = first, bytes = 0;
+    while (last < found.size() && last - first < kBodiesCountMax && (last == first || bytes < kGossipBytesMax))
+      bytes += found[last++]->encoded.size();
+    send_to_sealers(std::make_shared<const Bytes>(encode_bodies(std::span(found).subspan(first, last - first), false)));
+    first = last;
+  }
+}
+
+void Peers::serve_blocks(const group::ServeBlocks& request) {
+  if (serving_blocks_ >= kServingMax || !is_member(request.to)) return;
+  ++serving_blocks_;
+  jobs_.post([this, request, view = ledger_.view()] {
+    group::BlockReply reply;
+    std::size_t bytes = 0;
+    for (std::uint32_t i = 0; i < request.count && i < kBlocksCountMax; ++i) {
+      auto block = view->certified_block(request.first + i);
+      if (!block) {
+        if (block.error().code != Code::not_found) log_.error("blocks cannot be served: {}", block.error().text);
+        break;
+      }
+      for (const EncodedTransaction& tx : block->transactions) bytes += tx.bytes.size();
+      if (!reply.blocks.empty() && bytes > kServedBytesMax) break;
+      reply.blocks.push_back(std::move(*block));
+    }
+    if (!reply.blocks.empty())
+      send(request.to, std::make_shared<const Bytes>(encode_peer(group::PeerMessage(std::move(reply)))));
+    --serving_blocks_;
+  });
+}
+
+void Peers::serve_bodies(const NodeId& from, const group::BodyRequest& request) {
+  if (!is_member(from)) return;
+  std::vector<Body> found = bodies_.find_all(request.hashes);
+  std::size_t count = 0, bytes = 0;
+  while (count < found.size() && (count == 0 || bytes + found[count]->encoded.size() <= kBodiesBytesMax))
+    bytes += found[count++]->encoded.size();
+  if (count == 0) return;
+  found.resize(count);
+  const auto answer = [this, from, found = std::move(found)] {
+    send(from, std::make_shared<const Bytes>(encode_bodies(found, true)));
+  };
+  if (bytes <= kFewBytes) return answer();
+  if (!serving_bodies_.begin(from)) return;
+  jobs_.post([this, from, answer] {
+    answer();
+    serving_bodies_.end(from);
+  });
+}
+
+bool Peers::is_member(const NodeId& node) const {
+  const auto view = ledger_.view();
+  return members_.contains(view->config(), view->head().number, node);
+}
+
+}  // namespace hanse::node

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What follows a written block: answers to the clients that wait for it, metrics, and the index of logs.
+#include <limits>
+
+#include "node/group/group_host_private.hpp"
+
+namespace hanse::node {
+namespace {
+
+constexpr BlockNumber kIndexLogsEvery = 1'000;  // blocks
+constexpr BlockNumber kNever = std::numeric_limits<BlockNumber>::max();
+
+}  // namespace
+
+void GroupHost::Impl::published(std::span<const ExecutedPtr> blocks) {
+  const TimeMs now = runtime.wall_ms();
+  for (const ExecutedPtr& executed_block : blocks) {
+    const executor::ExecutedBlock& block = executed_block->block;
+    if (block.next_config) peers.members().epoch_ended(executed_block->config, block.header.number);
+    std::uint64_t failed = 0;
+    for (const Receipt& receipt : block.receipts) failed += receipt.status != 0;
+    metrics.transactions.add(block.receipts.size());
+    metrics.failed_transactions.add(failed);
+    if (block.parts > 1) metrics.blocks_in_parts.add(1);
+    metrics.block_seconds.observe(static_cast<double>(now - block.header.timestamp_ms) / 1000);
+    waiters.published(*executed_block);
+  }
+  give(subscribers.written(blocks));
+}
+
+// What the block's gas left out waits again: the pool counts on it.
+void GroupHost::Impl::let_go_of_bodies(const ExecutedProposal& stored) {
+  std::vector<Body> ran;
+  for (const std::uint32_t place : stored.block.run) ran.push_back(stored.bodies[place]);
+  bodies.stored(ran);
+}
+
+void GroupHost::Impl::give(Subscribers::Answers answers) {
+  for (auto& answer : answers) news_jobs->post(std::move(answer));
+}
+
+// Among the jobs of clients, for whom it is done. A chain that is behind with it makes a section each time that this is
+// asked.
+void GroupHost::Impl::index_logs() {
+  if (ledger->view()->head().number < index_logs_at) return;
+  index_logs_at = kNever;
+  client_jobs->post([this, view = ledger->view()] {
+    auto section = log_indexer.next(*view);
+    if (!section) log.error("the index of logs does not grow: {}", section.error().text);
+    inbox.push_answer(LogsIndexed{section ? std::move(*section) : std::nullopt});
+  });
+}
+
+void GroupHost::Impl::take(LogsIndexed& indexed) {
+  index_logs_at = indexed.section ? 0 : ledger->view()->head().number + kIndexLogsEvery;
+  if (indexed.section) writer->write(WriteLogSection{std::move(*indexed.section)});
+}
+
+}  // namespace hanse::node

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/process/site_ports.hpp"
+
+#include "access/site/service_listener.hpp"
+#include "base/cores.hpp"
+#include "crypto/x509.hpp"
+
+namespace hanse::node {
+namespace {
+
+using site::Role;
+
+// With one authority for both, another organisation's node could pass for a gateway here and have this node's key sign.
+Result<void> check_authorities_differ(const NodeConfig& config) {
+  const auto of_site = x509::load_certificates(config.site.link.ca_file);
+  if (!of_site) return pass(of_site);
+  for (const std::string& file : {config.gateway.ca_file, served_rpc(config).ca_file}) {
+    const auto outside = x509::load_certificates(file);
+    if (!outside) return pass(outside);
+    for (const x509::Certificate& one : *outside)
+      if (std::ranges::count(*of_site, one.fingerprint, &x509::Certificate::fingerprint) != 0)
+        return fail(Code::bad_certificate,
+                    "the authority {} stands in [site] ca and in {}: a site needs one of its own, as `hanse site "
+                    "split` makes it",
+                    one.name, file);
+  }
+  return {};
+}
+
+Result<net::LinkConfig> read_link_config(const NodeConfig& config, Role peer) {
+  if (const auto differ = check_authorities_differ(config); !differ) return pass(differ);
+  return site::link_config(config.site.link, Role::node, peer);
+}
+
+}  // namespace
+
+SitePorts::SitePorts(const NodeConfig& config, Registry& metrics, const Log& log)
+    : config_(config), metrics_(metrics), log_(log.with("site")) {}
+SitePorts::~SitePorts() = default;
+
+Result<void> SitePorts::listen(Role role, std::uint16_t port, std::size_t thread_count, const site::Hello& hello,
+                               Join join) {
+  auto link = read_link_config(config_, role);
+  if (!link) return pass(link);
+  auto on_open = [join = std::move(join)](const site::Peer& peer) { return join(peer.channel, peer.name); };
+  auto listener = site::ServiceListener::start(config_.site.listen_host, port, thread_count,
+                                               {hello, role, std::move(*link), metrics_, log_, std::move(on_open)});
+  if (!listener) return pass(listener);
+  log_.info("listens for {} services at port {}", name_of(role), (*listener)->port());
+  listeners_.push_back(std::move(*listener));
+  return {};
+}
+
+Result<void> SitePorts::listen_for_gateways(const site::Hello& hello, site::GatewayHub& hub) {
+  {
+    const std::lock_guard lock(mutex_);
+    gateway_hub_ = &hub;
+  }
+  return listen(
+      Role::gateway, *config_.site.gateway_port, 1, hello,
+      [&hub](std::shared_ptr<port::Channel> channel, const std::string&) { return hub.join(std::move(channel)); });
+}
+
+Result<void> SitePorts::listen_for_rpc(const site::Hello& hello, site::RpcOffer offer) {
+  {
+    const std::lock_guard lock(mutex_);
+    rpc_hub_ = std::make_unique<site::RpcHub>(std::move(offer), metrics_, log_);
+  }
+  if (auto read = read_client_tls(); !read) return read;
+  return listen(Role::rpc, *config_.site.rpc_port, std::clamp<std::size_t>(core_count() / 4, 2, 8), hello,
+                std::bind_front(&site::RpcHub::join, rpc_hub_.get()));
+}
+
+void SitePorts::close() {
+  while (!listeners_.empty()) listeners_.pop_back();  // RPC first: what clients were told still reaches the others
+  const std::lock_guard lock(mutex_);
+  gateway_hub_ = nullptr;
+}
+
+Result<void> SitePorts::read_client_tls() {
+  rpc::RpcConfig clients = served_rpc(config_);
+  clients.native_port = 0;  // the services have one, whether or not the node does
+  const auto tls = rpc::read_tls(clients);
+  if (!tls) return pass(tls);
+  rpc_hub_->set_client_tls((*tls)->files());
+  return {};
+}
+
+Result<void> SitePorts::reload_certificates() {
+  if (listeners_.empty()) return {};
+  if (auto read = rpc_hub_ ? read_client_tls() : Result<void>(); !read) return read;
+  const auto link = read_link_config(config_, Role::rpc);
+  if (!link) return pass(link);
+  for (const auto& listener : listeners_) listener->set_tls(link->tls);
+  return {};
+}
+
+std::vector<std::string> SitePorts::missing_services() const {
+  std::vector<std::string> roles;
+  const std::lock_guard lock(mutex_);
+  if (gateway_hub_ && gateway_hub_->gateway_count() == 0) roles.emplace_back("gateway");
+  if (rpc_hub_ && rpc_hub_->service_count() == 0) roles.emplace_back("RPC");
+  return roles;
+}
+
+}  // namespace hanse::node
