@@ -114,7 +114,8 @@ def stage_program(folder: pathlib.Path, machine: Machine) -> None:
 
 
 def stage_service(folder: pathlib.Path) -> None:
-    write(folder / "lib/systemd/system/hanse@.service", (ROOT / "packaging/hanse@.service").read_bytes())
+    for unit in ("hanse@.service", "hanse-rpc@.service", "hanse-gateway@.service"):
+        write(folder / "lib/systemd/system" / unit, (ROOT / "packaging" / unit).read_bytes())
     write(folder / "lib/sysusers.d/hanse.conf", (ROOT / "packaging/sysusers.conf").read_bytes())
 
 

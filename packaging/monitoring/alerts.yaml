@@ -93,3 +93,22 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} lets somebody not in ({{ $labels.reason }}); its log says whom"
+      - alert: HanseNoService
+        expr: max by (instance) (hanse_problem{problem="site_link"}) == 1
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "the node {{ $labels.instance }} has no RPC service or no gateway: `hanse site status` says why"
+      # Asked at the services only, because a node goes on listing one that was removed.
+      - alert: HanseSiteLinkDown
+        expr: hanse_link_up == 0 unless on (instance) hanse_block_number
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "the service {{ $labels.instance }} has no link to the node at {{ $labels.to }}: its /problems says why"
+      - alert: HanseSiteCallsFail
+        expr: increase(hanse_call_failures_total[5m]) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }}: calls of clients keep finding no node that answers"

@@ -56,6 +56,7 @@ std::string report_text(const LoadReport& report) {
 }
 
 Result<Answer> run(LoadPlan plan) {
+  plan.pids = with_services(plan.pids);
   const auto report = run_load(plan);
   if (!report) return pass(report);
   return Answer{report_text(*report), report_json(*report)};
@@ -112,7 +113,9 @@ void add_bench(Commands& commands) {
         ->check(CLI::Range(std::size_t{1}, kTransactionsMax))->capture_default_str();
     app.add_option("--rate", options->rate, "transactions a second; without it as fast as they are committed")
         ->check(CLI::Range(0.1, 1e6));
-    app.add_option("--pids", options->pids, "the nodes' processes, whose CPU time is counted")->delimiter(',');
+    app.add_option("--pids", options->pids,
+                   "the nodes' processes, whose CPU time is counted with that of their services")
+        ->delimiter(',');
     return std::pair<CLI::App*, std::shared_ptr<Options>>(&app, options);
   };
   const auto add_web3 = [&](Workload workload, const char* verb, const char* description) {

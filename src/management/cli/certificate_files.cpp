@@ -34,6 +34,26 @@ Result<void> check(const node::NodeConfig& node) {
   return for_clients ? Result<void>() : pass(for_clients);
 }
 
+// What root makes must be of use to the user that the node runs as.
+Result<void> give_to_owner_of_folder(const fs::path& path) {
+  struct stat owner{};
+  if (::geteuid() == 0 && ::stat(path.parent_path().c_str(), &owner) == 0 &&
+      ::lchown(path.c_str(), owner.st_uid, owner.st_gid) != 0)
+    return fail(Code::io, "{} cannot be given to the owner of its folder: {}", path.string(), std::strerror(errno));
+  return {};
+}
+
+Result<void> make_owned_folders(const fs::path& folder) {
+  fs::path path;
+  for (const fs::path& part : folder) {
+    std::error_code failed;
+    const bool is_new = fs::create_directory(path /= part, failed);
+    if (failed) return fail(Code::io, "{} cannot be made: {}", folder.string(), failed.message());
+    if (auto given = is_new ? give_to_owner_of_folder(path) : Result<void>(); !given) return given;
+  }
+  return {};
+}
+
 }  // namespace
 
 Result<Nodes> nodes_in(const std::string& folder) {
@@ -64,32 +84,34 @@ Result<void> CertificateChange::put(const File& file) {
     fs::remove(file.path, failed);
     return failed ? fail(Code::io, "{} cannot be removed: {}", file.path, failed.message()) : Result<void>();
   }
-  const fs::path folder = fs::absolute(file.path, failed).parent_path();
-  fs::create_directories(folder, failed);
-  if (failed) return fail(Code::io, "{} cannot be made: {}", folder.string(), failed.message());
+  const fs::path path = fs::absolute(file.path, failed);
+  if (auto made = make_owned_folders(path.parent_path()); !made) return made;
   if (auto written = write_small_file(file.path, file.text, file.mode); !written) return written;
-  struct stat owner{};
-  if (::stat(folder.c_str(), &owner) == 0 && ::geteuid() == 0 &&
-      ::chown(file.path.c_str(), owner.st_uid, owner.st_gid) != 0)
-    return fail(Code::io, "{} cannot be given to the owner of its folder: {}", file.path, std::strerror(errno));
-  return {};
+  return give_to_owner_of_folder(path);
 }
 
-Result<void> CertificateChange::apply(const Nodes& nodes) const {
-  std::vector<File> before;
+Result<CertificateChange> CertificateChange::inverse() const {
+  CertificateChange before;
   for (const File& file : files_) {
     std::error_code ignored;
     const auto text = fs::exists(file.path, ignored) ? read_small_file(file.path) : Result<std::string>("");
     if (!text) return pass(text);
-    before.push_back({file.path, *text, file.mode});
+    before.write(file.path, *text,
+                 static_cast<unsigned>(fs::status(file.path, ignored).permissions() & fs::perms::all));
   }
+  return before;
+}
+
+Result<void> CertificateChange::apply(const Nodes& nodes) const {
+  const auto before = inverse();
+  if (!before) return pass(before);
   Result<void> good;
   for (const File& file : files_)
     if (good) good = put(file);
   for (const node::NodeConfig& node : nodes)
     if (good) good = check(node);
   if (good) return good;
-  for (const File& file : before)
+  for (const File& file : before->files_)
     if (const auto back = put(file); !back) return fail(Code::io, "{}; and {}", good.error().text, back.error().text);
   return good;
 }

@@ -28,6 +28,7 @@ class CertificateChange {
   // Writes them as the property of whom the folder belongs to. Errors: io, and what one of the nodes would say of them;
   // then the old ones are back.
   Result<void> apply(const Nodes& nodes) const;
+  Result<CertificateChange> inverse() const;  // puts these files back as they are at present. Errors: io
 
  private:
   struct File {

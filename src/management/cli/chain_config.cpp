@@ -48,7 +48,13 @@ Result<void> check_plan(const ChainPlan& plan) {
   std::set<std::string> ids;
   for (const GroupPlan& group : plan.groups)
     if (!ids.insert(group.id).second) return fail(Code::bad_config, "group {} is given twice", group.id);
+  if (auto good = check_form(plan.site); !good) return good;
   return check_ports(plan);
+}
+
+Result<void> check_form(const SitePlan& plan) {
+  if (plan.form == Form::pro || plan.rpc_count + plan.gateway_count == 0) return {};
+  return fail(Code::bad_config, "an Air node has no services: --rpcs and --gateways need --form pro");
 }
 
 Result<Genesis> planned_genesis(const ChainPlan& plan, std::size_t index, const Founders& founders, TimeMs now_ms) {

@@ -10,6 +10,7 @@ namespace hanse::cli {
 
 // How many nodes and groups, and ports that do not overlap. Errors: bad_config.
 Result<void> check_plan(const ChainPlan& plan);
+Result<void> check_form(const SitePlan& plan);  // refuses services for an Air node
 
 struct Founders {
   std::vector<NodeId> nodes;       // in the order of the sealers

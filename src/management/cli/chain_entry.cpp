@@ -5,14 +5,14 @@
 #include <algorithm>
 #include <csignal>
 #include <filesystem>
-#include <ranges>
 
 #include "access/net/address.hpp"
-#include "base/text_encoding.hpp"
 #include "crypto/key_file.hpp"
 #include "crypto/pem_file.hpp"
 #include "crypto/x509.hpp"
 #include "management/cli/certificate_trust.hpp"
+#include "management/cli/config_text.hpp"
+#include "management/cli/site_addresses.hpp"
 #include "management/cli/trust_bundle.hpp"
 
 namespace hanse::cli {
@@ -63,6 +63,19 @@ std::string p2p_address(const LocalNode& node) {
   if (request) return request->address;
   return net::reachable_host(p2p.listen_host) == p2p.listen_host ? net::to_text({p2p.listen_host, p2p.listen_port})
                                                                  : "";
+}
+
+// A site has an address for each gateway. One that listens on all addresses is reached at the node's host.
+std::vector<std::string> p2p_addresses(const LocalNode& node) {
+  const std::string own = p2p_address(node);
+  if (services_of(node.config, Role::gateway).empty()) return {own};
+  const auto known = net::parse_host_port(own);
+  std::vector<std::string> addresses;
+  for (const net::HostPort& one : p2p_listeners(node.config)) {
+    if (net::reachable_host(one.host) == one.host) addresses.push_back(net::to_text(one));
+    else if (known) addresses.push_back(net::to_text({known->host, one.port}));
+  }
+  return addresses;
 }
 
 // Of all members, and the node's own: whoever invites it may not trust its organisation yet.
@@ -130,10 +143,9 @@ Result<Invitation> invite(const std::string& folder) {
   const auto trusted = read_pem_file(first.gateway.ca_file);
   if (!trusted) return pass(trusted);
   for (const std::string& one : split_certificates(*trusted)) chain.authorities += one;
-  for (const LocalNode& node : *nodes) {
-    const std::string own = p2p_address(node);
-    if (!own.empty() && std::ranges::find(chain.peers, own) == chain.peers.end()) chain.peers.push_back(own);
-  }
+  for (const LocalNode& node : *nodes)
+    for (const std::string& own : p2p_addresses(node))
+      if (!own.empty() && std::ranges::find(chain.peers, own) == chain.peers.end()) chain.peers.push_back(own);
   if (chain.peers.empty())
     return fail(Code::bad_config, "{} knows no address at which others reach a node: write one into [p2p] peers",
                 config_file(nodes->front()));
@@ -185,26 +197,6 @@ Result<void> distrust(const std::string& folder, const std::string& organisation
     if (const auto written = set_peers(node, std::move(peers)); !written) return written;
   }
   return {};
-}
-
-std::string set_value(std::string_view config, std::string_view section, std::string_view key, std::string_view value) {
-  const std::string line = fmt::format("{} = {}\n", key, value);
-  std::string out;
-  std::size_t inside = out.npos;  // where the section's keys begin
-  bool is_inside = false, is_set = false;
-  for (const auto part : std::views::split(config, '\n')) {
-    const std::string_view text(part.begin(), part.end()), bare = trimmed(text);
-    const bool is_header = bare.starts_with('[') && bare.ends_with(']');
-    const bool is_key = is_inside && bare.contains('=') && trimmed(bare.substr(0, bare.find('='))) == key;
-    if (is_header) is_inside = trimmed(bare.substr(1, bare.size() - 2)) == section;
-    out += is_key ? line : fmt::format("{}\n", text);
-    if (is_header && is_inside) inside = out.size();
-    is_set = is_set || is_key;
-  }
-  while (out.ends_with("\n\n")) out.pop_back();
-  if (is_set) return out;
-  if (inside == out.npos) return fmt::format("{}\n[{}]\n{}", out, section, line);
-  return out.insert(std::min(inside, out.size()), line);
 }
 
 }  // namespace hanse::cli

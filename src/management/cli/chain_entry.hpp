@@ -5,8 +5,8 @@
 #pragma once
 
 #include "management/cli/invitation.hpp"
+#include "management/cli/local_node.hpp"
 #include "management/cli/node_request.hpp"
-#include "management/cli/node_start.hpp"
 
 namespace hanse::cli {
 
@@ -23,8 +23,5 @@ Result<void> trust(const std::vector<LocalNode>& nodes, const NodeRequest& newco
 // in the folder trust it no more either. Errors: refused (it is the own organisation), not_found, io, bad_certificate.
 Result<void> distrust(const std::string& folder, const std::string& organisation,
                       const std::vector<std::string>& addresses);
-
-// The text with one value changed or added, and everything else as its author left it.
-std::string set_value(std::string_view config, std::string_view section, std::string_view key, std::string_view value);
 
 }  // namespace hanse::cli

@@ -12,6 +12,7 @@
 #include "crypto/pem_file.hpp"
 #include "crypto/x509.hpp"
 #include "crypto/x509_revocation.hpp"
+#include "management/cli/config_text.hpp"
 #include "management/cli/new_node.hpp"
 #include "management/cli/test_organisations.hpp"
 #include "management/cli/trust_bundle.hpp"

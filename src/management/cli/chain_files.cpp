@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "management/cli/chain_files.hpp"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <charconv>
 #include <chrono>
@@ -13,6 +15,7 @@
 #include "crypto/pem_file.hpp"
 #include "management/cli/chain_config.hpp"
 #include "management/cli/identity_files.hpp"
+#include "management/cli/site_plans.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -55,6 +58,30 @@ Result<void> write_identities(FolderWriter& writer, const ChainPlan& plan) {
   return {};
 }
 
+// The ports follow from the plan alone, whatever runs here, because the chain may be meant for another machine.
+Result<void> split_nodes(const std::string& chain_folder, SitePlan plan) {
+  auto nodes = load_nodes(chain_folder);
+  if (!nodes) return pass(nodes);
+  if (plan.first_port == 0) plan.first_port = default_site_port(nodes->front().config);
+  std::vector<std::pair<std::string, std::string>> gateways;  // the site's name, and an address
+  for (const LocalNode& air : *nodes) {
+    if (const auto made = apply_site_change(plan_split(air.folder, plan, PortAllocator::Busy::take)); !made)
+      return pass(made);
+    const auto pro = node::load_node_config(air.folder);
+    if (!pro) return pass(pro);
+    for (const net::HostPort& listener : p2p_listeners(*pro)) gateways.emplace_back(air.name, dial_address(listener));
+  }
+  SiteChange change;
+  for (const LocalNode& one : *nodes) {
+    std::vector<std::string> peers;
+    for (const auto& [name, address] : gateways)
+      if (name != one.name) peers.push_back(address);
+    if (auto edited = change.edit(one, {{"p2p", "peers", fmt::format("{}", fmt::join(peers, ", "))}}); !edited)
+      return edited;
+  }
+  return change.files.apply({});
+}
+
 Result<void> write_all(FolderWriter& writer, const ChainPlan& plan) {
   if (auto written = write_identities(writer, plan); !written) return written;
   const auto now = std::chrono::system_clock::now().time_since_epoch();
@@ -71,7 +98,8 @@ Result<void> write_all(FolderWriter& writer, const ChainPlan& plan) {
   for (std::size_t i = 0; i < plan.node_count; ++i)
     writer.file(node_name(i) + "/config.ini", to_text(planned_config(plan, (writer.root() / node_name(i)).string(), i)),
                 kPublicMode);
-  return {};
+  if (plan.site.form != Form::pro || writer.error()) return {};
+  return split_nodes(writer.root().string(), plan.site);
 }
 
 // Also of "./chain/", which ends with no name.

@@ -9,6 +9,7 @@
 //   node<i>/groups/<id>/genesis node.key       one folder a group; the node adds data/
 //   node<i>/groups/<id>/governor.pem           in a governed group: signs for the node's organisation
 //   node<i>/log/
+//   node<i>/site/ rpc<j>/ gateway<j>/          in the Pro form: site_folder.hpp
 #pragma once
 
 #include <map>
@@ -30,6 +31,21 @@ struct GroupPlan {
   Suite suite = Suite::standard;
 };
 
+enum class Form : std::uint8_t { air, pro };
+constexpr std::size_t kServiceCountMax = 64;  // of one role in a site
+
+// The form of a new node. None and 0 stand for what nobody chose.
+struct SitePlan {
+  std::optional<Form> form;
+  std::size_t rpc_count = 0, gateway_count = 0;
+  std::uint16_t first_port = 0;  // of those that an Air node does not have
+
+  std::size_t count_of(site::Role role) const {
+    const std::size_t count = role == site::Role::rpc ? rpc_count : gateway_count;
+    return count == 0 ? 2 : count;
+  }
+};
+
 struct ChainPlan {
   std::string chain_id = "chain0";
   std::vector<GroupPlan> groups;
@@ -47,6 +63,7 @@ struct ChainPlan {
   BlockNumber history_blocks = node::NodeConfig().history_blocks;
   std::string log_file = "log/node.log";
   std::int64_t certificate_days = 3650;
+  SitePlan site;
 };
 
 // "group0" or "group1:sm" or "group1:standard"; without a suffix the suite is `otherwise`.

@@ -21,6 +21,7 @@ std::string_view rules_of(const ChainPlan& plan) { return plan.native_rules ? "n
 std::string as_json(const Options& options, const ChainPlan& plan) {
   JsonWriter json;
   json.begin_object().key("folder").text(options.folder).key("chain").text(plan.chain_id);
+  json.key("form").text(plan.site.form == Form::pro ? "pro" : "air");
   json.key("governed").boolean(plan.governed).key("groups").begin_array();
   for (const GroupPlan& group : plan.groups) {
     json.begin_object().key("id").text(group.id);
@@ -46,6 +47,10 @@ std::string as_text(const Options& options, const ChainPlan& plan) {
   if (has_web3(plan)) text += fmt::format("Web3 {}+i, ", plan.web3_port);
   text +=
       fmt::format("FISCO BCOS {}+i, metrics {}+i, other nodes {}+i\n", plan.rpc_port, plan.console_port, plan.p2p_port);
+  if (plan.site.form == Form::pro)
+    text += fmt::format(
+        "  each node stands behind {} RPC and {} gateway service(s); all ports: hanse site status {} -o json\n",
+        plan.site.count_of(site::Role::rpc), plan.site.count_of(site::Role::gateway), options.folder);
   text +=
       plan.governed
           ? fmt::format(
@@ -70,16 +75,19 @@ Result<Answer> chain_new(const Options& options) {
 
 void add_chain_new(Commands& commands, CLI::App& chain) {
   auto options = std::make_shared<Options>();
-  CLI::App& app = commands.add(chain, "new", "make the files of a chain: authority, certificates, keys, genesis, configuration",
-                               "hanse chain new /tmp/chain --nodes 4 --fund-test-accounts\n"
-                               "  hanse chain new /tmp/two --group group0 --group group1:sm",
-                               [options](Format) { return chain_new(*options); });
+  CLI::App& app =
+      commands.add(chain, "new", "make the files of a chain: authority, certificates, keys, genesis, configuration",
+                   "hanse chain new /tmp/chain --nodes 4 --fund-test-accounts\n"
+                   "  hanse chain new /tmp/sites --form pro --rpcs 2 --gateways 2\n"
+                   "  hanse chain new /tmp/two --group group0 --group group1:sm",
+                   [options](Format) { return chain_new(*options); });
   ChainPlan& plan = options->plan;
   app.add_option("DIR", options->folder, "a folder that is absent or empty")->required();
   app.add_option("--nodes", plan.node_count, "how many nodes")->check(CLI::Range(std::size_t{1}, kNodeCountMax))->capture_default_str();
   add_group_options(app, options->groups, plan);
   add_genesis_options(app, plan, options->open);
   add_port_options(app, plan);
+  add_form_options(app, plan.site, "air");
 }
 
 }  // namespace hanse::cli

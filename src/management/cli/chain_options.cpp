@@ -50,4 +50,25 @@ void add_port_options(CLI::App& app, ChainPlan& plan) {
   app.add_option("--console-port", plan.console_port, "metrics and health")->check(port)->capture_default_str();
 }
 
+void add_site_port_option(CLI::App& app, SitePlan& plan) {
+  app.add_option("--site-port", plan.first_port,
+                 "new ports of a site are taken from here upwards; without it a new site begins 200 above the P2P port")
+      ->check(CLI::Range(1, 65535));
+}
+
+void add_site_options(CLI::App& app, SitePlan& plan) {
+  const CLI::Range count(std::size_t{1}, kServiceCountMax);
+  app.add_option("--rpcs", plan.rpc_count, "RPC services of a site")->check(count)->default_str("2");
+  app.add_option("--gateways", plan.gateway_count, "gateway services of a site")->check(count)->default_str("2");
+  add_site_port_option(app, plan);
+}
+
+void add_form_options(CLI::App& app, SitePlan& plan, const std::string& otherwise) {
+  app.add_option_function<std::string>(
+         "--form", [&plan](const std::string& form) { plan.form = form == "pro" ? Form::pro : Form::air; },
+         "air: a node is one process; pro: it stands behind RPC and gateway services; without it " + otherwise)
+      ->transform(CLI::IsMember({"air", "pro"}, CLI::ignore_case));
+  add_site_options(app, plan);
+}
+
 }  // namespace hanse::cli

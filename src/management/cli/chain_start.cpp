@@ -6,80 +6,73 @@
 #include "management/cli/chain_files.hpp"
 #include "management/cli/command.hpp"
 #include "management/cli/node_client.hpp"
-#include "management/cli/node_process.hpp"
-#include "management/cli/node_start.hpp"
+#include "management/cli/process_control.hpp"
+#include "management/cli/site_addresses.hpp"
 
 namespace hanse::cli {
 namespace {
 
-// A line and an object for each node.
+// A line and an object for each process. Nodes and services have an array each.
 class Report {
  public:
-  Report() { json_.begin_object().key("nodes").begin_array(); }
-  void add(const std::string& line, JsonWriter&& fields, const std::string& problem) {
-    answer_.text += line + '\n';
-    json_.raw(fields.take());
-    if (!problem.empty()) answer_.exit_code = kFailed;
+  Report() { nodes_.begin_array(), services_.begin_array(); }
+  // The caller adds its own members to the object, and ends it.
+  JsonWriter& add(const LocalProcess& process, std::string_view line) {
+    const bool is_node = process.role == Role::node;
+    text_ += fmt::format("{}  {}\n", is_node ? process.name : label_of(process), line);
+    if (is_node) return nodes_.begin_object().key("index").number(std::uint64_t{index_of(process.folder)});
+    services_.begin_object().key("site").text(folder_name(site_of(process.folder)));
+    return services_.key("name").text(process.name).key("role").text(site::name_of(process.role));
   }
-  void add(const std::vector<std::pair<std::string, std::string>>& problems) {
-    for (const auto& [folder, problem] : problems) {
-      JsonWriter json;
-      json.begin_object().key("index").number(std::uint64_t{index_of(folder)});
-      json.key("problem").text(problem).end_object();
-      add(fmt::format("{}  {}", folder_name(folder), problem), std::move(json), problem);
-    }
-  }
-  Answer take() {
-    answer_.json = json_.end_array().end_object().take();
-    return std::move(answer_);
+  Answer take(ExitCode exit_code) {
+    JsonWriter json;
+    json.begin_object().key("nodes").raw(nodes_.end_array().take()).key("services").raw(services_.end_array().take());
+    return {std::move(text_), json.end_object().take(), exit_code};
   }
 
  private:
-  Answer answer_;
-  JsonWriter json_;
+  std::string text_;
+  JsonWriter nodes_, services_;
 };
 
-Result<Answer> chain_start(const std::string& folder, unsigned wait_s) {
-  auto loaded = load_each(folder);
-  if (!loaded) return pass(loaded);
-  const std::vector<std::string> problems = start_each(loaded->nodes, wait_s);
-  Report report;
-  for (std::size_t i = 0; i < loaded->nodes.size(); ++i) {
-    const LocalNode& node = loaded->nodes[i];
-    JsonWriter json;
-    json.begin_object().key("index").number(std::uint64_t{index_of(node.folder)}).key("pid");
-    node.pid == 0 ? json.null() : json.number(std::int64_t{node.pid});
-    json.key("started").boolean(!node.was_running && node.pid != 0);
-    if (!problems[i].empty()) json.key("problem").text(problems[i]);
-    json.end_object();
-    report.add(problems[i].empty() ? fmt::format("{}  process {}  {}{}", node.name, node.pid, client_urls(node.config),
-                                                 node.was_running ? "  (ran already)" : "")
-                                   : fmt::format("{}  {}", node.name, problems[i]),
-               std::move(json), problems[i]);
-  }
-  report.add(loaded->problems);
-  return report.take();
+std::string started_line(const LocalProcess& process) {
+  std::string line = fmt::format("process {}", process.pid);
+  if (const auto config = load_process_config(process); config && (config->rpc.web3_port || config->rpc.native_port))
+    line += "  " + client_urls(config->rpc);
+  return process.was_running ? line + "  (ran already)" : line;
 }
 
-// Without their configurations: a node may run although its file was broken since.
-Result<Answer> chain_stop(const std::string& folder) {
-  const auto folders = node_folders(folder);
-  if (!folders) return pass(folders);
-  std::vector<LocalNode> nodes;
-  for (const std::string& one : *folders) {
-    const auto pid = running_process(one);
-    nodes.push_back({folder_name(one), one, {}, pid.value_or(0), pid.has_value()});
+Result<Answer> chain_start(const std::string& folder, unsigned wait_s) {
+  auto processes = processes_in(folder);
+  if (!processes) return pass(processes);
+  const std::vector<std::string> problems = start_each(*processes, {.within_s = wait_s});
+  Report report;
+  ExitCode exit_code = kDone;
+  for (std::size_t i = 0; i < processes->size(); ++i) {
+    const LocalProcess& process = (*processes)[i];
+    JsonWriter& json = report.add(process, problems[i].empty() ? started_line(process) : problems[i]).key("pid");
+    process.pid == 0 ? json.null() : json.number(std::int64_t{process.pid});
+    json.key("started").boolean(!process.was_running && process.pid != 0);
+    if (!problems[i].empty()) json.key("problem").text(problems[i]), exit_code = kFailed;
+    json.end_object();
   }
-  const auto outcomes = stop_nodes(nodes);
+  return report.take(exit_code);
+}
+
+Result<Answer> chain_stop(const std::string& folder) {
+  const auto processes = processes_in(folder);
+  if (!processes) return pass(processes);
+  const auto outcomes = stop_all(*processes);
   if (!outcomes) return pass(outcomes);
   Report report;
-  for (std::size_t i = 0; i < nodes.size(); ++i) {
-    JsonWriter json;
-    json.begin_object().key("index").number(std::uint64_t{index_of(nodes[i].folder)});
-    json.key("outcome").text((*outcomes)[i]).end_object();
-    report.add(fmt::format("{}  {}", nodes[i].name, (*outcomes)[i]), std::move(json), "");
-  }
-  return report.take();
+  for (std::size_t i = 0; i < processes->size(); ++i)
+    report.add((*processes)[i], (*outcomes)[i]).key("outcome").text((*outcomes)[i]).end_object();
+  Answer answer = report.take(kDone);
+  for (const LocalProcess& stopped : *processes)
+    for (const LocalProcess& other : nodes_of_site(stopped.folder))
+      if (other.pid != 0 && other.folder != stopped.folder)
+        answer.text += fmt::format("{} still runs, without the services of {}\n", other.folder, stopped.name);
+  return answer;
 }
 
 }  // namespace
@@ -90,15 +83,17 @@ void add_chain_run(Commands& commands, CLI::App& chain) {
     unsigned wait_s = kStartWithinS;
   };
   auto options = std::make_shared<Options>();
-  CLI::App& start = commands.add(
-      chain, "start",
-      "start the nodes that do not run, and wait until they answer; one that fails is named and holds up no other",
-      "hanse chain start /tmp/chain", [options](Format) { return chain_start(options->folder, options->wait_s); });
-  start.add_option("DIR", options->folder, "a chain's or a node's folder")->required();
+  CLI::App& start = commands.add(chain, "start",
+                                 "start the nodes and services that do not run, and wait until they answer; one that "
+                                 "fails is named and holds up no other",
+                                 "hanse chain start /tmp/chain",
+                                 [options](Format) { return chain_start(options->folder, options->wait_s); });
+  start.add_option("DIR", options->folder, "the folder of a chain, a node or a service")->required();
   start.add_option("--wait", options->wait_s, "seconds until a node must answer")->capture_default_str();
-  CLI::App& stop = commands.add(chain, "stop", "stop the nodes; one that does not obey within 15 s is killed", "hanse chain stop /tmp/chain",
-                                [options](Format) { return chain_stop(options->folder); });
-  stop.add_option("DIR", options->folder, "a chain's or a node's folder")->required();
+  CLI::App& stop =
+      commands.add(chain, "stop", "stop the services, then the nodes; one that does not obey within 15 s is killed",
+                   "hanse chain stop /tmp/chain", [options](Format) { return chain_stop(options->folder); });
+  stop.add_option("DIR", options->folder, "the folder of a chain, a node or a service")->required();
 }
 
 }  // namespace hanse::cli

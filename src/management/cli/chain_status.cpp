@@ -7,10 +7,10 @@
 #include "codec/json_writer.hpp"
 #include "management/cli/chain_files.hpp"
 #include "management/cli/command.hpp"
-#include "management/cli/name_list.hpp"
 #include "management/cli/node_client.hpp"
 #include "management/cli/node_problems.hpp"
 #include "management/cli/node_process.hpp"
+#include "management/cli/site_health.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -36,29 +36,22 @@ Row look_at(const std::string& folder, const std::string& group_id) {
   if (!row.pid) {
     row.problem = "not running";
   } else if (!url) {
-    row.problem = "runs without a native RPC port";
-  } else if (auto status = ask_status(*url, group_id.empty() ? row.config->groups.front().id : group_id)) {
+    row.problem =
+        row.config->site.rpc_port ? "runs, but none of its RPC services runs here" : "runs without a native RPC port";
+  } else if (auto status =
+                 ask_own_status(*row.config, *url, group_id.empty() ? row.config->groups.front().id : group_id)) {
     row.status = std::move(*status);
   } else {
     row.problem = status.error().text;
   }
   if (row.pid)
-    if (auto problems = ask_problems(*row.config)) row.problems = std::move(*problems);
+    if (auto problems = ask_problems(row.config->rpc)) row.problems = std::move(*problems);
   return row;
 }
 
 void write_port(JsonWriter& json, std::string_view key, const std::optional<std::uint16_t>& port) {
   json.key(key);
   port ? json.number(std::uint64_t{*port}) : json.null();
-}
-
-void write_problems(JsonWriter& json, const std::vector<NodeProblem>& problems) {
-  json.key("problems").begin_array();
-  for (const NodeProblem& one : problems) {
-    json.begin_object().key("group").text(one.group).key("problem").text(one.name).key("severity").text(one.severity);
-    json.key("text").text(one.text).key("fix").text(one.fix).end_object();
-  }
-  json.end_array();
 }
 
 void write_row(JsonWriter& json, const Row& row) {
@@ -70,9 +63,9 @@ void write_row(JsonWriter& json, const Row& row) {
       .key("pid");
   row.pid ? json.number(std::int64_t{*row.pid}) : json.null();
   const auto port = [&](auto of) { return row.config ? of(*row.config) : std::optional<std::uint16_t>(); };
-  write_port(json, "p2p", port([](const auto& config) { return std::optional(config.gateway.listen_port); }));
-  write_port(json, "rpc", port([](const auto& config) { return config.rpc.native_port; }));
-  write_port(json, "web3", port([](const auto& config) { return config.rpc.web3_port; }));
+  write_port(json, "p2p", port([](const auto& config) { return std::optional(p2p_listeners(config).front().port); }));
+  write_port(json, "rpc", port([](const auto& config) { return client_ports(config).native_port; }));
+  write_port(json, "web3", port([](const auto& config) { return client_ports(config).web3_port; }));
   write_port(json, "console", port([](const auto& config) { return config.rpc.console_port; }));
   if (row.status) {
     json.key("block_number").number(row.status->block_number).key("block_hash").text(row.status->block_hash);
@@ -98,39 +91,36 @@ std::string as_line(const Row& row) {
                              status.leader, status.peers, status.rules == "native" ? "  native rules" : "");
 }
 
-// What several nodes say in the same words stands once, after their names.
-std::string problem_lines(const std::vector<Row>& rows) {
-  std::vector<std::pair<NodeProblem, std::vector<std::string>>> all;
-  for (const Row& row : rows)
-    for (const NodeProblem& one : row.problems) {
-      auto same = std::ranges::find(all, one, &std::pair<NodeProblem, std::vector<std::string>>::first);
-      if (same == all.end()) same = all.insert(same, {one, {}});
-      same->second.push_back(folder_name(row.folder));
-    }
-  std::string text;
-  for (const auto& [one, who] : all)
-    add_advice(text,
-               fmt::format("{}: {} {}: {}\n", one.severity == "warning" ? "warning" : "error", some_of(who), one.group,
-                           one.text),
-               fmt::format("  to do: {}\n", one.fix));
-  return text;
-}
-
 Result<Answer> chain_status(const std::string& folder, const std::string& group_id) {
-  const auto folders = node_folders(folder);
-  if (!folders) return pass(folders);
-  std::vector<std::future<Row>> asked;       // a node that hangs costs its own time only
-  for (const std::string& one : *folders) asked.push_back(std::async(std::launch::async, look_at, one, group_id));
+  const auto processes = processes_in(folder);
+  if (!processes) return pass(processes);
+  std::vector<std::future<Row>> asked;  // a node that hangs costs its own time only
+  Processes services;
+  for (const LocalProcess& one : *processes) {
+    if (one.role == Role::node) asked.push_back(std::async(std::launch::async, look_at, one.folder, group_id));
+    else services.push_back(one);
+  }
+  std::vector<ProcessHealth> of_services = health_of(services);
   Answer answer;
+  ProblemSummary summary;
   JsonWriter json;
   json.begin_object().key("nodes").begin_array();
-  std::vector<Row> rows;
   for (auto& one : asked) {
-    rows.push_back(one.get());
-    write_row(json, rows.back());
-    answer.text += as_line(rows.back());
+    const Row row = one.get();
+    write_row(json, row);
+    answer.text += as_line(row);
+    summary.add(folder_name(row.folder), row.problems);
   }
-  answer.text += problem_lines(rows);
+  json.end_array().key("services").begin_array();
+  for (ProcessHealth& one : of_services) {
+    write_health(json, one);
+    answer.text += health_line(one);
+    std::erase_if(one.problems, [](const NodeProblem& said) {  // by its line, or by its node
+      return said.group.empty() ? said.name == "not_running" : said.name != "site_link";
+    });
+    summary.add(label_of(one.process), one.problems);
+  }
+  answer.text += summary.text();
   answer.json = json.end_array().end_object().take();
   return answer;
 }

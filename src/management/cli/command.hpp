@@ -59,6 +59,8 @@ void add_chain_run(Commands& commands, CLI::App& chain);       // start, stop
 void add_chain_status(Commands& commands, CLI::App& chain);
 void add_chain_assemble(Commands& commands, CLI::App& chain);  // assemble, invite, join
 void add_node_run(Commands& commands, CLI::App& node);
+void add_service_run(Commands& commands);  // rpc run, gateway run
+void add_site(Commands& commands);
 void add_node_request(Commands& commands, CLI::App& node);
 void add_node_members(Commands& commands, CLI::App& node);     // add, promote, demote, remove
 void add_proposal(Commands& commands);                         // of a governed group

@@ -14,7 +14,7 @@
 namespace hanse::cli {
 namespace {
 
-constexpr std::string_view kFolders[] = {"DIR", "--dir"};
+constexpr std::string_view kFolders[] = {"DIR", "--dir", "SITE"};
 constexpr std::string_view kCallData = "--data";  // may look like an address
 
 // Copied with blanks around it, or from a file with Windows's line ends. A file that has such a name keeps it. CLI11

@@ -33,6 +33,9 @@ Result<std::vector<node::NodeConfig>> load_configs(const std::string& folder) {
   for (const std::string& one : *folders) {
     auto config = node::load_node_config(one);
     if (!config) return pass(config);
+    if (config->site.has_services())
+      return fail(Code::bad_config, "{} is a Pro site, which is several processes: `hanse chain start {}` runs it", one,
+                  folder);
     config->rpc.javascript_tracers = true;  // its clients are the developer's
     configs.push_back(std::move(*config));
   }
@@ -102,7 +105,7 @@ std::string as_text(const Shown& shown) {
                         checksum_address(Suite::standard, address_of(accounts[i])), to_hex0x(accounts[i].secret));
   text += fmt::format("  mnemonic: {}\n\nchain id {}\n", printable(options.words()), chain_id);
   for (std::size_t i = 0; i < configs.size(); ++i) {
-    text += fmt::format("  node{}  {}", i, client_urls(configs[i]));
+    text += fmt::format("  node{}  {}", i, client_urls(configs[i].rpc));
     if (configs[i].rpc.console_port)
       text += fmt::format("  metrics http://{}/metrics",
                           net::to_text({configs[i].rpc.listen_host, *configs[i].rpc.console_port}));

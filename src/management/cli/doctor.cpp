@@ -13,6 +13,7 @@
 #include "management/cli/name_list.hpp"
 #include "management/cli/node_client.hpp"
 #include "management/cli/node_process.hpp"
+#include "management/cli/site_addresses.hpp"
 #include "node/folder/folder_access.hpp"
 #include "protocol/genesis.hpp"
 
@@ -110,13 +111,15 @@ Result<std::vector<Examined>> examine_folder(const std::string& folder) {
   for (const std::string& one : *folders) {
     const auto pid = running_process(one);
     out.push_back({.name = folder_name(one), .findings = {}, .runs = pid.has_value()});
+    if (folders->size() == 1 && role_of_folder(one) != Role::node) break;
     auto config = node::load_node_config(one);
     if (const auto usable = node::check_folder_access(one); !pid && !usable)
       out.back().findings.push_back({true, "access", usable.error().text, "do so, and start the node as its own user"});
     else if (!config) out.back().findings.push_back({true, "config", config.error().text, "put config.ini right"});
     patients.push_back({config ? std::move(*config) : node::NodeConfig{}, pid, {}});
     if (config && !pid)
-      stopped.push_back(fmt::format("{}:{}", patients.back().config.gateway.listen_host, patients.back().config.gateway.listen_port));
+      for (const net::HostPort& listener : p2p_listeners(patients.back().config))
+        stopped.push_back(net::to_text(listener));
   }
   std::vector<node::NodeConfig> configs;
   std::vector<std::future<void>> examinations;  // a node that hangs costs its own time only
@@ -131,6 +134,7 @@ Result<std::vector<Examined>> examine_folder(const std::string& folder) {
   }
   for (auto& one : examinations) one.get();
   compare_genesis(configs, out);
+  look_at_sites(*folders, out);
   return out;
 }
 
@@ -167,7 +171,7 @@ void add_doctor(Commands& commands) {
                                  if (!examined) return pass(examined);
                                  return report(*examined);
                                });
-  app.add_option("DIR", *folder, "a chain's or a node's folder")->required();
+  app.add_option("DIR", *folder, "the folder of a chain, a node or a service")->required();
 }
 
 }  // namespace hanse::cli

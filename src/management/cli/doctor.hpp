@@ -37,6 +37,7 @@ constexpr std::uint64_t kFreeBytesMin = 1ull << 30, kFreeBytesLow = 5ull << 30;
 // doctor_files.cpp
 void look_at_certificates(const Patient& node, std::chrono::system_clock::time_point now, Findings& out);
 void look_at_keys(const Patient& node, Findings& out);
+void look_at_mode(const std::string& path, Findings& out);
 void look_at_data(const Patient& node, Findings& out);
 // doctor_machine.cpp
 void look_at_clock(const Patient& node, std::chrono::system_clock::time_point now, Findings& out);
@@ -59,6 +60,8 @@ struct Examined {
   std::vector<std::string> notes = {};  // what somebody chose, and who reads this should know; nothing is wrong with it
 };
 Result<std::vector<Examined>> examine_folder(const std::string& folder);
+// doctor_site.cpp: adds what is wrong with the services and links of each folder to its entry in `out`.
+void look_at_sites(const std::vector<std::string>& folders, std::vector<Examined>& out);
 Answer report(const std::vector<Examined>& nodes);
 
 }  // namespace hanse::cli

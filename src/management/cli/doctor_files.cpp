@@ -35,14 +35,6 @@ void look_at_validity(const node::NodeConfig& config, std::int64_t now_s, Findin
       out.push_back({problem->is_over, "certificate", std::move(problem->text), std::move(problem->fix)});
 }
 
-void look_at_mode(const std::string& path, Findings& out) {
-  struct stat status{};
-  if (::stat(path.c_str(), &status) != 0) return;       // whoever reads it says so
-  if ((status.st_mode & 077) == 0) return;
-  out.push_back({false, "key", fmt::format("{} may be read by others (mode {:o})", path, status.st_mode & 0777),
-                 "chmod 600 " + path});
-}
-
 Result<Genesis> load_genesis(const node::NodeConfig& config, const node::GroupFolder& group) {
   auto genesis = Genesis::load(group.genesis_file);
   if (!genesis) return genesis;
@@ -122,6 +114,14 @@ void look_at_store(const std::string& data, const Patient& node, Findings& out) 
 }
 
 }  // namespace
+
+void look_at_mode(const std::string& path, Findings& out) {
+  struct stat status{};
+  if (::stat(path.c_str(), &status) != 0) return;  // whoever reads it says so
+  if ((status.st_mode & 077) == 0) return;
+  out.push_back({false, "key", fmt::format("{} may be read by others (mode {:o})", path, status.st_mode & 0777),
+                 "chmod 600 " + path});
+}
 
 void look_at_certificates(const Patient& node, std::chrono::system_clock::time_point now, Findings& out) {
   const auto& p2p = node.config.gateway;

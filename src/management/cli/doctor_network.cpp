@@ -20,6 +20,7 @@
 #include "management/cli/name_list.hpp"
 #include "management/cli/node_client.hpp"
 #include "management/cli/node_problems.hpp"
+#include "management/cli/site_addresses.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -71,27 +72,10 @@ class Socket {
   std::string problem_;
 };
 
-struct Port {
-  std::string key, host;
-  std::uint16_t number;
-};
-
-std::vector<Port> ports_of(const node::NodeConfig& config) {
-  std::vector<Port> ports{{"[p2p] listen_port", config.gateway.listen_host, config.gateway.listen_port}};
-  const auto add = [&](const char* key, const std::optional<std::uint16_t>& port) {
-    if (port) ports.push_back({fmt::format("[rpc] {}", key), config.rpc.listen_host, *port});
-  };
-  add("native_port", config.rpc.native_port);
-  add("web3_port", config.rpc.web3_port);
-  add("console_port", config.rpc.console_port);
-  std::erase_if(ports, [](const Port& port) { return port.number == 0; });   // any free one
-  return ports;
-}
-
 // What the node itself finds wrong. Its certificates are looked at as files, which may be newer than those that it
 // read.
 void ask_health(const node::NodeConfig& config, Findings& out) {
-  const auto problems = ask_problems(config);
+  const auto problems = ask_problems(config.rpc);
   if (!problems)
     return out.push_back({problems.error().code != Code::not_supported, "health", problems.error().text,
                           problems.error().code == Code::not_supported ? "set it in config.ini and start the node again"
@@ -105,7 +89,7 @@ void ask_health(const node::NodeConfig& config, Findings& out) {
 }  // namespace
 
 void look_at_ports(const Patient& node, Findings& out) {
-  for (const Port& port : ports_of(node.config)) {
+  for (const ListenPort& port : listen_ports(node.config)) {
     Socket socket(node.pid ? net::reachable_host(port.host) : port.host, port.number, !node.pid);
     const std::string problem = node.pid ? socket.connect() : socket.listen();
     if (problem.empty()) continue;

@@ -9,7 +9,7 @@
 #include "computing/precompiled/committee_proposal.hpp"
 #include "crypto/key_file.hpp"
 #include "management/cli/group_client.hpp"
-#include "management/cli/node_start.hpp"
+#include "management/cli/local_node.hpp"
 
 namespace hanse::cli {
 

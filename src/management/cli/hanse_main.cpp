@@ -17,6 +17,8 @@ int main(int argc, char** argv) {
   add_node_run(commands, node);
   add_node_request(commands, node);
   add_node_members(commands, node);
+  add_site(commands);
+  add_service_run(commands);
   add_org(commands);
   add_proposal(commands);
   add_certificate(commands);

@@ -21,9 +21,10 @@ bool LocalGroup::has_sealer(const NodeId& node) const {
 Result<LocalGroup> find_local_group(const std::string& folder, const std::string& id) {
   auto nodes = load_nodes(folder);
   if (!nodes) return pass(nodes);
-  const auto running = std::ranges::find_if(*nodes, [](const LocalNode& node) { return node.pid != 0; });
+  const auto running =
+      std::ranges::find_if(*nodes, [](const LocalNode& node) { return node.pid != 0 && native_url(node.config); });
   const auto url = running == nodes->end() ? std::nullopt : native_url(running->config);
-  if (!url) return fail(Code::unreachable, "no node of {} runs here", folder);
+  if (!url) return fail(Code::unreachable, "no node of {} runs here with a native RPC port or an RPC service", folder);
   LocalGroup group{.id = id.empty() ? running->config.groups.front().id : id, .chain_id = running->config.chain_id};
   auto client = connect_native(*url, group.id);
   if (!client) return pass(client);

@@ -12,22 +12,13 @@
 #include "crypto/pem_file.hpp"
 #include "management/cli/chain_config.hpp"
 #include "management/cli/identity_files.hpp"
+#include "management/cli/site_plans.hpp"
 
 namespace hanse::cli {
 namespace {
 
 namespace fs = std::filesystem;
 using Configs = std::vector<node::NodeConfig>;
-
-std::set<std::uint16_t> ports_of(const Configs& nodes) {
-  std::set<std::uint16_t> taken;
-  for (const node::NodeConfig& node : nodes) {
-    taken.insert(node.gateway.listen_port);
-    for (const auto& port : {node.rpc.native_port, node.rpc.web3_port, node.rpc.console_port})
-      if (port) taken.insert(*port);
-  }
-  return taken;
-}
 
 // The next above `last` that no node of the chain has.
 Result<std::uint16_t> free_port(std::set<std::uint16_t>& taken, std::uint16_t last) {
@@ -37,8 +28,10 @@ Result<std::uint16_t> free_port(std::set<std::uint16_t>& taken, std::uint16_t la
 }
 
 Result<void> choose_ports(const Configs& nodes, node::NodeConfig& own) {
-  std::set<std::uint16_t> taken = ports_of(nodes);
-  const node::NodeConfig& last = nodes.back();
+  std::set<std::uint16_t> taken = ports_beside(nodes.back().folder);
+  node::NodeConfig last = nodes.back();
+  const rpc::RpcConfig clients = client_ports(last);
+  last.rpc.native_port = clients.native_port, last.rpc.web3_port = clients.web3_port;
   const auto p2p = free_port(taken, last.gateway.listen_port);
   if (!p2p) return pass(p2p);
   own.gateway.listen_port = *p2p;
@@ -55,7 +48,7 @@ Result<void> choose_ports(const Configs& nodes, node::NodeConfig& own) {
 std::vector<std::string> peers_for(const Configs& nodes) {
   std::vector<std::string> peers = nodes.front().gateway.peers;
   for (const node::NodeConfig& node : nodes)
-    peers.push_back(net::to_text({net::reachable_host(node.gateway.listen_host), node.gateway.listen_port}));
+    for (const net::HostPort& listener : p2p_listeners(node)) peers.push_back(dial_address(listener));
   std::ranges::sort(peers);
   peers.erase(std::ranges::unique(peers).begin(), peers.end());
   return peers;
@@ -70,6 +63,7 @@ std::string name_beside(const std::string& first, const std::string& own) {
 Result<node::NodeConfig> config_for(const Configs& nodes, const std::string& folder) {
   node::NodeConfig own = nodes.front();
   own.folder = folder;
+  own.site = {};
   own.name = name_beside(own.name, fs::path(folder).filename().string());
   for (node::GroupFolder& group : own.groups)
     group.genesis_file = fmt::format("{}/groups/{}/genesis", folder, group.id);
@@ -124,7 +118,7 @@ Result<void> write_all(FolderWriter& writer, const std::string& chain_folder, co
 
 }  // namespace
 
-Result<std::string> write_new_node(const std::string& chain_folder) {
+Result<std::string> write_new_node(const std::string& chain_folder, SitePlan plan) {
   const auto folders = chain_nodes(chain_folder);
   if (!folders) return pass(folders);
   if (folders->size() >= kNodeCountMax) return fail(Code::bad_config, "{} holds {} nodes already", chain_folder, folders->size());
@@ -134,11 +128,17 @@ Result<std::string> write_new_node(const std::string& chain_folder) {
     if (!config) return pass(config);
     nodes.push_back(std::move(*config));
   }
+  if (!plan.form) plan.form = nodes.front().site.has_services() ? Form::pro : Form::air;
+  if (plan.first_port == 0) plan.first_port = default_site_port(nodes.front());
+  if (const auto good = check_form(plan); !good) return pass(good);
   const fs::path folder = fs::path(folders->front()).parent_path() / node_name(index_of(folders->back()) + 1);
   const auto own = config_for(nodes, folder.string());
   if (!own) return pass(own);
   const auto written = write_folder(folder.string(), true, [&](FolderWriter& writer) {
-    return write_all(writer, chain_folder, nodes.front(), *own);
+    auto air = write_all(writer, chain_folder, nodes.front(), *own);
+    if (!air || writer.error() || plan.form != Form::pro) return air;
+    const auto split = apply_site_change(plan_split(writer.root().string(), plan));
+    return split ? Result<void>() : pass(split);
   });
   return written ? Result<std::string>(folder.string()) : pass(written);
 }

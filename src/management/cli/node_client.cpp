@@ -9,6 +9,10 @@
 #include "access/sdk/client.hpp"
 #include "base/hex.hpp"
 #include "computing/precompiled/members.hpp"
+#include "crypto/key_file.hpp"
+#include "management/cli/node_problems.hpp"
+#include "management/cli/node_process.hpp"
+#include "management/cli/site_addresses.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -17,9 +21,9 @@ using Json = nlohmann::json;
 
 constexpr std::uint32_t kAnswerWithinMs = 2'000;    // a node on this machine that takes longer hangs
 
-std::optional<std::string> url_of(const node::NodeConfig& config, const std::optional<std::uint16_t>& port) {
+std::optional<std::string> url_of(const rpc::RpcConfig& config, const std::optional<std::uint16_t>& port) {
   if (!port) return std::nullopt;
-  return fmt::format("http://{}", net::to_text({net::reachable_host(config.rpc.listen_host), *port}));
+  return fmt::format("http://{}", net::to_text({net::reachable_host(config.listen_host), *port}));
 }
 
 Result<Json> ask(sdk::JsonRpcClient& rpc, std::string_view method, const Json& params) {
@@ -44,13 +48,39 @@ NodeId node_in(const Json& text) {
   return id.value_or(NodeId{});
 }
 
+Result<void> add_block(sdk::JsonRpcClient& rpc, const std::string& group_id, NodeStatus& status) {
+  const auto block = ask(rpc, "getBlockByNumber", Json::array({group_id, "", status.block_number, true, true}));
+  if (!block) return pass(block);
+  status.block_hash = member<std::string>(*block, "hash");
+  status.state_root = member<std::string>(*block, "stateRoot");
+  return {};
+}
+
+std::string role_in_group(sdk::JsonRpcClient& rpc, const std::string& group_id, const std::string& node_id, bool seals,
+                          bool observes) {
+  const std::string suspension = std::string(precompiled::kSuspended) + node_id;
+  if (observes && ask(rpc, "getSystemConfigByKey", Json::array({group_id, "", suspension}))) return "suspended";
+  return seals ? "sealer" : observes ? "observer" : "no member";
+}
+
 }  // namespace
 
-std::optional<std::string> native_url(const node::NodeConfig& config) { return url_of(config, config.rpc.native_port); }
-std::optional<std::string> web3_url(const node::NodeConfig& config) { return url_of(config, config.rpc.web3_port); }
+std::optional<std::string> native_url(const node::NodeConfig& config) {
+  if (config.rpc.native_port) return url_of(config.rpc, config.rpc.native_port);
+  std::optional<std::string> last;
+  for (const site::ServiceConfig& service : services_of(config, Role::rpc)) {
+    if (!service.rpc.native_port || !running_process(service.folder)) continue;
+    if (last && answers(*last, config.groups.front().id)) break;
+    last = url_of(service.rpc, service.rpc.native_port);
+  }
+  return last;
+}
 
-std::string client_urls(const node::NodeConfig& config) {
-  return fmt::format("Web3 {}  FISCO BCOS {}", web3_url(config).value_or("-"), native_url(config).value_or("-"));
+std::optional<std::string> web3_url(const node::NodeConfig& config) { return url_of(config.rpc, config.rpc.web3_port); }
+
+std::string client_urls(const rpc::RpcConfig& config) {
+  return fmt::format("Web3 {}  FISCO BCOS {}", url_of(config, config.web3_port).value_or("-"),
+                     url_of(config, config.native_port).value_or("-"));
 }
 
 bool answers(const std::string& native_url, const std::string& group_id) {
@@ -64,10 +94,7 @@ Result<NodeStatus> ask_status(const std::string& native_url, const std::string& 
   if (!number) return pass(number);
   NodeStatus status;
   status.block_number = number->is_number_integer() ? number->get<BlockNumber>() : 0;
-  const auto block = ask(rpc, "getBlockByNumber", Json::array({group_id, "", status.block_number, true, true}));
-  if (!block) return pass(block);
-  status.block_hash = member<std::string>(*block, "hash");
-  status.state_root = member<std::string>(*block, "stateRoot");
+  if (const auto added = add_block(rpc, group_id, status); !added) return pass(added);
   const auto consensus = ask(rpc, "getConsensusStatus", Json::array({group_id, ""}));
   if (!consensus) return pass(consensus);
   // FISCO BCOS answers this one as text that holds JSON.
@@ -78,14 +105,36 @@ Result<NodeStatus> ask_status(const std::string& native_url, const std::string& 
   if (!observers) return pass(observers);
   const bool seals = fields.is_object() && fields.value("isConsensusNode", false);
   const bool observes = std::ranges::find(*observers, Json(member<std::string>(fields, "nodeID"))) != observers->end();
-  status.role = seals ? "sealer" : observes ? "observer" : "no member";
-  const std::string suspension = std::string(precompiled::kSuspended) + member<std::string>(fields, "nodeID");
-  if (observes && ask(rpc, "getSystemConfigByKey", Json::array({group_id, "", suspension}))) status.role = "suspended";
+  status.role = role_in_group(rpc, group_id, member<std::string>(fields, "nodeID"), seals, observes);
   status.peers = member<std::uint64_t>(fields, "connectedNodeList");
   const auto group = ask(rpc, "getGroupInfo", Json::array({group_id}));
   if (!group) return pass(group);
   status.rules = member<std::string>(*group, "rules");
   if (status.rules.empty()) status.rules = "ethereum";  // an older build knows no others
+  return status;
+}
+
+Result<NodeStatus> ask_own_status(const node::NodeConfig& config, const std::string& native_url,
+                                  const std::string& group_id) {
+  auto status = ask_status(native_url, group_id);
+  const auto is_shared = [](const site::ServiceConfig& service) { return service.nodes.size() > 1; };
+  if (!status || config.rpc.native_port || std::ranges::none_of(services_of(config, Role::rpc), is_shared))
+    return status;
+  const auto group = std::ranges::find(config.groups, group_id, &node::GroupFolder::id);
+  if (group == config.groups.end()) return fail(Code::group_not_found, "it has no part in group {}", group_id);
+  const auto key = load_key_file(group->key_file);
+  if (!key) return pass(key);
+  const auto page = ask_metrics(config.rpc);
+  if (!page) return pass(page);
+  const auto members = ask_members(native_url, group_id);
+  if (!members) return pass(members);
+  sdk::JsonRpcClient rpc(native_url, kAnswerWithinMs);
+  status->block_number = std::min<BlockNumber>(status->block_number, samples_in(*page, "hanse_block_number")[group_id]);
+  status->peers = static_cast<std::size_t>(samples_in(*page, "hanse_peers")[group_id]);
+  status->role = role_in_group(rpc, group_id, to_hex(key->public_key),
+                               std::ranges::count(members->sealers, key->public_key, &Sealer::node) > 0,
+                               std::ranges::count(members->observers, key->public_key) > 0);
+  if (const auto added = add_block(rpc, group_id, *status); !added) return pass(added);
   return status;
 }
 

@@ -31,13 +31,17 @@ struct GroupMembers {
   std::set<NodeId> answering;            // the node that was asked, and those that it is connected to
 };
 
-// "http://host:port"; none: the node serves no such port.
+// "http://host:port"; none: the node serves no such port. A node without a native port of its own is reached through
+// one of its RPC services that runs here, if possible one that answers.
 std::optional<std::string> native_url(const node::NodeConfig& config);
 std::optional<std::string> web3_url(const node::NodeConfig& config);
-std::string client_urls(const node::NodeConfig& config);  // both, for people
+std::string client_urls(const rpc::RpcConfig& config);  // both, for people
 
 bool answers(const std::string& native_url, const std::string& group_id);
 Result<NodeStatus> ask_status(const std::string& native_url, const std::string& group_id);
+// An RPC service with several nodes answers from any of them; this puts in the block, peers and role of that very node.
+Result<NodeStatus> ask_own_status(const node::NodeConfig& config, const std::string& native_url,
+                                  const std::string& group_id);
 Result<GroupMembers> ask_members(const std::string& native_url, const std::string& group_id);
 
 }  // namespace hanse::cli

@@ -11,12 +11,14 @@
 #include "codec/json_writer.hpp"
 #include "management/cli/account_store.hpp"
 #include "management/cli/chain_files.hpp"
+#include "management/cli/chain_options.hpp"
 #include "management/cli/command.hpp"
+#include "management/cli/local_node.hpp"
 #include "management/cli/member_change.hpp"
 #include "management/cli/member_order.hpp"
 #include "management/cli/new_node.hpp"
 #include "management/cli/node_client.hpp"
-#include "management/cli/node_start.hpp"
+#include "management/cli/process_control.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -31,6 +33,7 @@ struct Options {
   std::string accounts = default_account_folder();
   Weight weight = 1;
   bool seals = false, force = false;
+  SitePlan site;
 };
 
 // One group of the chain, and the node that is spoken of, as a member of it.
@@ -66,14 +69,15 @@ Result<NodeId> id_in(const Subject& subject, const std::string& group) {
 }
 
 Result<std::string> url_of_another(const std::vector<LocalNode>& nodes, const Subject& subject) {
-  const LocalNode* found = nullptr;
+  std::optional<std::string> found;
   for (const LocalNode& node : nodes) {
-    const bool is_subject = subject.local && subject.local->folder == node.folder;
-    if (node.pid != 0 && native_url(node.config) && (!is_subject || found == nullptr)) found = &node;
-    if (found == &node && !is_subject) break;
+    auto url = node.pid != 0 ? native_url(node.config) : std::nullopt;
+    if (!url) continue;
+    found = std::move(url);
+    if (!subject.local || site_of(subject.local->folder) != site_of(node.folder)) break;
   }
-  if (found == nullptr) return fail(Code::unreachable, "no node of this chain runs here; start it with `hanse chain start`");
-  return *native_url(found->config);
+  if (!found) return fail(Code::unreachable, "no node of this chain runs here; start it with `hanse chain start`");
+  return *found;
 }
 
 Result<std::vector<Place>> places_of(const Options& options, const std::vector<LocalNode>& nodes, const Subject& subject) {
@@ -106,10 +110,11 @@ Result<void> check_goes_on(const Options& options, const Place& place, const Sea
 }
 
 // Until it has the block that the others had a moment ago, as long as it comes nearer.
-Result<void> wait_in_step(const std::string& own_url, const Place& place, const std::string& name) {
+Result<void> wait_in_step(const node::NodeConfig& config, const Place& place, const std::string& name) {
   BlockNumber reached = -1, head = std::numeric_limits<BlockNumber>::max();
   for (auto deadline = Clock::now() + kNoProgressFor; Clock::now() < deadline; std::this_thread::sleep_for(kLookEvery)) {
-    const auto others = ask_status(place.url, place.group), own = ask_status(own_url, place.group);
+    const auto others = ask_status(place.url, place.group);
+    const auto own = ask_own_status(config, native_url(config).value_or(""), place.group);
     if (!own || !others) continue;
     if (own->block_number >= std::min(head, others->block_number) && own->peers > 0) return {};
     head = others->block_number;
@@ -167,7 +172,7 @@ Result<Changed> change(const Options& options, const std::vector<LocalNode>& nod
   Report report(subject, name_of(step));
   for (const Place& place : *places) {
     if (step == Step::seal && subject.local && !options.force)
-      if (const auto there = wait_in_step(native_url(subject.local->config).value_or(""), place, subject.name); !there) return pass(there);
+      if (const auto there = wait_in_step(subject.local->config, place, subject.name); !there) return pass(there);
     const MemberOrder order{place.url, place.group, place.id, step, options.weight};
     const auto proposal = change_member(order, {options.from, options.accounts, nodes});
     if (!proposal) return pass(proposal);
@@ -184,7 +189,10 @@ Result<Answer> change_named(const Options& options, Step step) {
   auto changed = change(options, *nodes, *subject, step);
   if (!changed) return pass(changed);
   if (!changed->is_decided || step != Step::leave || !subject->local || !options.group.empty()) return changed->answer;
-  const auto stopped = stop_nodes(std::span(&*subject->local, 1));   // clients would read old blocks from it
+  // Clients would read old blocks from it. Its services stay if other nodes stand behind them.
+  Processes leaving = processes_of_site(subject->local->folder);
+  if (std::ranges::count(leaving, Role::node, &LocalProcess::role) > 1) leaving.resize(1);
+  const auto stopped = stop_all(leaving);
   return stopped ? Result<Answer>(changed->answer) : pass(stopped);
 }
 
@@ -192,7 +200,7 @@ Result<Answer> change_named(const Options& options, Step step) {
 Result<Answer> add_node(const Options& options) {
   auto nodes = load_nodes(options.folder);
   if (!nodes) return pass(nodes);
-  const auto folder = write_new_node(options.folder);
+  const auto folder = write_new_node(options.folder, options.site);
   if (!folder) return pass(folder);
   auto node = load_node(*folder);
   if (!node) return pass(node);
@@ -208,12 +216,13 @@ Result<Answer> add_node(const Options& options) {
                                         *folder, options.folder);
     return changed->answer;
   }
-  if (const auto started = start_nodes(std::span(&*node, 1), kStartWithinS); !started) return pass(started);
+  Processes processes = processes_of_site(*folder);
+  if (const auto started = start_all(processes); !started) return pass(started);
   subject.local = *node;
   const auto places = places_of(options, *nodes, subject);
   if (!places) return pass(places);
   for (const Place& place : *places)
-    if (const auto there = wait_in_step(native_url(node->config).value_or(""), place, subject.name); !there) return pass(there);
+    if (const auto there = wait_in_step(node->config, place, subject.name); !there) return pass(there);
   if (!options.seals) return changed->answer;
   const auto sealing = change(options, *nodes, subject, Step::seal);
   return sealing ? Result<Answer>(sealing->answer) : pass(sealing);
@@ -245,6 +254,7 @@ void add_node_members(Commands& commands, CLI::App& node) {
     auto [app, options] = add("add", "make one more node, let it observe the chain's groups, start it and wait until it has the blocks",
                               "hanse node add /tmp/chain --seal", add_node);
     app.add_flag("--seal", options->seals, "let it seal as soon as it has the blocks");
+    add_form_options(app, options->site, "that of the first node");
   }
   {
     auto [app, options] = add_named("promote", "let an observer seal", [](const Options& each) { return change_named(each, Step::seal); });

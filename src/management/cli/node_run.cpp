@@ -4,9 +4,11 @@
 #include <chrono>
 #include <csignal>
 
+#include "access/site/service.hpp"
 #include "management/cli/command.hpp"
 #include "management/cli/node_process.hpp"
 #include "management/cli/sd_notify.hpp"
+#include "management/cli/site_folder.hpp"
 #include "node/folder/folder_access.hpp"
 #include "node/process/node_process.hpp"
 
@@ -20,35 +22,60 @@ void tell(std::string_view state) {
   if (const auto told = sd_notify(state); !told) fmt::print(stderr, "{}\n", told.error().text);
 }
 
-// Runs until a signal ends it (true), or until a store can only go on when the node begins again (false).
-Result<bool> run_once(const node::NodeConfig& config, const StopSignals& stop, NodeLock& lock) {
-  const auto process = node::NodeProcess::start(config);
-  if (!process) return pass(process);
+// Serves until a signal ends it (true), or until `goes_on`, which is asked from time to time, says no (false).
+Result<bool> serve_until_stopped(const StopSignals& stop, NodeLock& lock, const std::function<void()>& reload,
+                                 const std::function<bool()>& goes_on) {
   if (const auto told = lock.tell_serving(); !told) return pass(told);
   tell("READY=1");
-  while (!(*process)->must_begin_again()) {
+  while (goes_on()) {
     const auto signal = stop.wait_for(kLookEvery);
-    (*process)->answer_copy_requests();
-    if (signal == SIGHUP) (*process)->reload();
+    if (signal == SIGHUP) reload();
     else if (signal) return tell("STOPPING=1"), true;
   }
   return false;
 }
 
-Result<Answer> node_run(const std::string& folder) {
-  auto config = node::load_node_config(folder);
+// A node begins again (false) when a store can go on in no other way.
+Result<bool> run_once(const node::NodeConfig& config, const StopSignals& stop, NodeLock& lock) {
+  const auto process = node::NodeProcess::start(config);
+  if (!process) return pass(process);
+  const auto goes_on = [&] {
+    (*process)->answer_copy_requests();
+    return !(*process)->must_begin_again();
+  };
+  return serve_until_stopped(stop, lock, [&] { (*process)->reload(); }, goes_on);
+}
+
+Result<bool> run_once(const site::ServiceConfig& config, const StopSignals& stop, NodeLock& lock) {
+  const auto service = site::Service::start(config);
+  if (!service) return pass(service);
+  return serve_until_stopped(stop, lock, [&] { (*service)->reload(); }, [] { return true; });
+}
+
+template <class Config>
+Result<Answer> run_folder(const Result<Config>& config, const std::string& folder) {
   if (!config) return std::unexpected(node::explain(config.error(), folder));
+  const StopSignals stop(true);  // first: whoever sees the lock may send SIGHUP
   auto lock = NodeLock::take(config->folder);
   if (!lock) return std::unexpected(node::explain(lock.error(), folder));
   allow_open_files();
-  std::signal(SIGPIPE, SIG_IGN);                 // a peer that went away is an error of one write, not the end
-  const StopSignals stop(true);
+  std::signal(SIGPIPE, SIG_IGN);  // a peer that went away is an error of one write, not the end
   for (;;) {
     const auto ended = run_once(*config, stop, *lock);
     if (!ended) return std::unexpected(node::explain(ended.error(), folder));
     if (*ended) break;
   }
   return Answer{};
+}
+
+Result<Answer> node_run(const std::string& folder) { return run_folder(node::load_node_config(folder), folder); }
+
+Result<Answer> service_run(const std::string& folder, Role role) {
+  const auto config = node::load_service_config(folder);
+  if (config ? config->role != role : node::load_node_config(folder).has_value())
+    return fail(Code::bad_config, "the process of {0} has the role {1}, not {2}: `hanse {1} run` starts it", folder,
+                site::name_of(config ? config->role : Role::node), site::name_of(role));
+  return run_folder(config, folder);
 }
 
 }  // namespace
@@ -60,6 +87,21 @@ void add_node_run(Commands& commands, CLI::App& node) {
                                "authorities, revocation lists, [p2p] allow and deny again and reopens the log",
                                "hanse node run --dir /tmp/chain/node0", [folder](Format) { return node_run(*folder); });
   app.add_option("--dir", *folder, "the node's folder, which holds config.ini")->required();
+}
+
+void add_service_run(Commands& commands) {
+  const auto folder = std::make_shared<std::string>();
+  for (const Role role : {Role::rpc, Role::gateway}) {
+    const std::string name(site::name_of(role));
+    CLI::App& noun = commands.noun(name, role == Role::rpc ? "the service of a site that clients call"
+                                                           : "the service of a site that speaks with other members");
+    CLI::App& app = commands.add(noun, "run",
+                                 "run the service in the foreground until SIGINT or SIGTERM; SIGHUP reads its "
+                                 "certificates again and reopens the log",
+                                 fmt::format("hanse {0} run --dir /tmp/chain/node0/{0}0", name),
+                                 [folder, role](Format) { return service_run(*folder, role); });
+    app.add_option("--dir", *folder, "the service's folder, which holds config.ini")->required();
+  }
 }
 
 }  // namespace hanse::cli

@@ -2,10 +2,13 @@
 // Copyright the Hanse authors
 #include <unistd.h>
 
+#include <filesystem>
 #include <fstream>
+#include <set>
 #include <sstream>
 
 #include "management/cli/bench_load.hpp"
+#include "management/cli/site_folder.hpp"
 
 namespace hanse::cli {
 
@@ -21,6 +24,21 @@ Result<double> process_cpu_us(int pid) {
   double user = 0, system = 0;
   if (!(fields >> user >> system)) return fail(Code::bad_encoding, "/proc/{}/stat is not as proc(5) says", pid);
   return (user + system) * 1e6 / static_cast<double>(sysconf(_SC_CLK_TCK));
+}
+
+// A process keeps node.pid open, which tells its folder.
+std::vector<int> with_services(const std::vector<int>& pids) {
+  std::set<int> all(pids.begin(), pids.end());
+  std::error_code ignored;
+  for (const int pid : pids)
+    for (const auto& entry : std::filesystem::directory_iterator(fmt::format("/proc/{}/fd", pid), ignored)) {
+      const std::filesystem::path file = std::filesystem::read_symlink(entry.path(), ignored);
+      const std::string folder = file.parent_path().string();
+      if (file.filename() != "node.pid" || role_of_folder(folder) != Role::node) continue;
+      for (const LocalProcess& service : services_in(site_of(folder)))
+        if (service.pid != 0) all.insert(service.pid);
+    }
+  return {all.begin(), all.end()};
 }
 
 }  // namespace hanse::cli

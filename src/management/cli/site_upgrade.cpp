@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/cli/site_upgrade.hpp"
+
+#include <thread>
+
+#include "base/text_encoding.hpp"
+#include "management/cli/name_list.hpp"
+#include "management/cli/site_health.hpp"
+
+namespace hanse::cli {
+namespace {
+
+std::string labels_of(std::span<const LocalProcess> processes) {
+  std::vector<std::string> labels(processes.size());
+  std::ranges::transform(processes, labels.begin(), label_of);
+  return labels.empty() ? "none" : some_of(labels);
+}
+
+Result<Processes> choose_for_upgrade(const Processes& all, const std::vector<std::string>& names) {
+  Processes chosen;
+  std::vector<std::string> unknown = names;
+  for (const LocalProcess& process : all) {
+    const auto is_its = [&](const std::string& name) { return name == process.name || name == label_of(process); };
+    if (names.empty() ? process.pid == 0 : std::ranges::none_of(names, is_its)) continue;
+    std::erase_if(unknown, is_its);
+    if (const auto ours = check_restartable(process); !ours) return pass(ours);
+    if (const auto config = load_process_config(process); !config) return pass(config);
+    chosen.push_back(process);
+  }
+  if (!unknown.empty())
+    return fail(Code::not_found, "there is no process \"{}\", but {}", unknown.front(), labels_of(all));
+  if (chosen.empty()) return fail(Code::not_found, "no process runs; `hanse chain start` starts them");
+  return chosen;
+}
+
+Result<void> wait_until_ready(const Processes& processes, unsigned within_s) {
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(within_s);
+  for (const LocalProcess& process : processes)
+    for (auto ready = check_ready(process); !ready; ready = check_ready(process)) {
+      if (std::chrono::steady_clock::now() > deadline)
+        return fail(Code::timeout, "{} is not ready after {} s: {}", label_of(process), within_s, ready.error().text);
+      std::this_thread::sleep_for(std::chrono::milliseconds(50));
+    }
+  return {};
+}
+
+}  // namespace
+
+Result<Answer> site_upgrade(const std::string& folder, const std::vector<std::string>& names,
+                            const StartOptions& options) {
+  const auto all = sites_in(folder);
+  if (!all) return pass(all);
+  auto chosen = choose_for_upgrade(*all, names);
+  if (!chosen) return pass(chosen);
+  if (!options.program.empty())
+    if (const auto fit = check_program(options.program); !fit)
+      return fail(fit.error().code, "nothing was restarted: {}", fit.error().text);
+  Processes ready = *all;
+  std::erase_if(ready, [](const LocalProcess& process) { return !check_ready(process); });
+  for (std::size_t i = 0; i < chosen->size(); ++i) {
+    LocalProcess& process = (*chosen)[i];
+    auto done = restart_process(process, options);
+    if (done) done = wait_until_ready(ready, options.within_s);
+    if (done) continue;
+    return fail(done.error().code,
+                "{}\nThe upgrade stopped at {}, which {}. Upgraded before it: {}. Not touched: {}.\n"
+                "To go back: hanse site upgrade {} {} --program OLD_PROGRAM",
+                trimmed(done.error().text), label_of(process), process.pid == 0 ? "does not run" : "runs",
+                labels_of(std::span(*chosen).first(i)), labels_of(std::span(*chosen).subspan(i + 1)), folder,
+                label_of(process));
+  }
+  Answer answer;
+  JsonWriter json;
+  json.begin_object().key("processes").begin_array();
+  for (const ProcessHealth& one : health_of(*chosen)) {
+    write_health(json, one);
+    answer.text += health_line(one);
+  }
+  answer.json = json.end_array().end_object().take();
+  return answer;
+}
+
+}  // namespace hanse::cli
