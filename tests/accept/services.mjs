@@ -7,7 +7,7 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accept, accounts, assert, freePorts, hanse, now, option, rpc, sleep, until } from './chain.mjs';
+import { accept, accounts, assert, ethers, freePorts, hanse, now, option, rpc, sleep, transfer, until } from './chain.mjs';
 import { generator } from './history/faults.mjs';
 import { RoamingClient, Session, urlOf } from './site/clients.mjs';
 import { allReady, faults, page, pidOf } from './site/faults.mjs';
@@ -22,8 +22,12 @@ function child(...args) {
   endings.push(() => started.kill('SIGKILL'));
   return started;
 }
-function roaming(urls, account) {
-  const client = new RoamingClient(urls, accounts[account]);
+// With an account of its own, funded by a test account before any load uses that one.
+async function roaming(urls, funder) {
+  const account = ethers.Wallet.createRandom();
+  await rpc(urls[0], 'eth_sendRawTransaction', await transfer(accounts[funder], 0, account.address, 10n ** 9n));
+  for (const url of urls) await until('a client has funds', 60_000, async () => Number(await rpc(url, 'eth_getBalance', account.address, 'latest')));
+  const client = new RoamingClient(urls, account);
   endings.push(() => { client.over = true; });
   return client;
 }
@@ -40,9 +44,9 @@ async function settle(chain, clients) {
 async function turns(chain) {
   await begin(chain);
   const site = siteOf(chain, 0), { node, ...services } = site, rate = option('rate', 1000);
+  const homes = [site.rpc0, site.rpc1].map(one => [urlOf(one), chain.web3(1)]), clients = await Promise.all(homes.map((urls, i) => roaming([...urls], 5 + i)));
   const load = child('bench', 'transfer', '--rpc', `${chain.web3(2)},${chain.web3(3)}`, '--rate', String(rate), '--txs', String(120 * rate));
-  await until('the load has begun', 120_000, async () => Number(await rpc(chain.web3(2), 'eth_blockNumber')) > 50);
-  const homes = [site.rpc0, site.rpc1].map(one => [urlOf(one), chain.web3(1)]), clients = homes.map((urls, i) => roaming([...urls], 5 + i));
+  await until('the load has begun', 120_000, async () => (await rpc(chain.native(2), 'getTotalTransactionCount', 'group0', '')).transactionCount > rate + clients[0].count + clients[1].count);
   const commits = await Session.open(chain.web3(2)), rows = [];
   const measure = async (what, happen) => {
     clients.forEach((client, i) => Object.assign(client, { urls: [...homes[i]], longestAnswer: 0, longestReceipt: 0 }));
@@ -67,6 +71,7 @@ async function turns(chain) {
   await measure('the site upgraded', () => chain.jsonLater('site', 'upgrade', node.folder));
   assert(Object.values(site).every(one => !before.includes(pidOf(one))), 'a process was not upgraded');
   await commits.end();
+  assert(load.exitCode === null, 'the load ended before the faults did');
   load.kill();
   await settle(chain, clients);
   await until('three gateways share three peers', 30_000, () => chain.services(0).every(one => one.role === 'rpc' || one.peers > 0));
@@ -77,7 +82,7 @@ async function turns(chain) {
 
 async function sessions(chain) {
   await begin(chain);
-  const { node, rpc0, rpc1 } = siteOf(chain, 0), url = urlOf(rpc0), client = roaming([chain.web3(1)], 5);
+  const { node, rpc0, rpc1 } = siteOf(chain, 0), url = urlOf(rpc0), client = await roaming([chain.web3(1)], 5);
   const session = await Session.open(url, true), filter = await rpc(url, 'eth_newBlockFilter');
   const subscribers = [['open'], ['closed', '--key', 'test1', '--owner', 'test0']].map(args => child('amop', 'subscribe', ...args, '--rpc', chain.native(0), '--answer', 'here'));
   const reached = async (from, ...more) => {
@@ -116,7 +121,7 @@ async function nodes(chain) {
   chain.start();
   const processes = chain.processes(first.folder);
   await allReady(processes);
-  const client = roaming([chain.web3(2)], 5), session = await Session.open(chain.web3(0), true);
+  const client = await roaming([chain.web3(2)], 5), session = await Session.open(chain.web3(0), true);
   child('amop', 'subscribe', 'open', '--rpc', chain.native(0), '--answer', 'here');
   let shown = 0, reads = 0;
   for (const node of [first, second]) {
@@ -171,7 +176,7 @@ async function mistakes(chain) {
 async function mixed(chain) {
   await begin(chain);
   const air = [0, 1].map(i => ({ folder: join(chain.dir, `node${i}`) })), txs = option('txs', 100_000), random = generator(option('seed', 1));
-  const client = roaming([chain.web3(0)], 5);
+  const client = await roaming([chain.web3(0)], 5);
   for (const i of [2, 3]) await chain.jsonLater('site', 'split', join(chain.dir, `node${i}`), ...await morePorts());
   const [struck, entry] = [2, 3].map(i => siteOf(chain, i)), targets = [air[1], ...Object.values(struck), entry.gateway0, entry.gateway1, entry.rpc0];
   await allReady(Object.values(entry));

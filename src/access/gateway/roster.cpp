@@ -423,7 +423,7 @@ void Roster::refresh() {
     for (const ProvedGroup& proved : admitted.session->groups())
       if (local_.groups[proved.group_index].is_member(proved.node_id)) fresh[proved.group_index][proved.node_id] = admitted.session;
   }
-  session_count_ = admitted_.size();
+  if (session_count_.exchange(admitted_.size()) != admitted_.size()) metrics_.publish(stats());
   std::vector<Table> before = fresh;
   Processes processes_before = processes;
   {

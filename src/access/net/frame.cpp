@@ -130,7 +130,8 @@ Result<void> FrameReader::put(BytesView bytes, std::vector<Frame>& frames) {
     } else {
       grow_body();
       const BytesView part = take(frame_.body.size() - body_count_);
-      std::ranges::copy(part, frame_.body.begin() + static_cast<std::ptrdiff_t>(body_count_));
+      std::copy(part.begin(), part.end(),
+                frame_.body.data() + body_count_);  // ranges::copy of gcc 12 goes byte by byte
       body_count_ += part.size();
     }
     if (auto finished = finish_if_whole(frames); !finished) return finished;

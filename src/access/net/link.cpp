@@ -3,6 +3,7 @@
 #include "access/net/link.hpp"
 
 #include <boost/asio/write.hpp>
+#include <future>
 
 #include "access/net/address.hpp"
 #include "access/net/connect.hpp"
@@ -336,9 +337,12 @@ struct LinkListener::Parts : std::enable_shared_from_this<Parts> {
 
   void accept() {
     IoLoop& loop = io.next();
-    acceptor.async_accept(loop.context().io, [self = shared_from_this(), &loop](ErrorCode error, Tcp::socket socket) {
+    acceptor->async_accept(loop.context().io, [self = shared_from_this(), &loop](ErrorCode error, Tcp::socket socket) {
       if (self->stopping) return;
-      if (error) return self->io.at(0).after(kTick, [self] { if (!self->stopping) self->accept(); });
+      if (error)
+        return self->io.at(0).after(kTick, [self] {
+          if (!self->stopping) self->accept();
+        });
       if (self->stranger_count < kStrangersMax)
         if (auto ticket = self->origins.take(socket)) self->open(loop, std::move(socket), std::move(ticket));
       self->accept();
@@ -368,7 +372,7 @@ struct LinkListener::Parts : std::enable_shared_from_this<Parts> {
   IoPool& io;
   LinkConfig config;  // of loop 0
   std::function<void(Result<std::shared_ptr<Link>>)> on_link;
-  Tcp::acceptor acceptor;   // lives on loop 0
+  std::optional<Tcp::acceptor> acceptor;  // lives on loop 0
   std::uint16_t port = 0;
   std::atomic<bool> stopping = false;
   std::atomic<std::size_t> stranger_count = 0;
@@ -382,17 +386,19 @@ Result<std::unique_ptr<LinkListener>> LinkListener::start(IoPool& io, const std:
   if (!acceptor) return pass(acceptor);
   auto parts = std::make_shared<Parts>(io, std::move(config), std::move(on_link), std::move(*acceptor));
   ErrorCode ignored;
-  parts->port = parts->acceptor.local_endpoint(ignored).port();
+  parts->port = parts->acceptor->local_endpoint(ignored).port();
   io.at(0).post([parts] { parts->accept(); });
   return std::unique_ptr<LinkListener>(new LinkListener(std::move(parts)));
 }
 
 LinkListener::~LinkListener() {
   parts_->stopping = true;
-  parts_->io.at(0).post([parts = parts_] {
-    ErrorCode ignored;
-    parts->acceptor.close(ignored);
+  const auto closed = std::make_shared<std::promise<void>>();  // shared with the loop
+  parts_->io.at(0).post([parts = parts_, closed] {
+    parts->acceptor.reset();
+    closed->set_value();
   });
+  closed->get_future().wait();  // a handshake on another loop may keep the parts until the acceptor's loop has gone
 }
 
 void LinkListener::set_tls(std::shared_ptr<const TlsContext> tls) {

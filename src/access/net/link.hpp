@@ -148,7 +148,8 @@ class LinkListener {
   static Result<std::unique_ptr<LinkListener>> start(IoPool& io, const std::string& host, std::uint16_t port,
                                                      LinkConfig config,
                                                      std::function<void(Result<std::shared_ptr<Link>>)> on_link);
-  ~LinkListener();   // not from a thread of the pool; on_link may still be called for handshakes under way
+  ~LinkListener();  // while the pool runs, and not from a thread of it; on_link may still be called for handshakes
+                    // under way
   void set_tls(std::shared_ptr<const TlsContext> tls);  // of links that are accepted from here on; any thread
   std::uint16_t port() const;
 

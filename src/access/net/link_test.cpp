@@ -247,7 +247,7 @@ TEST(Link, APeerKeepsAStrangersPlaceUntilItIsLetIn) {
   Linked linked;
   std::mutex mutex;
   std::vector<std::shared_ptr<Link>> accepted, dialled;   // whose TLS is complete, and who say nothing
-  const auto listener = LinkListener::start(linked.io, "127.0.0.1", 0, linked.server_config, [&](auto link) {
+  auto listener = LinkListener::start(linked.io, "127.0.0.1", 0, linked.server_config, [&](auto link) {
     const std::lock_guard lock(mutex);
     if (link) accepted.push_back(std::move(*link));
   });
@@ -271,6 +271,8 @@ TEST(Link, APeerKeepsAStrangersPlaceUntilItIsLetIn) {
   first->loop().post([&] { first->set_body_bytes_max(SIZE_MAX), let_in.set_value(); });
   let_in.get_future().wait();
   EXPECT_TRUE(is_taken());
+  listener->reset();
+  linked.listener.reset();
   linked.io.stop();
 }
 

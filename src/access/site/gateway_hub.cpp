@@ -7,7 +7,8 @@
 namespace hanse::site {
 namespace {
 
-constexpr std::size_t kPeersMax = 4'096;    // that gateways can make the node remember, in each group
+constexpr std::size_t kPeersMax = 4'096;  // that gateways can make the node remember, in each group
+constexpr std::size_t kParkedBytesMax = 32u << 20;
 constexpr TimeMs kHandoverMs = 500;         // for which only the chosen gateway dials
 constexpr TimeMs kSettleMs = 1'000;         // after a gateway or peer came, before the next handover
 constexpr TimeMs kGoneAfterMs = 300;        // AMOP keeps a process's topics while another gateway takes over
@@ -72,6 +73,7 @@ GatewayHub::GatewayHub(gateway::GatewayConfig config, std::shared_ptr<const net:
 
 // The assignment comes last: the gateway starts with it.
 std::unique_ptr<Endpoint> GatewayHub::join(std::shared_ptr<port::Channel> channel) {
+  drop_parked_of_the_gone();
   tell_members();
   for (const Members& members : members_) ToGatewayWire::notify(*channel, members);
   const std::lock_guard lock(mutex_);
@@ -111,12 +113,28 @@ void GatewayHub::set_process(GatewayId id, const Hash& process, bool is_connecte
   if (is_connected && process_routes_.size() + announce_at_ms_.size() >= 2 * kPeersMax) return;
   std::unique_lock lock(mutex_);
   const Change change = process_routes_.set(process, id, is_connected);
+  if (change == Change::came) unpark(process, gateways_.at(id).channel.get());
   lock.unlock();
   if (change == Change::none) return;
   announce_at_ms_[process] = now_ms_ + (change == Change::gone ? kGoneAfterMs : kAnnounceAgainMs);
   if (change == Change::gone) return;
   processes_.on_process(process, true);
   if (!handover_) next_handover_ms_ = now_ms_ + kSettleMs;
+}
+
+void GatewayHub::unpark(const Hash& process, port::Channel* to) {
+  const auto parked = parked_.extract(process);
+  if (!parked) return;
+  for (const port::SharedBytes& message : parked.mapped()) {
+    parked_bytes_ -= message->size();
+    if (to) ToGatewayWire::notify(*to, ProcessMessage{process, *message});
+  }
+}
+
+void GatewayHub::drop_parked_of_the_gone() {
+  const std::lock_guard lock(mutex_);
+  for (auto at = parked_.begin(); at != parked_.end();)
+    if (const Hash process = at++->first; !announce_at_ms_.contains(process)) unpark(process, nullptr);
 }
 
 void GatewayHub::tick() {
@@ -127,6 +145,7 @@ void GatewayHub::tick() {
     if (is_due) processes_.on_process(entry.first, process_routes_.carrier_of(entry.first).has_value());
     return is_due;
   });
+  drop_parked_of_the_gone();
   if (now_ms_ < next_handover_ms_) return;
   next_handover_ms_ = now_ms_ + kHandoverMs;
   if (std::exchange(handover_, std::nullopt)) tell_held_elsewhere();
@@ -201,7 +220,11 @@ void GatewayHub::broadcast(const std::string& group_id, port::SharedBytes messag
 void GatewayHub::send_to_process(const Hash& process, port::SharedBytes message) {
   std::unique_lock lock(mutex_);
   const auto carrier = process_routes_.carrier_of(process);
-  if (!carrier) return;
+  if (!carrier) {
+    if (parked_bytes_ + message->size() > kParkedBytesMax) return;
+    parked_bytes_ += message->size();
+    return parked_[process].push_back(std::move(message));
+  }
   const auto channel = gateways_.at(*carrier).channel;
   lock.unlock();
   ToGatewayWire::notify(*channel, ProcessMessage{process, *message});

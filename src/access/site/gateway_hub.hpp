@@ -58,6 +58,8 @@ class GatewayHub final : public gateway::PeerNetwork {
   void tell_members();
   void tell_held_elsewhere();
   void hand_over_one();
+  void drop_parked_of_the_gone();
+  void unpark(const Hash& process, port::Channel* to);  // under the lock; null: they are dropped
 
   std::size_t index_of(const std::string& group_id) const;
   void assign(port::Channel& channel) const;  // under the lock
@@ -81,6 +83,8 @@ class GatewayHub final : public gateway::PeerNetwork {
   std::map<GatewayId, Gateway> gateways_;
   std::vector<Routes<NodeId>> peer_routes_;  // by group
   Routes<Hash> process_routes_;
+  std::map<Hash, std::vector<port::SharedBytes>> parked_;  // AMOP for processes that another gateway is taking over
+  std::size_t parked_bytes_ = 0;
 };
 
 }  // namespace hanse::site

@@ -27,11 +27,12 @@ struct TestGateway {
   void handle(const HeldElsewhere& held) { held_elsewhere = held.processes; }
   void handle(const Release& release) { released.push_back(release.process.bytes[0]); }
   void handle(const Members& told) { members = told.nodes; }
+  void handle(const ProcessMessage& message) { amop_to.push_back(message.process.bytes[0]); }
   void handle(const auto&) {}
 
   std::vector<std::size_t> receivers;  // of each frame
   std::vector<Hash> held_elsewhere;
-  std::vector<int> released;
+  std::vector<int> released, amop_to;
   std::optional<std::vector<NodeId>> members;
   port::TestLink link;
   std::unique_ptr<Endpoint> end;
@@ -76,10 +77,13 @@ TEST_F(TwoGateways, ThePeersOfOneThatIsLostAreFreeForTheOtherAndKeepTheirTopics)
   EXPECT_EQ(second.heard().held_elsewhere.size(), 2u);
   first.end.reset();
   EXPECT_TRUE(second.heard().held_elsewhere.empty());
+  for (const Hash& to : {Hash{{1}}, Hash{{2}}}) hub.send_to_process(to, std::make_shared<const Bytes>());
   second.hold(1);
   pass(2'000);
   EXPECT_EQ(events, "+1 +2 -1 -2 +1 ");
   EXPECT_EQ(processes_gone, 1) << "only the one that nobody took over";
+  second.hold(2);
+  EXPECT_EQ(second.amop_to, std::vector{1}) << "what was sent in the gap arrives, unless the peer was given up";
 }
 
 TEST_F(TwoGateways, ShareThePeers) {

@@ -18,6 +18,7 @@ NodeDialer::NodeDialer(net::HostPort node, std::size_t thread_count, LinkSide si
       on_ended_(std::move(on_ended)),
       config_(side_.config) {
   link_up_metric(side_.metrics, address_);
+  publish_expiry(*config_.tls, side_.metrics);
 }
 
 void NodeDialer::stop() {
@@ -35,6 +36,7 @@ void NodeDialer::start() {
 }
 
 void NodeDialer::set_tls(std::shared_ptr<const net::TlsContext> tls) {
+  publish_expiry(*tls, side_.metrics);
   post([this, tls = std::move(tls)] { config_.tls = tls; });
 }
 

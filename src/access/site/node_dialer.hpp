@@ -28,7 +28,7 @@ class NodeDialer {
 
   // Any thread. A link is ready when the service has all that it needs from the node.
   void set_ready();
-  std::optional<std::string> trouble() const;  // none: it is ready
+  std::optional<std::string> trouble() const;  // none: it is ready. The commands look for "host:port:" in it
   void wait_for_first_attempt(std::chrono::steady_clock::time_point until) const;
 
  private:

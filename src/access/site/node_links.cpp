@@ -51,7 +51,7 @@ std::vector<port::Problem> NodeLinks::problems(port::Severity severity) const {
   for (const auto& dialer : dialers_)
     if (auto trouble = dialer->trouble())
       found.push_back({port::ProblemKind::site_link, severity, std::move(*trouble),
-                       "start that node; if it runs, compare [site] in its config.ini with this service's"});
+                       "start that node if it does not run; else compare [site] and the certificates of both"});
   return found;
 }
 

@@ -50,9 +50,8 @@ void RemoteBroker::node_down(std::size_t node) {
 
 void RemoteBroker::choose_router() {
   if (linked_.empty()) return router_.channel.reset();
+  if (std::ranges::any_of(linked_, [this](const auto& one) { return one.second.channel == router_.channel; })) return;
   const Router& next = linked_.begin()->second;
-  if (next.channel == router_.channel) return;
-  for (const auto& entry : sessions_) notify(Leave{entry.first});
   const bool proofs_hold =
       next.identity.process == router_.identity.process && next.identity.instance == router_.identity.instance;
   router_ = next;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// AMOP for the clients of an RPC service. The router is that of a node, the first of the service's list that is linked:
+// AMOP for the clients of an RPC service. The router is that of one node, for as long as that one is linked:
 // other organisations then see one process with one set of topics, as with an Air node, and private topics pass no
 // third router. Topics and the proofs of keys are kept here too and given to each router that takes over, so a client
 // need not notice. A proof holds only for the node that it was made for: at another one its client must connect again.

@@ -20,6 +20,7 @@ Result<std::unique_ptr<ServiceListener>> ServiceListener::start(const std::strin
                                            });
   if (!listener) return pass(listener);
   made->listener_ = std::move(*listener);
+  publish_expiry(*made->side_.config.tls, made->side_.metrics);
   return made;
 }
 
@@ -55,6 +56,7 @@ void ServiceListener::log_refusal(const std::string& text) {
 }
 
 void ServiceListener::set_tls(const std::shared_ptr<const net::TlsContext>& tls) {
+  publish_expiry(*tls, side_.metrics);
   listener_->set_tls(tls);
   const std::lock_guard lock(mutex_);
   for (const auto& link : links_)

@@ -8,8 +8,9 @@ namespace hanse::site {
 namespace {
 
 // What may wait for a reader that is behind. Long frames are dropped first, then short ones. Frames that must arrive
-// have the rest, and end the link when even that is full.
-constexpr std::size_t kLongQueueBytes = 64u << 20;
+// have the rest, and end the link when even that is full. AMOP gives way to consensus on the link of a gateway, and
+// may have all that its router lets clients leave unread on that of an RPC service.
+constexpr std::size_t kLongQueueBytes = 128u << 20, kAmopToGatewayBytes = 64u << 20;
 constexpr std::size_t kShortQueueBytes = kLongQueueBytes + port::kBodyBytesMax + (16u << 20);
 constexpr std::size_t kQueueBytesMax = kShortQueueBytes + (16u << 20);
 constexpr std::uint32_t kKeepAliveMs = 150;
@@ -66,8 +67,11 @@ class SiteLink : public std::enable_shared_from_this<SiteLink> {
   // Any thread, under the channel's lock.
   bool write(BytesView head, port::SharedBytes body, port::Delivery delivery) {
     const std::size_t bytes = head.size() + body->size(), queued = link_->queued_bytes();
-    const bool is_long = delivery.is_ordered || body->size() > net::kShortBytesMax;
-    if (delivery.may_drop && queued > (is_long ? kLongQueueBytes : kShortQueueBytes)) {
+    const std::size_t bound = delivery.is_ordered
+                                  ? (side_.peer_role == Role::rpc ? kLongQueueBytes : kAmopToGatewayBytes)
+                              : body->size() > net::kShortBytesMax ? kLongQueueBytes
+                                                                   : kShortQueueBytes;
+    if (delivery.may_drop && queued > bound) {
       if (meters_) meters_->drops.add();
       return false;
     }
@@ -151,6 +155,16 @@ Result<net::LinkConfig> link_config(const LinkSettings& settings, Role own, Role
       .keepalive_ms = kKeepAliveMs,
       .silence_ms_max = has_others ? settings.silence_ms : std::max(settings.silence_ms, kPatientSilenceMs),
       .compresses = false};
+}
+
+void publish_expiry(const net::TlsContext& tls, Registry& metrics) {
+  const auto all = x509::parse_certificates(tls.files().certificate.text + "\n" + tls.files().authorities.text);
+  if (!all) return;
+  metrics
+      .gauge("hanse_certificate_expiry_timestamp_seconds",
+             "When the first certificate, authority or revocation list expires that TLS rests on.",
+             {{"certificate", "site"}})
+      .set(static_cast<double>(std::ranges::min(*all, {}, &x509::Certificate::valid_until_s).valid_until_s));
 }
 
 Gauge& link_up_metric(Registry& metrics, const std::string& to) {

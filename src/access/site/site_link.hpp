@@ -29,6 +29,8 @@ struct LinkSide {
 // Errors: those of net::TlsContext, and bad_certificate for a certificate of another role than `own`.
 Result<net::LinkConfig> link_config(const LinkSettings& settings, Role own, Role peer);
 
+void publish_expiry(const net::TlsContext& tls,
+                    Registry& metrics);  // of its certificate or authority, whichever is first
 Gauge& link_up_metric(Registry& metrics, const std::string& to);
 
 // On the link's loop. `side` outlives the link. `label` names the peer in metrics. `on_closed` comes once, after the

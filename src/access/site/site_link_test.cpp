@@ -128,7 +128,7 @@ TEST_F(SiteLinks, ThatAreHalfOpenEndWithTheirCalls) {
 }
 
 TEST_F(SiteLinks, HoldABoundedAmountForASlowReaderAndAnswerEveryCall) {
-  static constexpr int kCalls = 12;
+  static constexpr int kCalls = 14;
   ASSERT_EQ(dial(config_of("rpc0", Role::rpc)), "");
   std::promise<std::vector<std::future<Result<port::EncodedReply>>>> asked;
   net::IoLoop& reader = dialer->io()->at(0);
@@ -144,8 +144,8 @@ TEST_F(SiteLinks, HoldABoundedAmountForASlowReaderAndAnswerEveryCall) {
     EXPECT_TRUE(answer || answer.error().code == Code::rate_limited);
     whole += answer.has_value();
   }
-  EXPECT_GE(whole, 4);
-  EXPECT_LE(whole, 6) << "64 MiB, and what the sockets hold";
+  EXPECT_GE(whole, 8);
+  EXPECT_LE(whole, 10) << "128 MiB, and what the sockets hold";
   EXPECT_TRUE(call(port::NodeWire::head_of<port::TraceBlock>()).get()) << "the link stands";
 }
 

@@ -99,6 +99,7 @@ Result<PartsOutcome> run_parts(const BlockContext& context, std::span<const Tran
                                const state::StateReader& parent, std::vector<std::vector<std::uint32_t>> partition,
                                const ForEach& for_each) {
   std::vector<Task> tasks;
+  tasks.reserve(partition.size());
   for (auto& indices : partition) tasks.push_back({.part = {.indices = std::move(indices)}});
   tasks.push_back({.part = {.begins_block = true}});  // on its own, so that a conflict with it repeats one part only
 

@@ -25,11 +25,13 @@ void in_turn(std::size_t count, const std::function<void(std::size_t)>& each) {
 }
 void concurrently(std::size_t count, const std::function<void(std::size_t)>& each) {
   std::vector<std::jthread> threads;
+  threads.reserve(count);
   for (std::size_t i = 0; i < count; ++i) threads.emplace_back([&each, i] { each(i); });
 }
 
 std::vector<const Transaction*> pointers_to(const std::vector<Transaction>& transactions) {
   std::vector<const Transaction*> pointers;
+  pointers.reserve(transactions.size());
   for (const Transaction& tx : transactions) pointers.push_back(&tx);
   return pointers;
 }

@@ -95,7 +95,8 @@ Result<NodeConfig> load_node_config(const std::string& folder) {
   const fs::path path = fs::path(folder) / "config.ini";
   std::error_code ignored;
   if (!fs::exists(path, ignored))
-    return fail(Code::io, "{} does not exist; is {} a node's folder (made by `hanse chain new`)?", path.string(), folder);
+    return fail(Code::io, "{} does not exist; is {} a node's folder (made by `hanse chain new`)?", path.string(),
+                folder);
   auto file = ConfigFile::load(path.string());
   if (!file) return pass(file);
   return read_config(*file, fs::absolute(folder).lexically_normal().string());

@@ -22,9 +22,9 @@ enum class StorageEngine : std::uint8_t { rocksdb, memory };
 
 struct GroupFolder {
   std::string id;
-  std::string genesis_file;      // protocol/genesis.hpp
-  std::string key_file;          // the consensus key, PEM (crypto/key_file.hpp)
-  std::string data_folder;       // of the key-value store; made by the node
+  std::string genesis_file;  // protocol/genesis.hpp
+  std::string key_file;      // the consensus key, PEM (crypto/key_file.hpp)
+  std::string data_folder;   // of the key-value store; made by the node
 };
 
 struct NodeConfig {
@@ -38,7 +38,7 @@ struct NodeConfig {
   StorageEngine storage = StorageEngine::rocksdb;
   BlockNumber history_blocks = 10'000;
   LogConfig log;
-  std::optional<std::size_t> memory_budget_mb;   // none: memory_budget_mb_default()
+  std::optional<std::size_t> memory_budget_mb;  // none: memory_budget_mb_default()
   group::GroupLimits limits;
 };
 

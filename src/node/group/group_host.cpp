@@ -18,12 +18,12 @@ namespace {
 using std::chrono::milliseconds;
 
 constexpr std::size_t kInboxMax = 50'000;
-constexpr std::size_t kPeerBytesMax = 32u << 20;   // then no more are taken; the last messages may go beyond
-constexpr TimeMs kTickMs = 10;              // while something is going on
+constexpr std::size_t kPeerBytesMax = 32u << 20;  // then no more are taken; the last messages may go beyond
+constexpr TimeMs kTickMs = 10;                    // while something is going on
 constexpr TimeMs kIdleTickMs = 100;
-constexpr TimeMs kActiveForMs = 2'000;      // after the last event
-constexpr TimeMs kFreshMs = 5;              // the core's time may be that old when it handles an event
-constexpr TimeMs kExpireMs = 100;           // what is in no hurry is looked after that often
+constexpr TimeMs kActiveForMs = 2'000;  // after the last event
+constexpr TimeMs kFreshMs = 5;          // the core's time may be that old when it handles an event
+constexpr TimeMs kExpireMs = 100;       // what is in no hurry is looked after that often
 constexpr TimeMs kSubmitPatienceMs = 10'000;
 constexpr TimeMs kPatienceMsMax = 600'000;  // of those who wait for receipts and news
 
@@ -37,7 +37,7 @@ bool confirms_rest(const group::PeerMessage& message, const group::GroupStatus& 
 }  // namespace
 
 GroupHost::Impl::Impl(GroupHostConfig given, std::unique_ptr<ledger::Ledger> opened, Runtime& runtime,
-                      Registry& registry, Log log)
+                      Registry& registry, const Log& log)
     : config(std::move(given)),
       name{config.genesis.config.suite, config.genesis.config.chain_id, config.genesis.config.group_id},
       self(config.key.public_key),
@@ -71,7 +71,8 @@ void GroupHost::Impl::start(Network given) {
   inbox.start(runtime, StrandKind::group, [this] { return turn(); });
 }
 
-// What these two bring was paid for: they wait while the group thread is behind, and drop what comes when they are full.
+// What these two bring was paid for: they wait while the group thread is behind, and drop what comes when they are
+// full.
 void GroupHost::Impl::start_incoming() {
   const auto core_is_behind = [this] { return inbox.full() || peer_bytes > kPeerBytesMax; };
   const auto pool_full = [this] { return pool_is_full.load(); };
@@ -99,9 +100,9 @@ void GroupHost::Impl::start_incoming() {
 
 void GroupHost::Impl::stop() {
   incoming.reset();
-  if (admission) admission->stop();          // the group thread still gives it work
+  if (admission) admission->stop();  // the group thread still gives it work
   inbox.stop();
-  if (writer) {                              // the first time, if it ever ran
+  if (writer) {  // the first time, if it ever ran
     core->stop(effects);
     carry_out();
   }
@@ -121,7 +122,7 @@ milliseconds GroupHost::Impl::turn() {
     carry_out();
     stepped = true;
   }
-  peer_bytes = 0;                            // before: what comes in between counts once more
+  peer_bytes = 0;  // before: what comes in between counts once more
   inbox.take_all(inputs);
   for (Input& input : inputs) std::visit([this](auto& one) { take(one); }, input);
   stepped |= !inputs.empty();
@@ -161,7 +162,8 @@ void GroupHost::Impl::take(group::Event& event) {
 }
 
 void GroupHost::Impl::take(Durable& durable) {
-  if (durable.ticket != 0) held.durable_up_to(durable.ticket, [this](Outgoing outgoing) { leave(std::move(outgoing)); });
+  if (durable.ticket != 0)
+    held.durable_up_to(durable.ticket, [this](Outgoing outgoing) { leave(std::move(outgoing)); });
   while (!appending.empty() && appending.begin()->first <= durable.appended) {
     const ExecutedPtr block = std::move(appending.begin()->second);
     const BlockNumber number = appending.begin()->first;
@@ -176,7 +178,7 @@ void GroupHost::Impl::take(Durable& durable) {
 }
 
 void GroupHost::Impl::take(ExecutedPtr& done) {
-  if (executing.erase(done->hash) == 0) return;   // given up meanwhile
+  if (executing.erase(done->hash) == 0) return;  // given up meanwhile
   executed[done->hash] = done;
   if (PLANTED(told_at_execution)) waiters.published(*done);
   step(group::Executed{summary_of(*done)});
@@ -193,7 +195,7 @@ void GroupHost::Impl::take(CheckedHeaders& checked) {
 void GroupHost::Impl::publish_status() {
   group::GroupStatus status = core->status();
   metrics.block_number.set(static_cast<double>(status.appended));
-  if (status.view != core_status.view) metrics.view_changes.add();   // core_status is written by this thread alone
+  if (status.view != core_status.view) metrics.view_changes.add();  // core_status is written by this thread alone
   metrics.view.set(static_cast<double>(status.view));
   metrics.epoch.set(static_cast<double>(status.epoch));
   metrics.sealers.set(static_cast<double>(ledger->view()->config().sealers.size()));
@@ -206,7 +208,7 @@ void GroupHost::Impl::publish_status() {
   metrics.execution_size.set(static_cast<double>(execution->size()));
   is_behind = status.syncing;
   const std::size_t count_max = config.limits.pool.count_max;
-  pool_is_full = status.pending >= count_max - count_max / 16;   // a part of it is on its way when it fills
+  pool_is_full = status.pending >= count_max - count_max / 16;  // a part of it is on its way when it fills
   const std::lock_guard lock(status_mutex);
   core_status = std::move(status);
 }
@@ -217,11 +219,11 @@ GroupHost::GroupHost(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 GroupHost::~GroupHost() { stop(); }
 
 Result<std::unique_ptr<GroupHost>> GroupHost::open(GroupHostConfig config, std::unique_ptr<kv::KvStore> store,
-                                                   Runtime& runtime, Registry& metrics, Log log) {
+                                                   Runtime& runtime, Registry& metrics, const Log& log) {
   auto opened = ledger::Ledger::open(std::move(store), config.genesis, config.history_blocks,
                                      config.latest_rows_bytes_max, runtime.wall_ms());
   if (!opened) return pass(opened);
-  auto impl = std::make_unique<Impl>(std::move(config), std::move(*opened), runtime, metrics, std::move(log));
+  auto impl = std::make_unique<Impl>(std::move(config), std::move(*opened), runtime, metrics, log);
   auto restored = restore(*impl->ledger, impl->self, impl->bodies);
   if (!restored) return pass(restored);
   impl->core = std::make_unique<group::GroupCore>(std::move(*restored), impl->config.limits);

@@ -40,7 +40,7 @@ class GroupHost {
  public:
   // Restores what the store holds. Errors: wrong_genesis, corrupt, io. Nothing runs before start().
   static Result<std::unique_ptr<GroupHost>> open(GroupHostConfig config, std::unique_ptr<kv::KvStore> store,
-                                                 Runtime& runtime, Registry& metrics, Log log);
+                                                 Runtime& runtime, Registry& metrics, const Log& log);
   ~GroupHost();
 
   void start(Network network);

@@ -43,7 +43,8 @@ struct Outgoing {
 };
 
 struct GroupHost::Impl {
-  Impl(GroupHostConfig config, std::unique_ptr<ledger::Ledger> ledger, Runtime& runtime, Registry& registry, Log log);
+  Impl(GroupHostConfig config, std::unique_ptr<ledger::Ledger> ledger, Runtime& runtime, Registry& registry,
+       const Log& log);
 
   // ---- group_host.cpp
   void start(Network network);

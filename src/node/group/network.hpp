@@ -16,7 +16,7 @@
 
 namespace hanse::node {
 
-using SharedBytes = std::shared_ptr<const Bytes>;   // one encoding for all receivers, each sent in its own time
+using SharedBytes = std::shared_ptr<const Bytes>;  // one encoding for all receivers, each sent in its own time
 
 // What an operator is told of the way to the other members.
 struct NetworkFacts {
@@ -33,13 +33,13 @@ struct NetworkFacts {
   std::map<NodeId, std::string> names;          // of members that were connected since the start: "node2"
   std::map<NodeId, std::string> two_processes;  // members whose node key two processes use, and where these are
   std::vector<Certificate> certificates;        // what the sessions of this process rest on
-  std::string certificates_refused;  // why the files that the operator wants in force are not; empty: they are
+  std::string certificates_refused;           // why the files that the operator wants in force are not; empty: they are
   std::vector<std::string> missing_services;  // roles of which the node expects a service and has none: "gateway"
 };
 
 struct Network {
   std::function<void(std::span<const NodeId> to, SharedBytes message)> send;
-  std::function<void(SharedBytes message)> broadcast;   // to every connected member
+  std::function<void(SharedBytes message)> broadcast;  // to every connected member
   std::function<NetworkFacts()> facts = [] { return NetworkFacts(); };
 };
 

@@ -32,6 +32,7 @@ void GroupHost::Impl::published(std::span<const ExecutedPtr> blocks) {
 // What the block's gas left out waits again: the pool counts on it.
 void GroupHost::Impl::let_go_of_bodies(const ExecutedProposal& stored) {
   std::vector<Body> ran;
+  ran.reserve(stored.block.run.size());
   for (const std::uint32_t place : stored.block.run) ran.push_back(stored.bodies[place]);
   bodies.stored(ran);
 }

@@ -38,12 +38,12 @@ Result<Genesis> read_genesis(const NodeConfig& config, const GroupFolder& group)
 struct NodeProcess::Impl {
   struct Group {
     std::string id;
-    std::string data_folder;           // empty: in memory
+    std::string data_folder;  // empty: in memory
     Suite suite = Suite::standard;
     std::unique_ptr<GroupHost> host;
     std::unique_ptr<NodeService> service;
     std::unique_ptr<Development> development;  // instead of the two
-    std::optional<Epoch> kept_epoch;   // whose configuration stands beside the store
+    std::optional<Epoch> kept_epoch;           // whose configuration stands beside the store
 
     StorePlace place() const { return {data_folder, host->config().genesis, host->config().key.public_key}; }
   };
@@ -102,14 +102,18 @@ struct NodeProcess::Impl {
 };
 
 Result<void> NodeProcess::Impl::divide_memory(const NodeConfig& config) {
-  const std::size_t count = config.groups.size(), total_mb = config.memory_budget_mb.value_or(memory_budget_mb_default(count));
+  const std::size_t count = config.groups.size(),
+                    total_mb = config.memory_budget_mb.value_or(memory_budget_mb_default(count));
   if (total_mb < memory_budget_mb_min(count))
-    return fail(Code::bad_config, "memory_budget_mb = {}: {} group(s) need {} at least", total_mb, count, memory_budget_mb_min(count));
+    return fail(Code::bad_config, "memory_budget_mb = {}: {} group(s) need {} at least", total_mb, count,
+                memory_budget_mb_min(count));
   memory = MemoryBudget::divide(total_mb, count);
   // The arena's, and for each group its execution strand and those for its clients.
   const std::size_t executing = threads.worker_limits().threads + count * (1 + Threads::client_threads());
   executor::bound_code_caches(memory.code / executing);
-  metrics.gauge("hanse_memory_budget_bytes", "What the parts of hanse_memory_bytes may take, and the rest of the process with them.")
+  metrics
+      .gauge("hanse_memory_budget_bytes",
+             "What the parts of hanse_memory_bytes may take, and the rest of the process with them.")
       .set(static_cast<double>(memory.total));
   return {};
 }
@@ -120,7 +124,8 @@ Result<void> NodeProcess::Impl::open_group(const NodeConfig& config, const Group
   const auto key = load_key_file(group.key_file);
   if (!key) return pass(key);
   const Suite suite = genesis->config.suite;
-  if (key->suite != suite) return fail(Code::bad_config, "{} is a key of the other suite than {}", group.key_file, group.genesis_file);
+  if (key->suite != suite)
+    return fail(Code::bad_config, "{} is a key of the other suite than {}", group.key_file, group.genesis_file);
   group::GroupLimits limits = config.limits;
   limits.pool = bounded(limits.pool, memory.of_group);
   const GroupHostConfig of_host{.key = *key,
@@ -391,7 +396,7 @@ bool NodeProcess::must_begin_again() {
     impl_->keep_newest_config(group);
     const auto broken = group.host->broken_store();
     if (!broken || (broken->code == Code::corrupt && !can_fetch_again(group.place()))) continue;
-    if (!takes_writes(group.data_folder)) continue;            // neither a new store nor the old one would open
+    if (!takes_writes(group.data_folder)) continue;  // neither a new store nor the old one would open
     must |= broken->code != Code::corrupt || impl_->give_up(group, broken->text);
   }
   return must;

@@ -28,9 +28,9 @@ class NodeProcess {
   // moved the present one away.
   void reload();
 
-  // True when a store cannot go on as it is and can once the node begins again, in this process: one that turned out damaged
-  // and that the other members can replace, or one whose disk takes writes again. Asked from time to time; what a start needs
-  // to know of the group when its store cannot be read is kept on the way (open_store.hpp).
+  // True when a store cannot go on as it is and can once the node begins again, in this process: one that turned out
+  // damaged and that the other members can replace, or one whose disk takes writes again. Asked from time to time; what
+  // a start needs to know of the group when its store cannot be read is kept on the way (open_store.hpp).
   bool must_begin_again();
 
   // Copies stores for who asked for it (copy_request.hpp). From time to time.
@@ -38,7 +38,7 @@ class NodeProcess {
 
   Result<std::string> dump_state();  // of a developer's node (state_file.hpp)
 
-  std::uint16_t native_port() const;    // 0: not served
+  std::uint16_t native_port() const;  // 0: not served
   std::uint16_t web3_port() const;
   std::uint16_t console_port() const;
 

@@ -17,7 +17,7 @@ Result<state::Account> account_at(const state::StateReader& state, const Address
   return tars::decode<state::Account>(**row);
 }
 
-constexpr std::size_t kDelegationSize = 23;   // EIP-7702: code of an account whose key signs on
+constexpr std::size_t kDelegationSize = 23;  // EIP-7702: code of an account whose key signs on
 
 Result<Bytes> value_at(const state::StateReader& state, BytesView key) {
   auto row = state.get(key);
@@ -26,8 +26,8 @@ Result<Bytes> value_at(const state::StateReader& state, BytesView key) {
 }
 
 executor::CallRequest call_request(const port::CallContract& call) {
-  return {call.from, call.to, call.value, call.input, call.gas_limit, call.gas_price, call.access_list, call.block,
-          call.is_native};
+  return {call.from,      call.to,          call.value, call.input,    call.gas_limit,
+          call.gas_price, call.access_list, call.block, call.is_native};
 }
 
 // A client that thinks of another chain would get this one's answer.
@@ -188,7 +188,8 @@ void NodeService::handle(port::GetAccount request, port::ReplyTo<port::GetAccoun
   if (!code) return reply(pass(code));
   const auto abi = !account->code_hash ? Result<Bytes>() : value_at(state, state::table_key("abi", request.address));
   if (!abi) return reply(pass(abi));
-  port::GetAccount::Reply answer{account->balance, account->nonce, account->nonce, std::move(*code), std::string(as_text(*abi))};
+  port::GetAccount::Reply answer{account->balance, account->nonce, account->nonce, std::move(*code),
+                                 std::string(as_text(*abi))};
   // Nothing of a contract waits, and nothing that waits belongs to an earlier block. The pool's strand writes short
   // answers only.
   const bool is_latest = std::holds_alternative<std::monostate>(request.at);

@@ -34,7 +34,7 @@ class Threads final : public Runtime {
   std::unique_ptr<Strand> strand(StrandKind kind, Turn turn) override;
   std::unique_ptr<Jobs> jobs() override;
   std::unique_ptr<Jobs> client_jobs() override;
-  static std::size_t client_threads();   // of each owner of client_jobs()
+  static std::size_t client_threads();  // of each owner of client_jobs()
   WorkerLimits worker_limits() const override;
   void at_once(std::size_t count, const std::function<void(std::size_t)>& each) override;
   TimeMs steady_ms() const override;

@@ -259,10 +259,13 @@ TEST(Fisco, ARejectionHasStatusNameAndReason) {
 
 TEST(Fisco, AnAcceptedTransactionThatIsNotWaitedForIsNotSaidToBeRefused) {
   Asked asked;
-  asked.node.wait_error = Error{Code::pool_full, "too many clients wait"};
-  const Json error = asked.native("sendTransaction", {"group0", "", to_hex0x(asked.node.transaction(1).encoded), false})["error"];
-  EXPECT_EQ(error["code"], -32004) << "as for one that is not decided in time";
-  EXPECT_NE(error["message"].get<std::string>().find("is accepted"), std::string::npos) << error;
+  for (const Code code : {Code::pool_full, Code::rate_limited, Code::unreachable}) {
+    asked.node.wait_error = Error{code, "try again later"};
+    const Json error =
+        asked.native("sendTransaction", {"group0", "", to_hex0x(asked.node.transaction(1).encoded), false})["error"];
+    EXPECT_EQ(error["code"], -32004) << "as for one that is not decided in time";
+    EXPECT_NE(error["message"].get<std::string>().find("is accepted"), std::string::npos) << error;
+  }
 }
 
 TEST(Fisco, GroupsAndParametersAreChecked) {

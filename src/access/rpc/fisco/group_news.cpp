@@ -53,6 +53,40 @@ void GroupNews::join(std::weak_ptr<const Listener> client, const Introduced& kno
   blocks_.begin(weak_from_this(), static_cast<std::uint64_t>(known.number));
 }
 
+void introduce(const port::Caller<port::NodePort>& node, const std::string& group_id,
+               port::OneReply<Introduced> reply) {
+  node->send(port::GetGroupInfo{}, [node, group_id, reply = std::move(reply)](const auto& info) mutable {
+    if (!info) return reply(pass(info));
+    node->send(port::GetHead{}, [group = Introduced{group_id, group_json(*info), info->node_name},
+                                 reply = std::move(reply)](const auto& head) mutable {
+      if (!head) return reply(pass(head));
+      group.number = head->number;
+      reply(std::move(group));
+    });
+  });
+}
+
+void GroupNews::join_later(std::weak_ptr<const Listener> client) {
+  {
+    const std::lock_guard lock(mutex_);
+    const bool has_asked = !late_.empty();
+    std::erase_if(late_, [](const auto& one) { return one.expired(); });
+    late_.push_back(std::move(client));
+    if (has_asked) return;
+  }
+  introduce(group_.feed, group_.group_id, [self = shared_from_this()](Result<Introduced> group) {
+    std::unique_lock lock(self->mutex_);
+    const auto late = std::exchange(self->late_, {});
+    lock.unlock();
+    if (!group) return;
+    group->number = std::max<BlockNumber>(group->number - 1, 0);  // so that they are told of the latest block
+    for (const auto& one : late) {
+      if (const auto listener = one.lock()) listener->tell(group_message(group->json), {});
+      self->join(one, *group);
+    }
+  });
+}
+
 bool GroupNews::has_clients() {
   const std::lock_guard lock(mutex_);
   std::erase_if(clients_, [](const Client& client) { return client.listener.expired(); });

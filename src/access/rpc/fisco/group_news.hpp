@@ -16,12 +16,15 @@
 
 namespace hanse::rpc::fisco {
 
+void introduce(const port::Caller<port::NodePort>& node, const std::string& group_id, port::OneReply<Introduced> reply);
+
 class GroupNews : public std::enable_shared_from_this<GroupNews> {
  public:
   explicit GroupNews(GroupEndpoint group);
 
   // From now on the client hears of every block above the one that it knows, and of the group when it is another.
   void join(std::weak_ptr<const Listener> client, const Introduced& known);
+  void join_later(std::weak_ptr<const Listener> client);  // once a node of the group is back, beginning with the group
   // Of every block up to this one, before an answer that shows it: an SDK asks next one of those nodes that told of the
   // latest block, and finds there what it has written.
   void tell_up_to(BlockNumber number);
@@ -41,6 +44,7 @@ class GroupNews : public std::enable_shared_from_this<GroupNews> {
   const GroupEndpoint group_;
   std::mutex mutex_;  // of what follows
   std::vector<Client> clients_;
+  std::vector<std::weak_ptr<const Listener>> late_;
   bool followed_ = false;
   // Outside the group a node tells of no blocks: an SDK sends transactions to the nodes that told of the latest one.
   bool is_member_ = true;

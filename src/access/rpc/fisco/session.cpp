@@ -20,23 +20,6 @@ struct Session::Greeting {
   std::size_t asked = 0;  // groups
 };
 
-namespace {
-
-void introduce(const port::Caller<port::NodePort>& node, const std::string& group_id,
-               port::OneReply<Introduced> reply) {
-  node->send(port::GetGroupInfo{}, [node, group_id, reply = std::move(reply)](const auto& info) mutable {
-    if (!info) return reply(pass(info));
-    node->send(port::GetHead{}, [group = Introduced{group_id, group_json(*info), info->node_name},
-                                 reply = std::move(reply)](const auto& head) mutable {
-      if (!head) return reply(pass(head));
-      group.number = head->number;
-      reply(std::move(group));
-    });
-  });
-}
-
-}  // namespace
-
 Session::Session(std::shared_ptr<const Served> served, Listener listener, std::string peer)
     : served_(std::move(served)),
       listener_(std::make_shared<const Listener>(std::move(listener))),
@@ -105,19 +88,8 @@ void Session::greet(Greeting& greeting) {
   for (const auto& [news, events] : served_->groups) {
     const auto known = std::ranges::find(greeting.groups, news->group().group_id, &Introduced::id);
     if (known != greeting.groups.end()) news->join(listener_, *known);
-    else join_later(news);
+    else news->join_later(listener_);
   }
-}
-
-void Session::join_later(const std::shared_ptr<GroupNews>& news) {
-  introduce(news->group().feed, news->group().group_id,
-            [news, client = std::weak_ptr(listener_)](Result<Introduced> group) {
-              const auto listener = client.lock();
-              if (!listener || !group) return;
-              listener->tell(encode({.type = WireType::group_news, .payload = group->json}), {});
-              group->number = std::max<BlockNumber>(group->number - 1, 0);  // so that it is told of the latest block
-              news->join(client, *group);
-            });
 }
 
 const ServedGroup* Session::find(std::string_view group_id) const {

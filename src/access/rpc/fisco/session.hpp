@@ -38,7 +38,6 @@ class Session : public std::enable_shared_from_this<Session> {
   void shake_hands(const WireMessage& message, MessageReply reply);
   void introduce_next(std::shared_ptr<Greeting> greeting);
   void greet(Greeting& greeting);
-  void join_later(const std::shared_ptr<GroupNews>& news);
   void subscribe(const WireMessage& message, MessageReply reply);
   void unsubscribe(const WireMessage& message, MessageReply reply);
   const ServedGroup* find(std::string_view group_id) const;

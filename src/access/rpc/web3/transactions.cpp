@@ -116,13 +116,14 @@ void send_raw_transaction_sync(const Group& group, Params& params, Reply reply) 
   if (!params.ok()) return reply(params.refusal());
   const auto wait_ms = static_cast<std::uint32_t>(std::min(timeout_ms, kSyncWaitMsMax));
   submit(group, std::move(bytes), std::move(reply), [node = group.node, wait_ms](const Hash& hash, Reply reply) {
-    node->send(
-        port::WaitReceipt{hash, wait_ms}, [hash, reply = std::move(reply)](Result<TransactionView> view) mutable {
-          if (view) return reply(receipt_json(*view));
-          if (view.error().code != Code::timeout && view.error().code != Code::pool_full)
-            return reply(std::unexpected(node_error(view.error())));
-          reply(refuse(4, "the transaction is in the pool and was not decided in time", JsonWriter().hex(hash).take()));
-        });
+    node->send(port::WaitReceipt{hash, wait_ms}, [hash,
+                                                  reply = std::move(reply)](Result<TransactionView> view) mutable {
+      if (view) return reply(receipt_json(*view));
+      const Code code = view.error().code;
+      if (code != Code::timeout && code != Code::pool_full && code != Code::rate_limited && code != Code::unreachable)
+        return reply(std::unexpected(node_error(view.error())));
+      reply(refuse(4, "the transaction is in the pool and was not decided in time", JsonWriter().hex(hash).take()));
+    });
   });
 }
 
