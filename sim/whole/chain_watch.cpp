@@ -55,20 +55,20 @@ void ChainWatch::read_slot(NodeNumber node, BlockNumber at, const Address& contr
   slots_[at].push_back({node, contract, slot, value});
 }
 
+// Each node is compared at its own last block: in a group that stands still, one that was removed stays behind.
 void ChainWatch::at_end(const std::vector<Holder>& nodes) {
-  const ledger::LedgerView& first = *nodes.front().view;
+  const auto head_of = [](const Holder& node) { return node.view->head().number; };
+  const ledger::LedgerView& longest = *std::ranges::max_element(nodes, {}, head_of)->view;
   Replay replay(genesis_, committee_, violations_, probes_);
-  check_reads(replay.view());
-  for (BlockNumber number = 1; number <= first.head().number && !violations_.first(); ++number) {
-    replay.run(first, number);
+  for (BlockNumber number = 0; number <= longest.head().number && !violations_.first(); ++number) {
+    if (number > 0) replay.run(longest, number);
     check_reads(replay.view());
+    for (NodeNumber node = 0; node < nodes.size(); ++node)
+      if (head_of(nodes[node]) == number) compare(*nodes[node].rows, replay.rows(), fmt::format("node {}", node));
   }
   if (violations_.first()) return;
-  check_told(first);
-  compare(*nodes.front().rows, replay.rows(), "a serial execution");
-  for (NodeNumber node = 1; node < nodes.size(); ++node)
-    compare(*nodes.front().rows, *nodes[node].rows, fmt::format("node {}", node));
-  if (!shown_.empty() && shown_.rbegin()->first > first.head().number)
+  check_told(longest);
+  if (!shown_.empty() && shown_.rbegin()->first > longest.head().number)
     violations_.add("durable", "block {} was shown and is gone", shown_.rbegin()->first);
 }
 
@@ -127,7 +127,7 @@ void ChainWatch::compare(const kv::KvStore& one, const kv::KvStore& other, const
   const auto [a, b] = std::ranges::mismatch(here, there);
   if (a == here.end() && b == there.end()) return;
   const Bytes& key = a == here.end() || (b != there.end() && b->first < a->first) ? b->first : a->first;
-  violations_.add("same rows", "node 0 and {} differ in the row {}", whose, to_hex(key).substr(0, 40));
+  violations_.add("same rows", "{} and a serial execution differ in the row {}", whose, to_hex(key).substr(0, 40));
 }
 
 }  // namespace hanse::whole

@@ -200,6 +200,7 @@ bool World::stands_still() const {
   const pbft::SealerSet sealers(last->config().sealers);
   pbft::WeightSum voting = 0;
   for (NodeNumber node = 0; node < nodes_.size(); ++node) {
+    if (head(nodes_[node]) < last->head().number && is_member(last->config(), keys_[node].public_key)) return false;
     const auto index = sealers.index_of(keys_[node].public_key);
     if (index && !nodes_[node]->host().status().core.votes_lost) voting += sealers.weight(*index);
   }
