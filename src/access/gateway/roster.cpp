@@ -16,6 +16,7 @@ constexpr std::uint64_t kTicksPerRefresh = 10;        // how soon a change of me
 constexpr std::chrono::milliseconds kSupersededMax{2000};
 constexpr std::chrono::milliseconds kProvenAfter{1000};  // a session that lasted so long ends the back-off
 constexpr std::chrono::seconds kTwoProcessesFor{30};  // after they were noticed: who is refused tries again every 3 s
+constexpr std::chrono::milliseconds kReleasedFor{200};  // else the peer dials back before the other gateway has it
 constexpr std::size_t kReplacedMax = 1'000;
 
 std::uint64_t random_number() {
@@ -220,6 +221,7 @@ void Roster::look_again() {
 
 void Roster::release(const Hash& process) {
   home().post([this, process] {
+    released_ = {process, Clock::now() + kReleasedFor};
     if (const auto at = admitted_.find(process); at != admitted_.end())
       at->second.session->dismiss("another gateway of this site takes over");
   });
@@ -338,6 +340,8 @@ void Roster::end_later(std::shared_ptr<Session> session) {
 
 void Roster::admit(std::shared_ptr<Session> session) {
   home().post([this, session = std::move(session)] {
+    if (session->certificate() == released_.first && Clock::now() < released_.second)
+      return session->refuse({Refusal::duplicate, std::string(kAnotherIsKept)});
     if (!is_let_in(*session) || !may_take_over(*session)) return;
     make_way_for_nodes_of(*session);
     const auto present = standing_for(*session);

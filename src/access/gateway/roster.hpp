@@ -123,6 +123,8 @@ class Roster {
   Prng prng_;
   std::vector<Target> targets_;
   Standing admitted_;
+  std::pair<Hash, std::chrono::steady_clock::time_point>
+      released_;  // the process that is left to another gateway, until when
   // Whom another process with the same node key took over from. One that restarted never comes back, so whoever does
   // shows that two run. `came_later`: it gives way to the other.
   struct Replaced {

@@ -22,6 +22,7 @@ class GatewayHub::GatewayEnd final : public Endpoint {
   ~GatewayEnd() override { hub_.leave(id_); }
 
   void serve(const port::Head& head, BytesView body, port::RawReply reply) override {
+    hub_.gateways_.at(id_).heard_ms = hub_.now_ms_;
     FromGatewayWire::serve(*this, head, body, std::move(reply));
   }
   void tick() override {
@@ -67,13 +68,14 @@ GatewayHub::GatewayHub(gateway::GatewayConfig config, std::shared_ptr<const net:
       processes_(std::move(processes)),
       config_(std::move(config)),
       tls_(std::move(tls)),
-      peer_routes_(groups_.size()) {
+      peer_routes_(groups_.size()),
+      resend_(groups_.size()) {
   for (std::size_t group = 0; group < groups_.size(); ++group) members_.push_back({static_cast<std::uint16_t>(group)});
 }
 
 // The assignment comes last: the gateway starts with it.
 std::unique_ptr<Endpoint> GatewayHub::join(std::shared_ptr<port::Channel> channel) {
-  drop_parked_of_the_gone();
+  drop_old_messages();
   tell_members();
   for (const Members& members : members_) ToGatewayWire::notify(*channel, members);
   const std::lock_guard lock(mutex_);
@@ -103,6 +105,10 @@ void GatewayHub::set_peer(GatewayId id, std::size_t group, const NodeId& peer, b
   if (is_connected && (peer_routes_[group].size() >= kPeersMax || peer == groups_[group].node_id)) return;
   std::unique_lock lock(mutex_);
   const Change change = peer_routes_[group].set(peer, id, is_connected);
+  if (change == Change::gone || change == Change::moved) resend_[group].lost(peer, gateways_.at(id).heard_ms - kTickMs);
+  if (const auto carrier = peer_routes_[group].carrier_of(peer))
+    for (const port::SharedBytes& message : resend_[group].take_for(peer))
+      ToGatewayWire::notify(*gateways_.at(*carrier).channel, Send{static_cast<std::uint16_t>(group), {peer}, *message});
   lock.unlock();
   if (change == Change::gone || change == Change::moved) groups_[group].on_peer(peer, false);
   if (change == Change::came || change == Change::moved) groups_[group].on_peer(peer, true);
@@ -131,8 +137,9 @@ void GatewayHub::unpark(const Hash& process, port::Channel* to) {
   }
 }
 
-void GatewayHub::drop_parked_of_the_gone() {
+void GatewayHub::drop_old_messages() {
   const std::lock_guard lock(mutex_);
+  for (ResendBuffer& buffer : resend_) buffer.advance_to(now_ms_);
   for (auto at = parked_.begin(); at != parked_.end();)
     if (const Hash process = at++->first; !announce_at_ms_.contains(process)) unpark(process, nullptr);
 }
@@ -145,7 +152,7 @@ void GatewayHub::tick() {
     if (is_due) processes_.on_process(entry.first, process_routes_.carrier_of(entry.first).has_value());
     return is_due;
   });
-  drop_parked_of_the_gone();
+  drop_old_messages();
   if (now_ms_ < next_handover_ms_) return;
   next_handover_ms_ = now_ms_ + kHandoverMs;
   if (std::exchange(handover_, std::nullopt)) tell_held_elsewhere();
@@ -182,7 +189,9 @@ void GatewayHub::hand_over_one() {
     if (handed_over_.size() >= kPeersMax || !handed_over_.insert(process).second) continue;
     handover_ = {process, loads.front().second};
     tell_held_elsewhere();
-    return ToGatewayWire::notify(*gateways_.at(from).channel, Release{process});
+    for (const auto& [load, id] : loads)  // the one that holds it is the last
+      if (id != handover_->to) ToGatewayWire::notify(*gateways_.at(id).channel, Release{process});
+    return;
   }
 }
 
@@ -196,6 +205,10 @@ std::size_t GatewayHub::index_of(const std::string& group_id) const {
 void GatewayHub::multicast(const std::string& group_id, std::span<const NodeId> to, port::SharedBytes message) {
   const std::size_t group = index_of(group_id);
   std::vector<std::pair<std::shared_ptr<port::Channel>, Send>> sends;
+  {
+    const std::lock_guard lock(mutex_);
+    resend_[group].add(to, message);
+  }
   for (const NodeId& peer : to) {
     if (!groups_[group].is_member(peer)) continue;
     const std::lock_guard lock(mutex_);

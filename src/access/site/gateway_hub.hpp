@@ -13,6 +13,7 @@
 
 #include "access/site/endpoint.hpp"
 #include "access/site/messages.hpp"
+#include "access/site/resend_buffer.hpp"
 #include "access/site/routes.hpp"
 
 namespace hanse::site {
@@ -44,6 +45,7 @@ class GatewayHub final : public gateway::PeerNetwork {
     std::shared_ptr<port::Channel> channel;
     std::optional<GatewayReport> report;
     std::vector<Hash> held_elsewhere;  // as it was told
+    TimeMs heard_ms = 0;
   };
   struct Handover {
     Hash process;
@@ -58,7 +60,7 @@ class GatewayHub final : public gateway::PeerNetwork {
   void tell_members();
   void tell_held_elsewhere();
   void hand_over_one();
-  void drop_parked_of_the_gone();
+  void drop_old_messages();
   void unpark(const Hash& process, port::Channel* to);  // under the lock; null: they are dropped
 
   std::size_t index_of(const std::string& group_id) const;
@@ -82,6 +84,7 @@ class GatewayHub final : public gateway::PeerNetwork {
   std::shared_ptr<const net::TlsContext> tls_;  // second owner: whoever read it
   std::map<GatewayId, Gateway> gateways_;
   std::vector<Routes<NodeId>> peer_routes_;  // by group
+  std::vector<ResendBuffer> resend_;         // by group; always under the lock
   Routes<Hash> process_routes_;
   std::map<Hash, std::vector<port::SharedBytes>> parked_;  // AMOP for processes that another gateway is taking over
   std::size_t parked_bytes_ = 0;

@@ -86,6 +86,20 @@ TEST_F(TwoGateways, ThePeersOfOneThatIsLostAreFreeForTheOtherAndKeepTheirTopics)
   EXPECT_EQ(second.amop_to, std::vector{1}) << "what was sent in the gap arrives, unless the peer was given up";
 }
 
+TEST_F(TwoGateways, WhatALostOneMayHaveSwallowedIsSentAgain) {
+  const auto send = [this] { hub.send("group0", {{1}}, std::make_shared<const Bytes>()); };
+  first.hold(1);
+  send();
+  pass(500);
+  first.say(Received{0, {{1}}});  // its last sign of life
+  send();
+  pass(800);
+  first.end.reset();
+  send();
+  second.hold(1);
+  EXPECT_EQ(second.receivers.size(), 2u);
+}
+
 TEST_F(TwoGateways, ShareThePeers) {
   first.hold(1), first.hold(2), first.hold(3);
   pass(1'000);
