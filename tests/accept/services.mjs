@@ -112,6 +112,9 @@ async function sessions(chain) {
 
   await fetch(url, { method: 'POST', headers: { 'Hanse-Call': 'order-17' }, body: '{"jsonrpc":"2.0","id":1,"method":"eth_blockNumber"}' });
   await until('both processes have logged the call', 10_000, () => chain.run('site', 'log', node.folder, '--call', 'order-17').match(/call=order-17/g).length === 2);
+
+  for (const i of [2, 3]) chain.run('chain', 'stop', join(chain.dir, `node${i}`));
+  await until('the doctor of a service names what its node lacks', 20_000, () => spawnSync(hanse, ['doctor', rpc0.folder]).stdout.includes('no quorum'));
 }
 
 async function nodes(chain) {
@@ -162,6 +165,8 @@ async function mistakes(chain) {
   await saidWith(rpc1, text => text.replace(/^nodes = .*/m, `nodes = 127.0.0.1:${gatewayPort}`), /rpc1 has not the role gateway/);
   await saidWith(rpc1, text => text.replace(/^nodes = .*/m, `nodes = 127.0.0.1:${chain.ports.p2p}`), /another CA/);
   await saidWith(rpc1, text => text.replaceAll('site/tls', '../conf/tls'), /another CA/);
+  await saidWith(rpc1, text => text.replace('role = rpc', 'role = rcp'), /must be rpc, gateway/);
+  await saidWith(rpc1, text => text.replace('= standard', '= sm'), /config.ini.*no group has the standard suite/);
   await saidWith(node, text => text.replaceAll('= site/', '= conf/'), /a site needs one of its own/);
   await saidWith(node, text => text.replaceAll('= conf/', '= site/'), /a site needs one of its own/);
   for (const service of chain.services(0)) {

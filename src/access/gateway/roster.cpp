@@ -15,7 +15,7 @@ constexpr std::chrono::milliseconds kTick{50};
 constexpr std::uint64_t kTicksPerRefresh = 10;        // how soon a change of membership is noticed
 constexpr std::chrono::milliseconds kSupersededMax{2000};
 constexpr std::chrono::milliseconds kProvenAfter{1000};  // a session that lasted so long ends the back-off
-constexpr std::chrono::seconds kTwoProcessesFor{30};  // after they were noticed: who is refused tries again every 3 s
+constexpr std::chrono::seconds kTwoProcessesFor{30};    // after they were noticed: who is refused tries again every 3 s
 constexpr std::chrono::milliseconds kReleasedFor{200};  // else the peer dials back before the other gateway has it
 constexpr std::size_t kReplacedMax = 1'000;
 

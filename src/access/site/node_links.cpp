@@ -50,8 +50,9 @@ std::vector<port::Problem> NodeLinks::problems(port::Severity severity) const {
   std::vector<port::Problem> found;
   for (const auto& dialer : dialers_)
     if (auto trouble = dialer->trouble())
-      found.push_back({port::ProblemKind::site_link, severity, std::move(*trouble),
-                       "start that node if it does not run; else compare [site] and the certificates of both"});
+      found.push_back(
+          {port::ProblemKind::site_link, severity, std::move(*trouble),
+           "start that node if it does not run; else compare the chain, [site] and the certificates of both"});
   return found;
 }
 

@@ -17,12 +17,15 @@ bool is_news(const NodeProblem& problem, const LocalProcess& process, bool node_
   return problem.group.empty() || problem.name == "site_link";
 }
 
-Findings findings_in_site(const ProcessHealth& health, bool node_runs) {
+Findings findings_in_site(const ProcessHealth& health, const Examined& owner) {
   const LocalProcess& process = health.process;
+  const bool is_alone =
+      process.role != Role::node && process.name == owner.name && process.pid != 0;  // its node is not examined
   Findings out;
   for (const NodeProblem& one : health.problems) {
     const Finding finding{one.severity != "warning", one.name, one.text, one.fix};
-    if (is_news(one, process, node_runs) && std::ranges::count(out, finding) == 0) out.push_back(finding);
+    if ((is_alone || is_news(one, process, owner.runs)) && std::ranges::count(out, finding) == 0)
+      out.push_back(finding);
   }
   if (const auto& link = health.config.link) {
     look_at_mode(link->key_file, out);
@@ -58,7 +61,7 @@ void look_at_sites(const std::vector<std::string>& folders, std::vector<Examined
   const std::vector<ProcessHealth> all = health_of(processes);
   for (std::size_t i = 0; i < all.size(); ++i) {
     Examined& owner = out[owners[i]];
-    for (Finding& finding : findings_in_site(all[i], owner.runs)) {
+    for (Finding& finding : findings_in_site(all[i], owner)) {
       if (processes[i].name != owner.name) finding.text = fmt::format("{}: {}", processes[i].name, finding.text);
       owner.findings.push_back(std::move(finding));
     }

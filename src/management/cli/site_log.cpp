@@ -83,7 +83,9 @@ Result<Answer> site_log(const std::string& folder, const std::string& call_id, s
   Answer answer;
   if (is_cut) answer.text = "(--lines shows earlier lines)\n";
   if (lines.empty() && !call_id.empty())
-    answer.text = "no line has this id; a call is logged when it is slow, fails, or has the HTTP header Hanse-Call";
+    answer.text =
+        "no line has this id; a call is logged when it is slow, fails, or has the HTTP header Hanse-Call with up to 40 "
+        "letters, digits and dashes";
   JsonWriter json;
   json.begin_object().key("truncated").boolean(is_cut).key("lines").begin_array();
   for (const MergedLine& line : lines) {

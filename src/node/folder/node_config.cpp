@@ -63,9 +63,12 @@ GroupFolder group_in(const std::string& id, const std::string& folder) {
 
 Result<NodeConfig> read_config(ConfigFile& file, const std::string& folder) {
   NodeConfig config{.folder = folder};
-  if (const auto role = file.find("service", "role"))
+  if (const auto role = file.find("service", "role")) {
+    if (*role != "rpc" && *role != "gateway")
+      return std::unexpected(file.error_at("service", "role", fmt::format("= {}: must be rpc, gateway", *role)));
     return fail(Code::bad_config, "{} is the folder of a service, not of a node: `hanse {} run` starts it", folder,
                 *role);
+  }
   Reader reader{file};
   for (const std::string& id : file.keys("groups"))
     config.groups.push_back(group_in(id, absolute(folder, *file.find("groups", id))));

@@ -64,6 +64,8 @@ void check_service(const ServiceConfig& config, Reader& reader) {
         fmt::format("names {} port(s) for {} node(s); each node needs its own", config.p2p_ports.size(), count));
   if (config.role == Role::rpc && config.groups.empty())
     reader.refuse("groups", "", "no group is listed; write one line `<id> = standard` or `<id> = sm` for each");
+  if (config.rpc.web3_port && std::ranges::count(std::views::values(config.groups), Suite::standard) == 0)
+    reader.refuse("rpc", "web3_port", "is set, and no group has the standard suite");
   if (!(config.rpc.ca_file + config.rpc.cert_file + config.rpc.key_file).empty()) reader.require_tls("rpc", config.rpc);
 }
 
