@@ -30,7 +30,7 @@ struct DevelopmentTest : testing::Test {
     genesis.config.sealers.push_back({key_of(1).public_key, 1});
     genesis.balances[sender] = U256(1'000'000);
     chain = *DevelopmentChain::open({.key = key_of(1), .genesis = genesis, .history_blocks = ledger::kWholeHistory},
-                                    "node0", plan, threads, metrics, Log());
+                                    "node0", std::move(plan), threads, metrics, Log());
   }
 
   port::UnsignedTransaction pay(const Address& from, std::uint64_t value) const {
@@ -198,7 +198,7 @@ TEST_F(DevelopmentTest, TheGasIsEnoughInALaterSecond) {
 Bytes speaker() {
   Bytes data = *from_hex("41304fac");
   append(data, abi::encode({"x"}));
-  data.resize(4 * 32);
+  data.resize(std::size_t{4} * 32);
   vm::Assembly code;
   for (std::size_t at = 0; at < data.size(); at += 32)
     code.push(BytesView(data).subspan(at, 32)).push(at).op({vm::MSTORE});
