@@ -219,6 +219,10 @@ std::string World::where_everybody_is() const {
                        node->host().view()->head().number, status.core.decided, status.core.view,
                        status.core.in_view ? "" : " asked for", status.core.pending, status.core.syncing ? ", syncs" : "",
                        status.core.halted ? ", halted: " + status.core.halt_reason : "", status.disk_trouble);
+    const GroupConfig config = node->host().view()->config();
+    out += fmt::format(", epoch {} with {} sealers and {} observers, {} peers with up to {}", config.epoch,
+                       config.sealers.size(), config.observers.size(), status.core.peers.size(),
+                       status.core.highest_known);
   }
   return out;
 }

@@ -133,10 +133,12 @@ void Sync::on_refused(BlockNumber number, TimeMs now) {
 void Sync::penalise(const NodeId& peer, TimeMs now) {
   PROBE(peer_left_out);
   PeerState& state = peers_[peer];
-  state.penalty = std::clamp(state.penalty * 2, limits_.penalty_ms_min, limits_.penalty_ms_max);
-  state.excluded_until = now + state.penalty;
+  if (state.excluded_until <= now) {  // one mishap may show in many messages
+    state.penalty = std::clamp(state.penalty * 2, limits_.penalty_ms_min, limits_.penalty_ms_max);
+    state.range = std::max(state.range / 2, 1u);
+  }
+  state.excluded_until = now + std::max(state.penalty, limits_.penalty_ms_min);
   state.claimed = 0;
-  state.range = std::max(state.range / 2, 1u);
   std::erase_if(flights_, [&peer](const Flight& flight) { return flight.peer == peer; });
 }
 

@@ -46,6 +46,17 @@ class SyncTest : public testing::Test {
 
 using Requests = std::vector<FetchBlocks>;
 
+// A site sends its last messages again when another gateway takes a peer over.
+TEST_F(SyncTest, ABurstOfOldStatusesCostsOnePenalty) {
+  for (int i = 0; i < 7; ++i) {
+    sync_.on_status({peer_at(1), 80}, 0);
+    sync_.on_status({peer_at(1), 10}, 0);
+  }
+  sync_.on_status({peer_at(1), 80}, 0);
+  EXPECT_EQ(sync_.fetch(limits_.penalty_ms_min - 1), Requests{});
+  EXPECT_EQ(sync_.fetch(limits_.penalty_ms_min), (Requests{{peer_at(1), 1, 1}}));
+}
+
 TEST_F(SyncTest, AsksNobodyWhenNobodyHasMore) {
   sync_.on_status({peer_at(1), 0}, 0);
   EXPECT_TRUE(sync_.fetch(1000).empty());
