@@ -3,7 +3,7 @@
 # The cores once more, with planted bugs in them (src/base/plant.hpp): only the simulator links this library, and it
 # links no other build of them. No other target may define HANSE_PLANTS.
 set(planted_sources "")
-foreach(core txpool consensus sync group)
+foreach(core txpool ordering sync group)
   file(GLOB_RECURSE core_sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/scheduling/${core}/*.cpp)
   list(APPEND planted_sources ${core_sources})
 endforeach()

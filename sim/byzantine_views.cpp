@@ -3,7 +3,7 @@
 // A misbehaving sealer's part in view changes and in sync.
 #include <algorithm>
 
-#include "scheduling/consensus/pbft/new_view.hpp"
+#include "scheduling/ordering/pbft/new_view.hpp"
 #include "sim/byzantine.hpp"
 #include "sim/mutate.hpp"
 #include "sim/world.hpp"

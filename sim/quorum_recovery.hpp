@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The people of a group that lost more disks than it tolerates (scheduling/consensus/pbft/quorum_recovery.hpp). Each
+// The people of a group that lost more disks than it tolerates (scheduling/ordering/pbft/quorum_recovery.hpp). Each
 // stops his node and has its statement made, some of them twice; some start it again too early. Where the statements do
 // not fit together, they make new ones. Then the nodes start, and those whose disks were lost get the statements, one
 // after the other, while the group goes on as soon as it can.
@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "base/prng.hpp"
-#include "scheduling/consensus/pbft/quorum_recovery.hpp"
+#include "scheduling/ordering/pbft/quorum_recovery.hpp"
 
 namespace hanse::sim {
 

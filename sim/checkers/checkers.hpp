@@ -3,7 +3,7 @@
 // Every checker behind one door; the world calls it after each thing that happens. The first violation ends the run.
 #pragma once
 
-#include "scheduling/consensus/pbft/leader_rule.hpp"
+#include "scheduling/ordering/pbft/leader_rule.hpp"
 #include "scheduling/group/events.hpp"
 #include "sim/checkers/chain_checker.hpp"
 #include "sim/checkers/client_checker.hpp"

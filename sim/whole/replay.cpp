@@ -5,7 +5,7 @@
 #include "base/hex.hpp"
 #include "codec/tars.hpp"
 #include "computing/executor/execute_block.hpp"
-#include "scheduling/consensus/pbft/messages.hpp"
+#include "scheduling/ordering/pbft/messages.hpp"
 
 namespace hanse::whole {
 

@@ -4,7 +4,7 @@
 
 #include "base/hex.hpp"
 #include "node/group/group_metrics.hpp"
-#include "scheduling/consensus/pbft/sealer_set.hpp"
+#include "scheduling/ordering/pbft/sealer_set.hpp"
 
 namespace hanse::whole {
 namespace {

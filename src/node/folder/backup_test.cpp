@@ -15,7 +15,7 @@
 #include "crypto/pem_file.hpp"
 #include "node/folder/copy_request.hpp"
 #include "node/folder/open_store.hpp"
-#include "scheduling/consensus/pbft/effects.hpp"
+#include "scheduling/ordering/pbft/effects.hpp"
 
 namespace hanse::node {
 namespace {

@@ -14,8 +14,8 @@
 #include "base/hex.hpp"
 #include "codec/tars.hpp"
 #include "crypto/pem_file.hpp"
-#include "scheduling/consensus/pbft/effects.hpp"
-#include "scheduling/consensus/pbft/sealer_set.hpp"
+#include "scheduling/ordering/pbft/effects.hpp"
+#include "scheduling/ordering/pbft/sealer_set.hpp"
 #include "storage/kv/access_check.hpp"
 
 namespace hanse::node {

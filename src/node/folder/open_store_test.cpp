@@ -10,7 +10,7 @@
 #include "base/temporary_folder.hpp"
 #include "codec/tars.hpp"
 #include "crypto/pem_file.hpp"
-#include "scheduling/consensus/pbft/effects.hpp"
+#include "scheduling/ordering/pbft/effects.hpp"
 #include "storage/ledger/ledger.hpp"
 
 namespace hanse::node {

@@ -8,7 +8,7 @@
 
 #include "base/hex.hpp"
 #include "node/group/expiry.hpp"
-#include "scheduling/consensus/pbft/sealer_set.hpp"
+#include "scheduling/ordering/pbft/sealer_set.hpp"
 
 namespace hanse::node {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "base/plant.hpp"
 #include "codec/tars.hpp"
-#include "scheduling/consensus/pbft/leader_rule.hpp"
+#include "scheduling/ordering/pbft/leader_rule.hpp"
 
 namespace hanse::node {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The statements of quorum recovery (scheduling/consensus/pbft/quorum_recovery.hpp), as the ledger of a node that does
+// The statements of quorum recovery (scheduling/ordering/pbft/quorum_recovery.hpp), as the ledger of a node that does
 // not run makes them and takes them. Errors name the node whose statement does not fit, and what to do.
 #pragma once
 
@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "node/group/body_store.hpp"
-#include "scheduling/consensus/pbft/quorum_recovery.hpp"
+#include "scheduling/ordering/pbft/quorum_recovery.hpp"
 #include "scheduling/group/events.hpp"
 #include "storage/ledger/ledger.hpp"
 

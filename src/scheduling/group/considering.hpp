@@ -8,7 +8,7 @@
 #include <map>
 #include <vector>
 
-#include "scheduling/consensus/pbft/pbft.hpp"
+#include "scheduling/ordering/pbft/pbft.hpp"
 #include "scheduling/group/empty_blocks.hpp"
 #include "scheduling/group/events.hpp"
 #include "scheduling/group/group_core.hpp"

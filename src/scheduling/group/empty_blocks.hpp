@@ -11,7 +11,7 @@
 
 #include <span>
 
-#include "scheduling/consensus/pbft/pbft.hpp"
+#include "scheduling/ordering/pbft/pbft.hpp"
 
 namespace hanse::group {
 

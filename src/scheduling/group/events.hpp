@@ -15,7 +15,7 @@
 
 #include "protocol/block.hpp"
 #include "protocol/scheduling.hpp"
-#include "scheduling/consensus/pbft/effects.hpp"
+#include "scheduling/ordering/pbft/effects.hpp"
 
 namespace hanse::group {
 
@@ -59,7 +59,7 @@ struct Bodies {                     // gossip of new transactions (`asked` false
   bool asked = false;
   static void fields(auto& self, auto&& field) { field(1, self.transactions), field(2, self.asked); }
 };
-struct StandingRequest {            // of a sealer that lost its votes (consensus/pbft/lost_votes.hpp)
+struct StandingRequest {            // of a sealer that lost its votes (ordering/pbft/lost_votes.hpp)
   std::uint64_t question = 0;
   static void fields(auto& self, auto&& field) { field(1, self.question); }
 };

@@ -9,7 +9,7 @@
 
 #include "base/plant.hpp"
 #include "base/probe.hpp"
-#include "scheduling/consensus/pbft/pbft.hpp"
+#include "scheduling/ordering/pbft/pbft.hpp"
 #include "scheduling/group/block_fill.hpp"
 #include "scheduling/group/considering.hpp"
 #include "scheduling/group/empty_blocks.hpp"

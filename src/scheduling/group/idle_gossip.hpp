@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "scheduling/consensus/pbft/pbft.hpp"
+#include "scheduling/ordering/pbft/pbft.hpp"
 #include "scheduling/txpool/txpool.hpp"
 
 namespace hanse::group {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Half of a group loses its disks: nobody can answer them, until the others state what they know.
-#include "scheduling/consensus/pbft/quorum_recovery.hpp"
+#include "scheduling/ordering/pbft/quorum_recovery.hpp"
 
 #include <gtest/gtest.h>
 

@@ -3,7 +3,7 @@
 // What the parts of a GroupCore begin with, made from what was durable.
 #pragma once
 
-#include "scheduling/consensus/pbft/pbft.hpp"
+#include "scheduling/ordering/pbft/pbft.hpp"
 #include "scheduling/group/group_core.hpp"
 
 namespace hanse::group {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The steps of one number: PrePrepare, Prepare, execution, Commit, decision.
-#include "scheduling/consensus/pbft/pbft.hpp"
+#include "scheduling/ordering/pbft/pbft.hpp"
 
 #include <fmt/format.h>
 

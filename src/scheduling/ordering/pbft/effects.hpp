@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "protocol/scheduling.hpp"
-#include "scheduling/consensus/pbft/messages.hpp"
+#include "scheduling/ordering/pbft/messages.hpp"
 
 namespace hanse::pbft {
 

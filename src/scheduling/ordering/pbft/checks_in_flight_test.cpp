@@ -3,7 +3,7 @@
 // Signatures inside of messages cost their receiver far more than their sender: of each sealer one message is checked at a time.
 #include <gtest/gtest.h>
 
-#include "scheduling/consensus/pbft/pbft.hpp"
+#include "scheduling/ordering/pbft/pbft.hpp"
 
 namespace hanse::pbft {
 namespace {

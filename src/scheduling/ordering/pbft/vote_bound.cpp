@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "base/plant.hpp"
-#include "scheduling/consensus/pbft/pbft.hpp"
+#include "scheduling/ordering/pbft/pbft.hpp"
 
 namespace hanse::pbft {
 

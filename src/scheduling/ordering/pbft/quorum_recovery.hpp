@@ -13,7 +13,7 @@
 #include <string>
 
 #include "protocol/transaction.hpp"
-#include "scheduling/consensus/pbft/pbft.hpp"
+#include "scheduling/ordering/pbft/pbft.hpp"
 
 namespace hanse::pbft {
 

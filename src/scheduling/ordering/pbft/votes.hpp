@@ -8,8 +8,8 @@
 #include <optional>
 #include <vector>
 
-#include "scheduling/consensus/pbft/messages.hpp"
-#include "scheduling/consensus/pbft/sealer_set.hpp"
+#include "scheduling/ordering/pbft/messages.hpp"
+#include "scheduling/ordering/pbft/sealer_set.hpp"
 
 namespace hanse::pbft {
 

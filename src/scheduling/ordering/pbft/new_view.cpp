@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "scheduling/consensus/pbft/new_view.hpp"
+#include "scheduling/ordering/pbft/new_view.hpp"
 
 #include <algorithm>
 

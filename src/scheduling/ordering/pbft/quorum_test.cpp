@@ -4,9 +4,9 @@
 
 #include <set>
 
-#include "scheduling/consensus/pbft/leader_rule.hpp"
-#include "scheduling/consensus/pbft/new_view.hpp"
-#include "scheduling/consensus/pbft/votes.hpp"
+#include "scheduling/ordering/pbft/leader_rule.hpp"
+#include "scheduling/ordering/pbft/new_view.hpp"
+#include "scheduling/ordering/pbft/votes.hpp"
 
 namespace hanse::pbft {
 namespace {

@@ -15,12 +15,12 @@
 #include <optional>
 #include <vector>
 
-#include "scheduling/consensus/pbft/effects.hpp"
-#include "scheduling/consensus/pbft/leader_rule.hpp"
-#include "scheduling/consensus/pbft/lost_votes.hpp"
-#include "scheduling/consensus/pbft/new_view.hpp"
-#include "scheduling/consensus/pbft/sealer_set.hpp"
-#include "scheduling/consensus/pbft/votes.hpp"
+#include "scheduling/ordering/pbft/effects.hpp"
+#include "scheduling/ordering/pbft/leader_rule.hpp"
+#include "scheduling/ordering/pbft/lost_votes.hpp"
+#include "scheduling/ordering/pbft/new_view.hpp"
+#include "scheduling/ordering/pbft/sealer_set.hpp"
+#include "scheduling/ordering/pbft/votes.hpp"
 
 namespace hanse::pbft {
 

@@ -9,7 +9,7 @@
 
 #include "base/plant.hpp"
 #include "base/probe.hpp"
-#include "scheduling/consensus/pbft/pbft.hpp"
+#include "scheduling/ordering/pbft/pbft.hpp"
 
 namespace hanse::pbft {
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "scheduling/consensus/pbft/messages.hpp"
+#include "scheduling/ordering/pbft/messages.hpp"
 
 #include "protocol/bound_hash.hpp"
 

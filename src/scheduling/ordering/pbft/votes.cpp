@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "scheduling/consensus/pbft/votes.hpp"
+#include "scheduling/ordering/pbft/votes.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Every file of scenarios/ holds. The runner stands here, in the test: the words are in scenario.hpp.
-#include "scheduling/consensus/pbft/scenario.hpp"
+#include "scheduling/ordering/pbft/scenario.hpp"
 
 #include <gtest/gtest.h>
 
@@ -13,7 +13,7 @@
 
 #include "base/hex.hpp"
 #include "base/source_dir.hpp"
-#include "scheduling/consensus/pbft/pbft.hpp"
+#include "scheduling/ordering/pbft/pbft.hpp"
 
 namespace hanse::pbft {
 namespace {
@@ -386,7 +386,7 @@ TEST_P(Scenario, Holds) {
 
 std::vector<std::filesystem::path> scenario_files() {
   std::vector<std::filesystem::path> files;
-  const std::filesystem::path folder = std::string(kSourceDir) + "/src/scheduling/consensus/pbft/scenarios";
+  const std::filesystem::path folder = std::string(kSourceDir) + "/src/scheduling/ordering/pbft/scenarios";
   for (const auto& entry : std::filesystem::directory_iterator(folder)) files.push_back(entry.path());
   std::ranges::sort(files);
   return files;

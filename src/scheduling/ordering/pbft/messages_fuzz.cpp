@@ -3,7 +3,7 @@
 // What sealers send one another, kind by kind, and what a replica reads back from its own log.
 #include "base/fuzz_target.hpp"
 #include "codec/tars_round_trip.hpp"
-#include "scheduling/consensus/pbft/effects.hpp"
+#include "scheduling/ordering/pbft/effects.hpp"
 
 namespace hanse::pbft {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "scheduling/consensus/pbft/leader_rule.hpp"
+#include "scheduling/ordering/pbft/leader_rule.hpp"
 
 #include <algorithm>
 #include <set>

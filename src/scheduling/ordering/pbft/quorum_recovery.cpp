@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "scheduling/consensus/pbft/quorum_recovery.hpp"
+#include "scheduling/ordering/pbft/quorum_recovery.hpp"
 
 #include <algorithm>
 #include <map>

@@ -12,8 +12,8 @@
 #include <optional>
 
 #include "protocol/block.hpp"
-#include "scheduling/consensus/pbft/effects.hpp"
-#include "scheduling/consensus/pbft/sealer_set.hpp"
+#include "scheduling/ordering/pbft/effects.hpp"
+#include "scheduling/ordering/pbft/sealer_set.hpp"
 
 namespace hanse::pbft {
 
