@@ -14,11 +14,11 @@ Byzantine::Byzantine(World& world, Host& host, std::uint64_t seed)
 
 void Byzantine::pass(NodeNumber to, WirePtr wire) { world_.network_send(host_, to, std::move(wire)); }
 
-void Byzantine::say(NodeNumber to, pbft::Message message) {
+void Byzantine::say(NodeNumber to, ordering::Message message) {
   pass(to, signed_wire(world_.group_name(), world_.keys(), host_.node(), std::move(message)));
 }
 
-void Byzantine::say_to_all(const pbft::Message& message) {
+void Byzantine::say_to_all(const ordering::Message& message) {
   const WirePtr wire = signed_wire(world_.group_name(), world_.keys(), host_.node(), message);
   for (NodeNumber to = 0; to < world_.keys().size(); ++to)
     if (to != host_.node()) pass(to, wire);
@@ -49,11 +49,11 @@ void Byzantine::send(NodeNumber to, WirePtr wire) {
 }
 
 void Byzantine::send_vote(NodeNumber to, const WirePtr& wire, const SignedVote& vote) {
-  if (has(Trait::hoards) && std::holds_alternative<pbft::Commit>(vote.message())) return;
-  pbft::Message message =
+  if (has(Trait::hoards) && std::holds_alternative<ordering::Commit>(vote.message())) return;
+  ordering::Message message =
       has(Trait::equivocates) || has(Trait::overfills) ? equivocate(to, vote.message()) : vote.message();
   if (auto* change = std::get_if<pbft::ViewChange>(&message); change && has(Trait::hides_claims)) hide_claims(*change);
-  if (auto* commit = std::get_if<pbft::Commit>(&message); commit && has(Trait::wrong_results) && prng_.chance(1, 2))
+  if (auto* commit = std::get_if<ordering::Commit>(&message); commit && has(Trait::wrong_results) && prng_.chance(1, 2))
     commit->header = Checksum(prng_.next()).hash();
   if (mutates_now()) return send_changed(to, vote, std::move(message), prng_.chance(1, 2));
   return message == vote.message() ? pass(to, wire) : say(to, std::move(message));
@@ -65,7 +65,7 @@ bool Byzantine::mutates_now() {
 
 // One field changed: under a new signature of its own, or under the one that the message had. Or the signature itself, or
 // whose it is said to be.
-void Byzantine::send_changed(NodeNumber to, const SignedVote& vote, pbft::Message message, bool sign_again) {
+void Byzantine::send_changed(NodeNumber to, const SignedVote& vote, ordering::Message message, bool sign_again) {
   NodeId from = vote.from();
   Bytes signature = vote.signature();
   switch (prng_.below(12)) {
@@ -81,7 +81,7 @@ void Byzantine::send_changed(NodeNumber to, const SignedVote& vote, pbft::Messag
       note_mutation(mutate(message, prng_), sign_again);
       if (sign_again) return say(to, std::move(message));
   }
-  const Hash digest = pbft::digest_of(world_.group_name(), message);
+  const Hash digest = ordering::digest_of(world_.group_name(), message);
   pass(to, std::make_shared<Wire>(host_.node(), SignedVote(from, std::move(message), std::move(signature), digest,
                                                            vote.digest)));
 }
@@ -148,7 +148,7 @@ std::vector<Hash> Byzantine::other_payload(std::vector<Hash> hashes) {
   return hashes;
 }
 
-pbft::Message Byzantine::equivocate(NodeNumber to, const pbft::Message& message) {
+ordering::Message Byzantine::equivocate(NodeNumber to, const ordering::Message& message) {
   if (const auto* pre_prepare = std::get_if<pbft::PrePrepare>(&message)) {
     if (!other_half(to, pre_prepare->proposal.head.number, pre_prepare->view)) return message;
     return pbft::PrePrepare{pre_prepare->view, *alternative(pre_prepare->proposal)};
@@ -178,12 +178,12 @@ void Byzantine::on_receive(const WirePtr& wire) {
     pass(wire->from, peer_wire(world_.keys(), host_.node(), group::ProposalReply{at->second}));
 }
 
-void Byzantine::echo(const pbft::Message& message, const Hash& digest) {
+void Byzantine::echo(const ordering::Message& message, const Hash& digest) {
   if (!echoed_.insert(digest).second) return;
   if (const auto* pre_prepare = std::get_if<pbft::PrePrepare>(&message)) {
     const ProposalHead& head = pre_prepare->proposal.head;
     say_to_all(pbft::Prepare{head.epoch, pre_prepare->view, head.number, world_.checkers().known().hash_of(head)});
-  } else if (std::holds_alternative<pbft::Prepare>(message) || std::holds_alternative<pbft::Commit>(message)) {
+  } else if (std::holds_alternative<pbft::Prepare>(message) || std::holds_alternative<ordering::Commit>(message)) {
     say_to_all(message);
   }
 }
@@ -247,7 +247,7 @@ void Byzantine::flood() {
     const View view = status.view + 1 + flooded_view_;
     const Hash hash = Checksum(prng_.next()).hash();
     const auto far = next + static_cast<BlockNumber>(prng_.below(1'000'000));
-    if (kind == 0) say_to_all(pbft::Commit{status.epoch, view, next, hash, hash});
+    if (kind == 0) say_to_all(ordering::Commit{status.epoch, view, next, hash, hash});
     if (kind == 1) say_to_all(pbft::Prepare{status.epoch, view, far, hash});
     if (kind == 2) say_to_all(pbft::ViewChange{{status.epoch, view, status.decided, hash, {}}, {}, {}});
     if (kind < 3) continue;
@@ -278,7 +278,7 @@ void Byzantine::go_wild() {
     case 1:
       return say_to_all(pbft::Prepare{epoch, far(), number, hash});
     case 2:
-      return say_to_all(pbft::Commit{epoch, far(), number, hash, hash});
+      return say_to_all(ordering::Commit{epoch, far(), number, hash, hash});
     case 3: {
       Proposal proposal{{epoch, number, hash, world_.clock(host_.node()).wall(world_.now()), 0, far(), {}}, {}};
       proposal.head.payload_hash = payload_hash_of(world_.group_name().suite, proposal.payload);

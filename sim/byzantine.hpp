@@ -31,20 +31,20 @@ class Byzantine {
   bool other_half(NodeNumber to, BlockNumber number, View view) const;
   void pass(NodeNumber to, WirePtr wire);
   void send_vote(NodeNumber to, const WirePtr& wire, const SignedVote& vote);
-  void say(NodeNumber to, pbft::Message message);
-  void say_to_all(const pbft::Message& message);
+  void say(NodeNumber to, ordering::Message message);
+  void say_to_all(const ordering::Message& message);
 
   // changed fields
   bool mutates_now();
-  void send_changed(NodeNumber to, const SignedVote& vote, pbft::Message message, bool sign_again);
+  void send_changed(NodeNumber to, const SignedVote& vote, ordering::Message message, bool sign_again);
   void note_mutation(const std::string& path, bool signed_again);
   // equivocation
   const Proposal* alternative(const Proposal& proposal);
   void spoil(ProposalHead& head);
   std::vector<Hash> other_payload(std::vector<Hash> hashes);
-  pbft::Message equivocate(NodeNumber to, const pbft::Message& message);
+  ordering::Message equivocate(NodeNumber to, const ordering::Message& message);
   // votes for whatever is said
-  void echo(const pbft::Message& message, const Hash& digest);
+  void echo(const ordering::Message& message, const Hash& digest);
   // view changes
   void remember(const WirePtr& wire);
   void remember(const pbft::ClaimProof& proof, Epoch epoch);

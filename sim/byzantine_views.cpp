@@ -160,8 +160,8 @@ void Byzantine::sign_block(Certificate& proof, Epoch epoch) {
   const auto& sealers = world_.plan().configs[epoch]->sealers;
   const auto me = std::ranges::find(sealers, world_.keys().id(host_.node()), &Sealer::node);
   if (me == sealers.end()) return;
-  const pbft::Commit vote{proof.epoch, proof.view, proof.number, proof.proposal, proof.header};
-  const Bytes mine = world_.keys().sign(host_.node(), pbft::commit_digest(world_.group_name(), vote));
+  const ordering::Commit vote{proof.epoch, proof.view, proof.number, proof.proposal, proof.header};
+  const Bytes mine = world_.keys().sign(host_.node(), ordering::commit_digest(world_.group_name(), vote));
   const auto my_index = static_cast<NodeIndex>(me - sealers.begin());
   const bool repeat = prng_.chance(1, 2);
   proof.signatures.clear();

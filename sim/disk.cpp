@@ -51,7 +51,7 @@ void Disk::write(group::Record record, std::vector<ModelTransaction> bodies) {
 }
 
 void Disk::forget_votes() {
-  std::erase_if(log_, [](const LogEntry& entry) { return std::holds_alternative<group::VoteBound>(entry.record); });
+  std::erase_if(log_, [](const LogEntry& entry) { return std::holds_alternative<pbft::VoteBound>(entry.record); });
 }
 
 std::vector<Disk::Write> Disk::lose_records() {
@@ -66,8 +66,9 @@ std::vector<Disk::Write> Disk::lose_records() {
 void Disk::apply(Write& write) {
   if (auto* entry = std::get_if<LogEntry>(&write)) {
     last_position_ = entry->position;
-    if (std::holds_alternative<group::ViewRecord>(entry->record))
-      std::erase_if(log_, [](const LogEntry& old) { return !pbft::number_of(old.record); });
+    if (std::holds_alternative<pbft::ViewRecord>(entry->record) ||
+        std::holds_alternative<raft::TermRecord>(entry->record))
+      std::erase_if(log_, [](const LogEntry& old) { return !ordering::number_of(old.record); });
     log_.push_back(*entry);
     if (PLANTED(bodies_not_durable)) log_.back().bodies.clear();
     return;
@@ -87,8 +88,8 @@ void Disk::apply(Write& write) {
 }
 
 void Disk::erase_records(BlockNumber number) {
-  std::erase_if(log_,
-                [&](const LogEntry& entry) { return pbft::number_of(entry.record).value_or(number + 1) <= number; });
+  std::erase_if(
+      log_, [&](const LogEntry& entry) { return ordering::number_of(entry.record).value_or(number + 1) <= number; });
 }
 
 const ModelTransaction* Disk::transaction(const Hash& hash) const {

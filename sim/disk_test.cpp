@@ -12,7 +12,7 @@ class DiskTest : public testing::Test {
   DiskTest() : genesis_(std::make_shared<const Outcome>()), disk_(genesis_) {}
 
   void queue_vote(std::uint64_t position, BlockNumber number) {
-    disk_.queue(LogEntry{position, group::VoteBound{0, 0, number}, {}});
+    disk_.queue(LogEntry{position, pbft::VoteBound{0, 0, number}, {}});
   }
   void queue_block(BlockNumber number) {
     auto outcome = std::make_shared<Outcome>();
@@ -60,7 +60,7 @@ TEST_F(DiskTest, ACrashInASyncKeepsABeginning) {
   for (int round = 0; round < 200; ++round) {
     Disk disk(genesis_);
     for (std::uint64_t position = 1; position <= 3; ++position)
-      disk.queue(LogEntry{position, group::VoteBound{0, 0, 1}, {}});
+      disk.queue(LogEntry{position, pbft::VoteBound{0, 0, 1}, {}});
     disk.begin_sync();
     disk.crash(prng_);
     kept[disk.log().size()] = true;
@@ -74,7 +74,7 @@ TEST_F(DiskTest, WhatLiesBehindAWriteThatDidNotReachTheDiskIsNotRead) {
   for (int round = 0; round < 200; ++round) {
     Disk disk(genesis_);
     for (std::uint64_t position = 1; position <= 4; ++position)
-      disk.queue(LogEntry{position, group::VoteBound{0, 0, 1}, {}});
+      disk.queue(LogEntry{position, pbft::VoteBound{0, 0, 1}, {}});
     disk.begin_sync();
     const Disk::Loss loss = disk.crash(prng_);
     EXPECT_EQ(loss.kept + loss.lost, 4u);
@@ -91,7 +91,7 @@ TEST_F(DiskTest, ANewLogSaysThatVotesWereLostUntilAViewIsRecorded) {
   sync();
   ASSERT_EQ(disk_.log().size(), 2u);
   EXPECT_TRUE(std::holds_alternative<group::VotesLostRecord>(disk_.log().front().record));
-  disk_.queue(LogEntry{3, group::ViewRecord{0, 2, {}}, {}});
+  disk_.queue(LogEntry{3, pbft::ViewRecord{0, 2, {}}, {}});
   sync();
   ASSERT_EQ(disk_.log().size(), 2u);
   EXPECT_FALSE(std::holds_alternative<group::VotesLostRecord>(disk_.log().front().record));
@@ -108,11 +108,11 @@ TEST_F(DiskTest, ABlockErasesTheRecordsUpToIt) {
 }
 
 TEST_F(DiskTest, OnlyTheNextViewSupersedesAView) {
-  disk_.queue(LogEntry{1, group::ViewRecord{0, 1, {}}, {}});
+  disk_.queue(LogEntry{1, pbft::ViewRecord{0, 1, {}}, {}});
   queue_block(1);
   sync();
   EXPECT_EQ(disk_.log().size(), 1u);
-  disk_.queue(LogEntry{2, group::ViewRecord{0, 2, {}}, {}});
+  disk_.queue(LogEntry{2, pbft::ViewRecord{0, 2, {}}, {}});
   sync();
   ASSERT_EQ(disk_.log().size(), 1u);
   EXPECT_EQ(disk_.log().front().position, 2u);

@@ -55,7 +55,8 @@ void Faults::on(const PartitionDue&) {
   if (!both_ways) world_.probes().hit(Probe::partition_one_way);
   if (bridge < nodes) world_.probes().hit(Probe::partition_bridged);
   if (world_.tracing()) world_.trace(both_ways ? "partition" : "partition, one way");
-  world_.fault_after(static_cast<TimeUs>(prng_.between(20, 1'000)) * 1'000, PartitionOver{});
+  world_.fault_after(static_cast<TimeUs>(prng_.between(20, world_.plan().faults.episode_max / 1'000)) * 1'000,
+                     PartitionOver{});
   world_.fault_after(somewhen(world_.plan().faults.partition_every), PartitionDue{});
 }
 
@@ -67,7 +68,7 @@ void Faults::on(const PartitionOver&) {
 void Faults::on(const CrashDue&) {
   world_.fault_after(somewhen(world_.plan().faults.crash_every), CrashDue{});
   const auto& hosts = world_.hosts();
-  const TimeUs down_max = prng_.chance(1, 2) ? 20'000 : 700'000;
+  const TimeUs down_max = prng_.chance(1, 2) ? 20'000 : world_.plan().faults.episode_max * 7 / 10;
   if (prng_.below(100) < static_cast<std::uint64_t>(world_.plan().faults.crash_all_percent)) {
     world_.probes().hit(Probe::crash_of_all);
     restarted_views_.clear();

@@ -23,7 +23,8 @@ template <> inline constexpr Names kFieldNames<CertifiedBlock> = {"proposal", "c
 template <> inline constexpr Names kFieldNames<EncodedTransaction> = {"kind", "bytes", "named_sender"};
 template <> inline constexpr Names kFieldNames<pbft::PrePrepare> = {"view", "proposal"};
 template <> inline constexpr Names kFieldNames<pbft::Prepare> = {"epoch", "view", "number", "proposal"};
-template <> inline constexpr Names kFieldNames<pbft::Commit> = {"epoch", "view", "number", "proposal", "header"};
+template <>
+inline constexpr Names kFieldNames<ordering::Commit> = {"epoch", "view", "number", "proposal", "header"};
 template <> inline constexpr Names kFieldNames<pbft::PreparedCertificate> = {"epoch", "view", "number", "proposal", "signatures"};
 template <> inline constexpr Names kFieldNames<pbft::Claim> = {"number", "view", "proposal"};
 template <> inline constexpr Names kFieldNames<pbft::ClaimProof> = {"head", "prepared"};
@@ -42,11 +43,15 @@ template <> inline constexpr Names kFieldNames<group::Bodies> = {"transactions",
 template <> inline constexpr Names kFieldNames<group::StandingRequest> = {"question"};
 template <> inline constexpr Names kFieldNames<group::StandingReply> = {"question", "epoch", "decided", "view"};
 
+// Sealers misbehave only where that is tolerated.
+using ByzantineMessage =
+    std::variant<pbft::PrePrepare, pbft::Prepare, ordering::Commit, pbft::ViewChange, pbft::NewView>;
 inline constexpr std::string_view kVoteNames[] = {"PrePrepare", "Prepare", "Commit", "ViewChange", "NewView"};
 inline constexpr std::string_view kPeerNames[] = {"SyncStatus",    "BlockRequest", "BlockReply", "ProposalRequest",
                                                   "ProposalReply", "BodyRequest",  "Bodies",     "StandingRequest",
                                                   "StandingReply"};
-inline std::string_view name_of(const pbft::Message& message) { return kVoteNames[message.index()]; }
+inline std::string_view name_of(const ByzantineMessage& message) { return kVoteNames[message.index()]; }
+inline std::string_view name_of(const ordering::Message& message) { return kVoteNames[message.index()]; }
 inline std::string_view name_of(const group::PeerMessage& message) { return kPeerNames[message.index()]; }
 
 }  // namespace hanse::sim

@@ -33,7 +33,7 @@ int main(int argc, char** argv) {
   sim::RunOptions options;
   std::optional<std::uint64_t> seed;
   std::optional<int> nodes;
-  std::string plant, output = "text";
+  std::string plant, output = "text", consensus = "pbft";
   bool trace = false, plants = false, byzantine_only = false, lost_quorum = false, all_probes = false, whole = false;
   app.add_option("--seeds", options.count, "how many seeds to run")->capture_default_str();
   app.add_option("--from", options.first, "the first of them")->capture_default_str();
@@ -41,6 +41,9 @@ int main(int argc, char** argv) {
   app.add_flag("--trace", trace, "with --seed: one line for each event");
   app.add_option("--nodes", nodes, "sealers at the start (otherwise each seed chooses 1 to 10)")
       ->check(CLI::Range(1, 10));
+  app.add_option("--consensus", consensus, "the kind")
+      ->check(CLI::IsMember({"pbft", "raft", "rpbft"}))
+      ->capture_default_str();
   app.add_option("--threads", options.threads, "0: as many as there are cores")->capture_default_str();
   app.add_option("--twice-every", options.check_determinism_every,
                  "run every so many seeds twice and compare the traces");
@@ -56,24 +59,28 @@ int main(int argc, char** argv) {
   app.add_option("--plant", plant, "plant this bug; exit 0 when a checker catches it within 60 s of each core");
   app.add_option("-o,--output", output, "text or json")->check(CLI::IsMember({"text", "json"}))->capture_default_str();
   CLI11_PARSE(app, argc, argv);
-  options.nodes = nodes;
-  if (byzantine_only) options.mood = sim::Mood::byzantine;
-  if (lost_quorum) options.mood = sim::Mood::lost_quorum;
+  options.setup.sealers = nodes;
+  options.setup.consensus = plant.starts_with("raft_") ? ConsensusKind::raft : *consensus_named(consensus);
+  if (byzantine_only && options.setup.consensus == ConsensusKind::raft)
+    return app.exit(CLI::ValidationError("--byzantine-only", "Raft tolerates no sealer that misbehaves"));
+  if (byzantine_only) options.setup.mood = sim::Mood::byzantine;
+  if (lost_quorum) options.setup.mood = sim::Mood::lost_quorum;
   if (plants) return list_plants(output == "json");
   if (!plant.empty() && !plant::select(plant)) {
     std::fprintf(stderr, "no planted bug is called %s; --plants lists them\n", plant.c_str());
     return 2;
   }
-  sim::report_crashes(plant.empty() ? 1 : 0, nodes, options.mood);
+  sim::report_crashes(plant.empty() ? 1 : 0, options.setup);
   if (seed) {
     sim::Probes probes;
-    return sim::show(sim::run_seed(*seed, nodes, options.mood, sim::trace_to_output(trace), &probes));
+    return sim::show(sim::run_seed(*seed, options.setup, sim::trace_to_output(trace), &probes));
   }
   if (!plant.empty()) options.seconds_max = plant::kCaughtWithinSeconds, options.count = ~std::uint64_t{0} >> 1;
   const auto report = sim::run_seeds(options);
   std::puts((output == "json" ? report.to_json(options) : report.to_text(options)).c_str());
   const auto& probes = report.probes;
-  const bool missed = byzantine_only ? !probes.not_mutated().empty() : !probes.not_reached().empty();
+  const bool missed =
+      byzantine_only ? !probes.not_mutated().empty() : !probes.not_reached(options.setup.consensus).empty();
   if (all_probes && missed) return 1;
   return plant.empty() == !report.failure ? 0 : 1;
 }

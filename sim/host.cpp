@@ -76,7 +76,7 @@ void Host::crash() {
   if (loss.lost > 0 && loss.kept > 0) world_.probes().hit(Probe::writes_landed);
   if (loss.reordered) world_.probes().hit(Probe::writes_reordered);
   bodies_.clear(), requested_.clear(), overlays_.clear(), executing_.clear(), executed_last_.reset(), held_.clear(), barriers_.clear();
-  gates_opened_ = gates_closed_ = bound_gate_ = 0;
+  gates_opened_ = gates_closed_ = promise_gate_ = 0;
 }
 
 void Host::lose_disk(bool comes_back) {
@@ -148,7 +148,8 @@ void Host::on(const Arrived& arrived) {
 
 void Host::receive(const SignedVote& vote) {
   const Hash& digest = PLANTED(digest_believed) ? vote.claimed_digest : vote.digest;
-  const bool checked = !PLANTED(commit_signature_unchecked) || !std::holds_alternative<pbft::Commit>(vote.message());
+  const bool checked =
+      !PLANTED(commit_signature_unchecked) || !std::holds_alternative<ordering::Commit>(vote.message());
   if (checked && !world_.keys().verify(vote.from(), digest, vote.signature()))
     return world_.probes().hit(Probe::forged_refused);
   if (honest_) world_.checkers().on_vote_arrives(*this, vote);
@@ -270,7 +271,7 @@ std::vector<CertifiedBlock> Host::blocks(BlockNumber first, std::uint32_t count)
 bool Host::holds_commit() const {
   return std::ranges::any_of(held_, [](const Held& held) {
     const auto* send = std::get_if<group::SendVote>(&held.effect);
-    return send && std::holds_alternative<pbft::Commit>(send->message);
+    return send && std::holds_alternative<ordering::Commit>(send->message);
   });
 }
 

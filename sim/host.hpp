@@ -145,7 +145,7 @@ class Host {
   std::deque<Held> held_;
   std::uint64_t gates_opened_ = 0;                          // Persists and barriers
   std::uint64_t gates_closed_ = 0;                          // durable ones
-  std::uint64_t bound_gate_ = 0;                            // the last VoteBound's
+  std::uint64_t promise_gate_ = 0;                          // the last promise's
   std::set<BlockNumber> barriers_;
 };
 

@@ -36,7 +36,7 @@ void Host::release() {
 }
 
 void Host::effect(group::SendVote& effect) {
-  const std::uint64_t after = effect.needs_bound_alone ? bound_gate_ : gates_opened_;
+  const std::uint64_t after = effect.needs_promise_alone ? promise_gate_ : gates_opened_;
   hold(std::move(effect), after);
 }
 void Host::effect(group::SendPeer& effect) { hold(std::move(effect), gates_opened_); }
@@ -44,7 +44,7 @@ void Host::effect(group::SendPeer& effect) { hold(std::move(effect), gates_opene
 void Host::leave(const group::SendVote& send) {
   const WirePtr wire = signed_wire(world_.group_name(), world_.keys(), node_, send.message);
   const auto& vote = std::get<SignedVote>(wire->content);
-  if (honest_) world_.checkers().on_vote_leaves(*this, vote);
+  if (honest_) world_.checkers().on_vote_leaves(*this, vote, send.to);
   if (world_.stopped()) return;
   if (send.to) {
     if (auto to = world_.keys().number(*send.to); to && *to != node_) world_.transmit(*this, *to, wire);
@@ -131,10 +131,10 @@ void Host::on_durable(const std::vector<Disk::Write>& written) {
 
 void Host::effect(group::Persist& effect) {
   ++gates_opened_;
-  if (std::holds_alternative<group::VoteBound>(effect.record)) bound_gate_ = gates_opened_;
+  if (ordering::is_promise(effect.record)) promise_gate_ = gates_opened_;
   LogEntry entry{effect.position, std::move(effect.record), {}};
-  if (const auto* prepared = std::get_if<group::PreparedRecord>(&entry.record)) {
-    auto bodies = bodies_of(prepared->proposal);
+  if (const Proposal* proposal = ordering::proposal_in(entry.record)) {
+    auto bodies = bodies_of(*proposal);
     if (!bodies && honest_)
       return world_.checkers().violate("host-contract", "n{}: a prepared record without bodies", node_);
     if (bodies) entry.bodies = std::move(*bodies);

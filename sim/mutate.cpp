@@ -37,7 +37,7 @@ void list_paths(std::variant<Messages...>*, std::vector<std::string>& out) {
 
 std::vector<std::string> mutable_paths() {
   std::vector<std::string> out;
-  list_paths(static_cast<pbft::Message*>(nullptr), out);
+  list_paths(static_cast<ByzantineMessage*>(nullptr), out);
   list_paths(static_cast<group::PeerMessage*>(nullptr), out);
   for (const auto& vote : kVoteNames)
     for (const char* outside : {".from", ".signature"}) out.push_back(std::string(vote) + outside);

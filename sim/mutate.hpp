@@ -118,11 +118,17 @@ class FieldWalk {
 // Answers the path of the changed field; empty when there is none.
 template <class... Messages>
 std::string mutate(std::variant<Messages...>& message, Prng& prng) {
+  const auto walk = [&message](FieldWalk& fields) {
+    const auto into = [&fields]<class Kind>(Kind& one) {
+      if constexpr (!raft::TermMessage<Kind>) fields.visit(one);
+    };
+    std::visit(into, message);
+  };
   FieldWalk count;
-  std::visit([&](auto& one) { count.visit(one); }, message);
+  walk(count);
   if (count.seen() == 0) return "";
   FieldWalk change(&prng, prng.below(count.seen()));
-  std::visit([&](auto& one) { change.visit(one); }, message);
+  walk(change);
   return std::string(name_of(message)) + "." + change.changed();
 }
 

@@ -11,17 +11,18 @@ namespace {
 
 constexpr std::size_t kObserved = 12;  // nodes; with one in place of a lost one 13, and model.hpp has accounts for 14
 
-Weight faulty_max(const std::vector<Weight>& weights) {
+Weight faulty_max(ConsensusKind kind, const std::vector<Weight>& weights) {
   Weight total = 0;
   for (const Weight weight : weights) total += weight;
-  return total == 0 ? 0 : (total - 1) / 3;
+  return total == 0 ? 0 : (total - 1) / (kind == ConsensusKind::raft ? 2 : 3);
 }
 
-bool tolerable(const std::vector<Weight>& weights, const std::vector<NodePlan>& nodes) {
+bool tolerable(const std::vector<Weight>& weights, const Plan& plan) {
+  const std::vector<NodePlan>& nodes = plan.nodes;
   Weight missing = 0, recovering = 0, there = 0;
   for (std::size_t i = 0; i < weights.size(); ++i)
     (nodes[i].recovers ? recovering : nodes[i].byzantine || nodes[i].away() ? missing : there) += weights[i];
-  const Weight most = faulty_max(weights);
+  const Weight most = faulty_max(plan.consensus, weights);
   return there > (recovering > 0 ? most : 0) && missing <= most;  // more than f: the rest is no quorum
 }
 
@@ -37,7 +38,7 @@ void draw_byzantine(Prng& prng, Plan& plan, const std::vector<Weight>& weights, 
     if (node.byzantine || node.away()) continue;
     const NodePlan good = node;
     misbehave(prng, node);
-    if (!tolerable(weights, plan.nodes)) node = good;
+    if (!tolerable(weights, plan)) node = good;
   }
 }
 
@@ -46,7 +47,7 @@ void draw_byzantine(Prng& prng, Plan& plan, const std::vector<Weight>& weights, 
 void draw_lost_disk(Prng& prng, Plan& plan, std::vector<Weight>& weights) {
   NodePlan& loser = plan.nodes[prng.below(plan.nodes.size())];
   loser.loses_disk = true;
-  if (!tolerable(weights, plan.nodes)) {
+  if (!tolerable(weights, plan)) {
     loser.loses_disk = false;
     return;
   }
@@ -62,7 +63,7 @@ void draw_lost_quorum(Prng& prng, Plan& plan, const std::vector<Weight>& weights
     NodePlan& loser = plan.nodes[prng.below(plan.nodes.size())];
     if (weights[static_cast<std::size_t>(&loser - plan.nodes.data())] == 0) continue;
     loser.loses_disk = loser.comes_back = loser.recovers = true;
-    if (!tolerable(weights, plan.nodes)) loser = NodePlan{};
+    if (!tolerable(weights, plan)) loser = NodePlan{};
   }
 }
 
@@ -79,6 +80,7 @@ void draw_configs(Prng& prng, Plan& plan, std::vector<Weight> weights, int chang
   const KeyRing keys(plan.seed, plan.nodes.size());
   GroupConfig config;
   config.group_id = "sim";
+  choose_consensus(config.features, plan.consensus);
   config.tx_count_limit = static_cast<std::uint32_t>(prng.between(1, 6));
   config.block_gas_limit = prng.chance(1, 2) ? 1'000'000 : prng.between(150, 600);
   config.tx_gas_limit = config.block_gas_limit;
@@ -98,7 +100,7 @@ void draw_configs(Prng& prng, Plan& plan, std::vector<Weight> weights, int chang
     } else {
       next[prng.below(next.size())] = prng.chance(1, 3) ? 0 : prng.between(1, 3);
     }
-    if (!tolerable(next, plan.nodes)) continue;
+    if (!tolerable(next, plan)) continue;
     weights = next;
     ++config.epoch;
     plan.configs.push_back(std::make_shared<GroupConfig>(config_of(keys, weights, config)));
@@ -187,7 +189,7 @@ void draw_everything(Prng& prng, Plan& plan, std::vector<Weight>& weights, bool 
   plan.nodes.resize(weights.size());
   if (loses_quorum) draw_lost_quorum(prng, plan, weights);
   else if (changes > 0 ? prng.chance(1, 4) : prng.chance(1, 12)) draw_lost_disk(prng, plan, weights);
-  if (prng.chance(2, 3)) draw_byzantine(prng, plan, weights, prng.below(3));
+  if (plan.consensus != ConsensusKind::raft && prng.chance(2, 3)) draw_byzantine(prng, plan, weights, prng.below(3));
   draw_configs(prng, plan, weights, changes);
   const bool is_long = prng.chance(1, 8);  // many short runs find more than a few long ones
   if (prng.chance(9, 10)) plan.network = draw_network(prng), plan.faults = draw_faults(prng, is_long);
@@ -216,24 +218,37 @@ void draw_misbehaviour(Prng& prng, Plan& plan, std::vector<Weight>& weights) {
   plan.load.transactions = static_cast<int>(prng.between(6, 20));
 }
 
+// One leader mostly outlasts a short run. Raft goes wrong when several follow each other with entries in flight.
+void unsettle_leaders(Prng& prng, Plan& plan) {
+  plan.limits.view_timeout_ms = static_cast<TimeMs>(prng.between(60, 150));
+  plan.faults.partition_every = static_cast<TimeUs>(prng.between(40, 300)) * 1'000;
+  plan.faults.crash_every = static_cast<TimeUs>(prng.between(20, 300)) * 1'000;
+  plan.faults.episode_max = 200'000;
+}
+
 }  // namespace
 
-Plan draw_plan(std::uint64_t seed, std::optional<int> sealers, Mood mood) {
+Plan draw_plan(std::uint64_t seed, const Setup& setup) {
+  const auto [sealers, mood, consensus] = setup;
   Prng prng(seed);
   Plan plan;
-  plan.seed = seed, plan.mood = mood;
+  plan.seed = seed, plan.mood = mood, plan.consensus = consensus;
   std::size_t count = draw_count(prng);
+  if (consensus == ConsensusKind::raft && count >= 4 && prng.chance(2, 3)) count = count == 4 ? 3 : 5;
   if (sealers) count = static_cast<std::size_t>(*sealers);
   if (mood == Mood::byzantine) count = std::clamp<std::size_t>(count, 4, sealers ? 10 : 7);   // fewer tolerate nobody
   std::vector<Weight> weights(count, 1);
   if (mood == Mood::byzantine) draw_misbehaviour(prng, plan, weights);
-  else draw_everything(prng, plan, weights, mood == Mood::lost_quorum || Prng(~seed).chance(1, 12));
+  else
+    draw_everything(prng, plan, weights,
+                    mood == Mood::lost_quorum || (consensus != ConsensusKind::raft && Prng(~seed).chance(1, 12)));
   plan.limits = draw_limits(prng);
   if (mood != Mood::byzantine && prng.chance(1, 6)) {
     // Messages take about as long as the patience with a leader: many views for one number.
     plan.network.delay_min = 2'000;
     plan.network.delay_max = plan.limits.view_timeout_ms * static_cast<TimeUs>(prng.between(200, 700));
   }
+  if (consensus == ConsensusKind::raft && prng.chance(1, 2)) unsettle_leaders(prng, plan);
   plan.load.interval = plan.faults.end / plan.load.transactions;
   if (plan.configs.size() > 1) plan.load.reconfigure_every = static_cast<int>(prng.between(3, 12));
   if (prng.chance(1, 2)) plan.load.invalid_percent = 10;

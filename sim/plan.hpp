@@ -81,6 +81,7 @@ struct FaultPlan {                   // mean time between episodes; 0: never
   TimeUs clock_jump_every = 0;
   bool storms = false;               // who restarts crashes again, and again
   TimeUs disk_lost_at = 0;
+  TimeUs episode_max = 1'000'000;  // of a partition, or until a node that crashed starts again
 };
 
 struct LoadPlan {
@@ -97,9 +98,16 @@ enum class Mood : std::uint8_t {
   byzantine,    // misbehaving sealers in every seed, twins or changed fields among it, on machines that work
 };
 
+struct Setup {  // what the person who runs the seeds chooses
+  std::optional<int> sealers;
+  Mood mood = Mood::everything;
+  ConsensusKind consensus = ConsensusKind::pbft;
+};
+
 struct Plan {
   std::uint64_t seed = 0;
   Mood mood = Mood::everything;
+  ConsensusKind consensus = ConsensusKind::pbft;
   std::vector<NodePlan> nodes;
   Configs configs;                   // by epoch
   group::GroupLimits limits;
@@ -114,6 +122,6 @@ struct Plan {
   std::string describe() const;      // one line
 };
 
-Plan draw_plan(std::uint64_t seed, std::optional<int> sealers, Mood mood = Mood::everything);
+Plan draw_plan(std::uint64_t seed, const Setup& setup);
 
 }  // namespace hanse::sim

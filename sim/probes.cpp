@@ -6,10 +6,11 @@
 
 namespace hanse::sim {
 
-std::vector<std::string> Probes::not_reached() const {
+std::vector<std::string> Probes::not_reached(ConsensusKind kind) const {
   std::vector<std::string> out;
   for (std::size_t i = 0; i < kProbes; ++i)
-    if (counts[i] == 0) out.emplace_back(kProbeTexts[i]);
+    if (counts[i] == 0 && kProbeTexts[i].starts_with("Raft") == (kind == ConsensusKind::raft))
+      out.emplace_back(kProbeTexts[i]);
   return out;
 }
 

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "base/probe.hpp"
+#include "protocol/consensus_kind.hpp"
 
 namespace hanse::sim {
 
@@ -77,7 +78,7 @@ struct Probes {
     for (const auto& [path, more] : other.mutations)
       mutations[path].kept += more.kept, mutations[path].signed_again += more.signed_again;
   }
-  std::vector<std::string> not_reached() const;
+  std::vector<std::string> not_reached(ConsensusKind kind) const;  // under Raft, of its own situations
   std::vector<std::string> not_mutated() const;
 };
 

@@ -19,7 +19,7 @@ std::optional<pbft::LostLog> lost_log(const World& world, const Host& host) {
   for (const LogEntry& entry : host.disk().log()) {
     if (const auto* record = std::get_if<group::VotesLostRecord>(&entry.record))
       lost = {world.keys().id(host.node()), record->question};
-    if (std::holds_alternative<group::ViewRecord>(entry.record)) lost.reset();
+    if (std::holds_alternative<pbft::ViewRecord>(entry.record)) lost.reset();
   }
   return lost;
 }
@@ -31,7 +31,7 @@ bool is_first_of_its_key(const World& world, const Host& host) {
 void put_transactions(const Host& host, pbft::Statement& statement) {
   for (pbft::StatedClaim& claim : statement.claims)
     for (const LogEntry& entry : host.disk().log())
-      if (const auto* prepared = std::get_if<group::PreparedRecord>(&entry.record);
+      if (const auto* prepared = std::get_if<pbft::PreparedRecord>(&entry.record);
           prepared && prepared->prepared == claim.record.prepared && claim.transactions.empty())
         for (const ModelTransaction& tx : entry.bodies) claim.transactions.push_back(encode(tx));
 }
@@ -77,7 +77,7 @@ void QuorumRecovery::on(const StatementDue& due) {
   if (world_.stopped()) return;
   stop(due.instance);
   Host& host = *world_.hosts()[due.instance];
-  const auto start = group::pbft_start(host.restored());
+  const auto start = group::replica_start(host.restored());
   auto promise = pbft::promise_of(start, lost_, view_, kStep);
   if (!promise && view_) promise = pbft::promise_of(start, lost_, {}, kStep);  // it has got further than that
   if (promise) {

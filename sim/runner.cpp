@@ -61,10 +61,10 @@ void work(Shared& shared, unsigned threads) {
     if (at >= shared.options.count) break;
     if (shared.time_is_up(threads)) break;
     const std::uint64_t seed = shared.options.first + at;
-    RunResult result = run_seed(seed, shared.options.nodes, shared.options.mood, nullptr, &mine.probes);
+    RunResult result = run_seed(seed, shared.options.setup, nullptr, &mine.probes);
     const auto every = shared.options.check_determinism_every;
     if (every > 0 && at % every == 0 && !result.violation &&
-        run_seed(seed, shared.options.nodes, shared.options.mood, nullptr, nullptr).trace_hash != result.trace_hash)
+        run_seed(seed, shared.options.setup, nullptr, nullptr).trace_hash != result.trace_hash)
       result.violation = {"one-seed-one-trace", "two runs of this seed differ"};
     ++mine.seeds;
     mine.blocks += static_cast<std::uint64_t>(result.blocks), mine.steps += result.steps, mine.epochs += result.epochs;
@@ -84,9 +84,9 @@ void work(Shared& shared, unsigned threads) {
 
 }  // namespace
 
-RunResult run_seed(std::uint64_t seed, std::optional<int> nodes, Mood mood, const TraceSink& sink, Probes* probes) {
+RunResult run_seed(std::uint64_t seed, const Setup& setup, const TraceSink& sink, Probes* probes) {
   running_seed = seed;
-  World world(draw_plan(seed, nodes, mood), sink);
+  World world(draw_plan(seed, setup), sink);
   if (sink) sink(fmt::format("seed {}: {}", seed, world.plan().describe()));
   RunResult result = world.run();
   if (probes) probes->add(world.probes());
@@ -106,17 +106,19 @@ Report run_seeds(const RunOptions& options) {
   return std::move(shared.report);
 }
 
-std::string replay_command(std::uint64_t seed, std::optional<int> nodes, Mood mood, std::string_view plant) {
+std::string replay_command(std::uint64_t seed, const Setup& setup, std::string_view plant) {
   std::string command = fmt::format("hanse-sim --seed {} --trace", seed);
-  if (mood == Mood::byzantine) command += " --byzantine-only";
-  if (mood == Mood::lost_quorum) command += " --lost-quorum";
-  if (nodes) command += fmt::format(" --nodes {}", *nodes);
+  if (setup.mood == Mood::byzantine) command += " --byzantine-only";
+  if (setup.mood == Mood::lost_quorum) command += " --lost-quorum";
+  if (setup.sealers) command += fmt::format(" --nodes {}", *setup.sealers);
+  if (setup.consensus != ConsensusKind::pbft)
+    command += fmt::format(" --consensus {}", hanse::name_of(setup.consensus));
   if (!plant.empty()) command += fmt::format(" --plant {}", plant);
   return command;
 }
 
-void report_crashes(int status, std::optional<int> nodes, Mood mood) {
-  const std::string replay = replay_command(0, nodes, mood, plant_name());
+void report_crashes(int status, const Setup& setup) {
+  const std::string replay = replay_command(0, setup, plant_name());
   const std::size_t seed = replay.find(" 0 ") + 1;
   crash_replay[0] = "replay: " + replay.substr(0, seed);
   crash_replay[1] = replay.substr(seed + 1) + "\n";
@@ -134,13 +136,14 @@ std::string Report::to_json(const RunOptions& options) const {
                      {"steps", steps},
                      {"healing_ms_max", healing_max / 1'000},
                      {"healing_ms_max_seed", healing_max_seed}};
-  if (options.nodes) out["nodes"] = *options.nodes;
+  if (options.setup.sealers) out["nodes"] = *options.setup.sealers;
   if (const std::string plant = plant_name(); !plant.empty()) out["plant"] = plant;
+  out["consensus"] = hanse::name_of(options.setup.consensus);
   out["seeds_per_cpu_second"] = cpu_seconds > 0 ? double(seeds) / cpu_seconds : 0;
-  if (options.mood == Mood::byzantine) out["byzantine_only"] = true;
-  if (options.mood == Mood::lost_quorum) out["lost_quorum"] = true;
+  if (options.setup.mood == Mood::byzantine) out["byzantine_only"] = true;
+  if (options.setup.mood == Mood::lost_quorum) out["lost_quorum"] = true;
   for (std::size_t i = 0; i < kProbes; ++i) out["probes"][std::string(kProbeTexts[i])] = probes.counts[i];
-  out["probes_not_reached"] = probes.not_reached();
+  out["probes_not_reached"] = probes.not_reached(options.setup.consensus);
   for (const auto& [path, count] : probes.mutations) {
     const auto message = path.substr(0, path.find('.'));
     out["mutations"][message][path.substr(message.size() + 1)] = {{"signature_kept", count.kept},
@@ -152,7 +155,7 @@ std::string Report::to_json(const RunOptions& options) const {
     out["violation"] = {{"invariant", failure->violation->invariant},
                         {"text", failure->violation->text},
                         {"seed", failure->seed},
-                        {"replay", replay_command(failure->seed, options.nodes, options.mood, plant_name())}};
+                        {"replay", replay_command(failure->seed, options.setup, plant_name())}};
   return out.dump(2);
 }
 
@@ -170,10 +173,10 @@ std::string Report::to_text(const RunOptions& options) const {
   out += '\n';
   if (const auto missed = probes.not_mutated(); !missed.empty())
     out += fmt::format("{} fields were never changed, {} among them\n", missed.size(), missed.front());
-  for (const std::string& probe : probes.not_reached()) out += "not reached: " + probe + '\n';
+  for (const std::string& probe : probes.not_reached(options.setup.consensus)) out += "not reached: " + probe + '\n';
   if (!failure) return out + "no violation";
   return out + fmt::format("VIOLATION of {} in seed {}: {}\nreplay: {}", failure->violation->invariant, failure->seed,
-                           failure->violation->text, replay_command(failure->seed, options.nodes, options.mood, plant_name()));
+                           failure->violation->text, replay_command(failure->seed, options.setup, plant_name()));
 }
 
 }  // namespace hanse::sim

@@ -15,8 +15,7 @@ namespace hanse::sim {
 struct RunOptions {
   std::uint64_t first = 1;
   std::uint64_t count = 500;
-  std::optional<int> nodes;
-  Mood mood = Mood::everything;
+  Setup setup;
   unsigned threads = 0;                          // 0: as many as there are cores
   double seconds_max = 0;                        // of a core's time for each thread; 0: no limit
   std::uint64_t check_determinism_every = 0;     // every so many seeds is run twice; 0: none
@@ -35,10 +34,10 @@ struct Report {
   std::string to_text(const RunOptions& options) const;
 };
 
-RunResult run_seed(std::uint64_t seed, std::optional<int> nodes, Mood mood, const TraceSink& sink, Probes* probes);
+RunResult run_seed(std::uint64_t seed, const Setup& setup, const TraceSink& sink, Probes* probes);
 Report run_seeds(const RunOptions& options);     // stops soon after a failure
-std::string replay_command(std::uint64_t seed, std::optional<int> nodes, Mood mood, std::string_view plant);
+std::string replay_command(std::uint64_t seed, const Setup& setup, std::string_view plant);
 // From now on a CHECK that fails, or a bad access, prints which seed it was and ends the process with `status`.
-void report_crashes(int status, std::optional<int> nodes, Mood mood);
+void report_crashes(int status, const Setup& setup);
 
 }  // namespace hanse::sim

@@ -16,27 +16,32 @@ namespace {
 TEST(Runner, OneSeedIsOneTrace) {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     std::vector<std::string> once, again;
-    const auto first = run_seed(seed, std::nullopt, Mood::everything, [&](const std::string& line) { once.push_back(line); }, nullptr);
-    const auto second = run_seed(seed, std::nullopt, Mood::everything, [&](const std::string& line) { again.push_back(line); }, nullptr);
+    const auto first = run_seed(
+        seed, {std::nullopt, Mood::everything}, [&](const std::string& line) { once.push_back(line); }, nullptr);
+    const auto second = run_seed(
+        seed, {std::nullopt, Mood::everything}, [&](const std::string& line) { again.push_back(line); }, nullptr);
     EXPECT_EQ(first.trace_hash, second.trace_hash) << seed;
     EXPECT_EQ(once, again) << seed;
-    EXPECT_EQ(run_seed(seed, std::nullopt, Mood::everything, nullptr, nullptr).trace_hash, first.trace_hash) << seed;  // watched or not
+    EXPECT_EQ(run_seed(seed, {std::nullopt, Mood::everything}, nullptr, nullptr).trace_hash, first.trace_hash)
+        << seed;  // watched or not
   }
 }
 
 TEST(Runner, SeedsDiffer) {
-  EXPECT_NE(run_seed(1, 4, Mood::everything, nullptr, nullptr).trace_hash, run_seed(2, 4, Mood::everything, nullptr, nullptr).trace_hash);
+  EXPECT_NE(run_seed(1, {4, Mood::everything}, nullptr, nullptr).trace_hash,
+            run_seed(2, {4, Mood::everything}, nullptr, nullptr).trace_hash);
 }
 
 TEST(Runner, SaysHowToReplay) {
-  EXPECT_EQ(replay_command(7, 4, Mood::everything, "small_quorum"), "hanse-sim --seed 7 --trace --nodes 4 --plant small_quorum");
-  EXPECT_EQ(replay_command(7, std::nullopt, Mood::everything, ""), "hanse-sim --seed 7 --trace");
-  EXPECT_EQ(replay_command(7, std::nullopt, Mood::byzantine, ""), "hanse-sim --seed 7 --trace --byzantine-only");
+  EXPECT_EQ(replay_command(7, {4, Mood::everything}, "small_quorum"),
+            "hanse-sim --seed 7 --trace --nodes 4 --plant small_quorum");
+  EXPECT_EQ(replay_command(7, {std::nullopt, Mood::everything}, ""), "hanse-sim --seed 7 --trace");
+  EXPECT_EQ(replay_command(7, {std::nullopt, Mood::byzantine}, ""), "hanse-sim --seed 7 --trace --byzantine-only");
 }
 
 TEST(Plan, ToleratesWhoMisbehavesOrLosesItsDiskInEveryEpoch) {
   for (std::uint64_t seed = 1; seed <= 2'000; ++seed) {
-    const Plan plan = draw_plan(seed, std::nullopt, seed % 4 == 0 ? Mood::byzantine : Mood::everything);
+    const Plan plan = draw_plan(seed, {std::nullopt, seed % 4 == 0 ? Mood::byzantine : Mood::everything});
     for (const auto& config : plan.configs) {
       Weight total = 0, faulty = 0, recovering = 0;
       for (const Sealer& sealer : config->sealers) {
@@ -55,7 +60,7 @@ TEST(Plan, ToleratesWhoMisbehavesOrLosesItsDiskInEveryEpoch) {
 TEST(Plan, LostQuorumMeansThatMostlyMoreDisksAreLostThanTolerated) {
   int more = 0;
   for (std::uint64_t seed = 1; seed <= 500; ++seed) {
-    const Plan plan = draw_plan(seed, 4, Mood::lost_quorum);
+    const Plan plan = draw_plan(seed, {4, Mood::lost_quorum});
     if (std::ranges::count_if(plan.nodes, &NodePlan::recovers) > 1) ++more;
   }
   EXPECT_GT(more, 300);
@@ -63,7 +68,7 @@ TEST(Plan, LostQuorumMeansThatMostlyMoreDisksAreLostThanTolerated) {
 
 TEST(Plan, ByzantineOnlyMeansThatSomebodyMisbehavesOnGoodMachines) {
   for (std::uint64_t seed = 1; seed <= 500; ++seed) {
-    const Plan plan = draw_plan(seed, std::nullopt, Mood::byzantine);
+    const Plan plan = draw_plan(seed, {std::nullopt, Mood::byzantine});
     const bool tries = std::ranges::any_of(
         plan.nodes, [](const NodePlan& node) { return node.byzantine && (node.twin || node.has(Trait::mutates)); });
     EXPECT_TRUE(tries) << seed;
@@ -73,12 +78,12 @@ TEST(Plan, ByzantineOnlyMeansThatSomebodyMisbehavesOnGoodMachines) {
 
 TEST(Mutate, ChangesEveryFieldOfAMessageSometimes) {
   Prng prng(3);
-  const pbft::Commit commit{1, 2, 3, Checksum(1).hash(), Checksum(2).hash()};
+  const ordering::Commit commit{1, 2, 3, Checksum(1).hash(), Checksum(2).hash()};
   bool epoch = false, view = false, number = false, proposal = false, header = false;
   for (int round = 0; round < 200; ++round) {
-    pbft::Message message = commit;
+    ordering::Message message = commit;
     EXPECT_TRUE(mutate(message, prng).starts_with("Commit.")) << round;
-    const auto& changed = std::get<pbft::Commit>(message);
+    const auto& changed = std::get<ordering::Commit>(message);
     epoch |= changed.epoch != commit.epoch, view |= changed.view != commit.view,
         number |= changed.number != commit.number;
     proposal |= changed.proposal != commit.proposal, header |= changed.header != commit.header;

@@ -12,8 +12,8 @@ PeerWire::PeerWire(NodeId from, group::PeerMessage message)
     for (const auto& encoded : bodies->transactions) decoded.push_back(decode(encoded));
 }
 
-WirePtr signed_wire(const pbft::GroupName& group, const KeyRing& keys, NodeNumber from, pbft::Message message) {
-  const Hash digest = pbft::digest_of(group, message);
+WirePtr signed_wire(const ordering::GroupName& group, const KeyRing& keys, NodeNumber from, ordering::Message message) {
+  const Hash digest = ordering::is_signed(message) ? ordering::digest_of(group, message) : Hash();
   return std::make_shared<Wire>(from, SignedVote(keys.id(from), std::move(message), keys.sign(from, digest), digest, digest));
 }
 
@@ -26,6 +26,21 @@ std::string brief(const Hash& hash) { return to_hex(BytesView(hash).first(3)); }
 namespace {
 
 struct VoteText {
+  std::string operator()(const raft::VoteRequest& m) const {
+    return fmt::format("{}VoteRequest e{} t{} log t{} n{}", m.is_pre_vote ? "Pre" : "", m.epoch, m.term, m.log.term,
+                       m.log.number);
+  }
+  std::string operator()(const raft::VoteReply& m) const {
+    return fmt::format("{}VoteReply e{} t{} {}", m.is_pre_vote ? "Pre" : "", m.epoch, m.term, m.is_granted);
+  }
+  std::string operator()(const raft::AppendEntry& m) const {
+    if (!m.entry) return fmt::format("Heartbeat e{} t{} inherited n{}", m.epoch, m.term, m.inherited);
+    return fmt::format("AppendEntry e{} t{} n{} parent {}", m.epoch, m.term, m.entry->head.number,
+                       brief(m.entry->head.parent));
+  }
+  std::string operator()(const raft::AppendReply& m) const {
+    return fmt::format("AppendReply e{} t{} n{}{}", m.epoch, m.term, m.received, m.is_voting ? "" : " silent");
+  }
   std::string operator()(const pbft::PrePrepare& m) const {
     const ProposalHead& head = m.proposal.head;
     return fmt::format("PrePrepare e{} v{} n{} txs {} parent {} v0 {}", head.epoch, m.view, head.number,
@@ -34,7 +49,7 @@ struct VoteText {
   std::string operator()(const pbft::Prepare& m) const {
     return fmt::format("Prepare e{} v{} n{} {}", m.epoch, m.view, m.number, brief(m.proposal));
   }
-  std::string operator()(const pbft::Commit& m) const {
+  std::string operator()(const ordering::Commit& m) const {
     return fmt::format("Commit e{} v{} n{} {} header {}", m.epoch, m.view, m.number, brief(m.proposal),
                        brief(m.header));
   }
@@ -78,7 +93,7 @@ struct PeerText {
 
 }  // namespace
 
-std::string describe(const pbft::Message& message) { return std::visit(VoteText{}, message); }
+std::string describe(const ordering::Message& message) { return std::visit(VoteText{}, message); }
 std::string describe(const group::PeerMessage& message) { return std::visit(PeerText{}, message); }
 std::string describe(const Wire& wire) {
   if (const auto* vote = std::get_if<SignedVote>(&wire.content)) return describe(vote->message());

@@ -16,11 +16,13 @@ namespace hanse::sim {
 
 // The event that a core is told is built once, with the message in it: most messages are read by many.
 struct SignedVote {
-  SignedVote(NodeId from, pbft::Message message, Bytes signature, const Hash& digest, const Hash& claimed_digest)
-      : digest(digest), claimed_digest(claimed_digest), event(group::VoteReceived{from, std::move(message), std::move(signature)}) {}
+  SignedVote(NodeId from, ordering::Message message, Bytes signature, const Hash& digest, const Hash& claimed_digest)
+      : digest(digest),
+        claimed_digest(claimed_digest),
+        event(group::VoteReceived{from, std::move(message), std::move(signature)}) {}
 
   const NodeId& from() const { return vote().from; }   // as it claims; the gateway is not asked about votes
-  const pbft::Message& message() const { return vote().message; }
+  const ordering::Message& message() const { return vote().message; }
   const Bytes& signature() const { return vote().signature; }
   const group::VoteReceived& vote() const { return std::get<group::VoteReceived>(event); }
 
@@ -44,10 +46,10 @@ struct Wire {
 };
 using WirePtr = std::shared_ptr<const Wire>;
 
-WirePtr signed_wire(const pbft::GroupName& group, const KeyRing& keys, NodeNumber from, pbft::Message message);
+WirePtr signed_wire(const ordering::GroupName& group, const KeyRing& keys, NodeNumber from, ordering::Message message);
 WirePtr peer_wire(const KeyRing& keys, NodeNumber from, group::PeerMessage message);
 
-std::string describe(const pbft::Message& message);   // short, for traces
+std::string describe(const ordering::Message& message);  // short, for traces
 std::string describe(const group::PeerMessage& message);
 std::string describe(const Wire& wire);
 std::string brief(const Hash& hash);                  // its first six digits

@@ -29,7 +29,7 @@ class World {
   // For those who live here:
   const Plan& plan() const { return plan_; }
   const KeyRing& keys() const { return keys_; }
-  const pbft::GroupName& group_name() const { return checkers_.known().group_name(); }
+  const ordering::GroupName& group_name() const { return checkers_.known().group_name(); }
   const std::shared_ptr<const Outcome>& genesis() const { return genesis_; }
   Prng& prng() { return prng_; }
   Probes& probes() { return probes_; }

@@ -68,8 +68,8 @@ void ChainChecker::certificate_is_right(const Host& host, const LedgerBlock& blo
                           host.node(), block.proposal.head.number, block.proposal.head.epoch, proof.epoch, epoch);
   if (proof.number != block.proposal.head.number || proof.proposal != known_.hash_of(block.proposal.head))
     return wrong("it certifies something else");
-  const Hash digest =
-      pbft::commit_digest(known_.group_name(), {proof.epoch, proof.view, proof.number, proof.proposal, proof.header});
+  const Hash digest = ordering::commit_digest(known_.group_name(),
+                                              {proof.epoch, proof.view, proof.number, proof.proposal, proof.header});
   if (const auto text = known_.wrong_quorum(epoch, digest, proof.signatures)) wrong(*text);
 }
 

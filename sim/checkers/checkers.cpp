@@ -18,14 +18,18 @@ void Checkers::on_effects(const Host& host, const group::Effects& effects) {
     }
     if (const auto* execute = std::get_if<group::Execute>(&effect)) hashes_fit(host, execute->proposal);
     if (const auto* persist = std::get_if<group::Persist>(&effect))
-      if (const auto* prepared = std::get_if<group::PreparedRecord>(&persist->record))
-        known_.learn(prepared->proposal.head);
+      if (const Proposal* proposal = ordering::proposal_in(persist->record)) known_.learn(proposal->head);
   }
   if (effects.size() > 2'000)
     known_.violate("bounded", "n{} answered one event with {} effects", host.node(), effects.size());
 }
 
-void Checkers::on_vote_leaves(const Host& host, const SignedVote& vote) {
+void Checkers::on_vote_leaves(const Host& host, const SignedVote& vote, const std::optional<NodeId>& to) {
+  if (known_.is_raft()) {
+    if (host.has_lost_votes() && std::holds_alternative<ordering::Commit>(vote.message()))
+      probes_.hit(Probe::votes_again);
+    return raft_.on_leaves(host, vote.message(), to ? *known_.keys().number(*to) : host.node());
+  }
   if (const auto* prepare = std::get_if<pbft::Prepare>(&vote.message())) {
     if (known_.plan().nodes[host.node()].joins_late) probes_.hit(Probe::disk_replaced);
     if (host.has_lost_votes()) probes_.hit(Probe::votes_again);
@@ -98,7 +102,7 @@ void Checkers::on_append(const Host& host, const LedgerBlock& block) {
   if (block.certificate.view > block.proposal.head.first_view) probes_.hit(Probe::decided_when_proposed_again);
   if (block.proposal.head.epoch > 0) probes_.hit(Probe::decided_in_a_later_epoch);
   if (!block.outcome->summary.not_run.empty()) probes_.hit(Probe::gas_limit_reached);
-  if (chain_.on_append(host, block)) note_leader(block.proposal.head);
+  if (chain_.on_append(host, block) && !known_.is_raft()) note_leader(block.proposal.head);
 }
 
 void Checkers::note_leader(const ProposalHead& head) {
@@ -127,6 +131,7 @@ void Checkers::after_tick(const Host& host) {
   const auto bounded = [&](const char* what, std::size_t is, std::size_t most) {
     if (is > most) known_.violate("bounded", "n{}: {} {}, at most {}", host.node(), is, what, most);
   };
+  if (!status.misconduct.empty()) known_.violate("nobody-lies", "n{} says: {}", host.node(), status.misconduct);
   bounded("transactions wait", status.pending, 2 * limits.pool.count_max);   // peers bring more than clients may
   bounded("overlays", host.overlay_count(), 16 * limits.window_max + 16);
   bounded("sends wait for the log", host.held_count(), 4'000);

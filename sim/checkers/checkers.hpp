@@ -3,10 +3,11 @@
 // Every checker behind one door; the world calls it after each thing that happens. The first violation ends the run.
 #pragma once
 
-#include "scheduling/ordering/pbft/leader_rule.hpp"
 #include "scheduling/group/events.hpp"
+#include "scheduling/ordering/pbft/leader_rule.hpp"
 #include "sim/checkers/chain_checker.hpp"
 #include "sim/checkers/client_checker.hpp"
+#include "sim/checkers/raft_checker.hpp"
 #include "sim/checkers/vote_checker.hpp"
 #include "sim/probes.hpp"
 
@@ -15,17 +16,22 @@ namespace hanse::sim {
 class Checkers {
  public:
   Checkers(const Plan& plan, const KeyRing& keys, std::shared_ptr<const Outcome> genesis, Probes& probes)
-      : known_(plan, keys, std::move(genesis)), chain_(known_), votes_(known_, chain_), clients_(known_), probes_(probes) {}
+      : known_(plan, keys, std::move(genesis)),
+        chain_(known_),
+        votes_(known_, chain_),
+        raft_(known_, chain_),
+        clients_(known_),
+        probes_(probes) {}
 
   void on_boot(const Host& host) { votes_.on_boot(host); }
   void on_effects(const Host& host, const group::Effects& effects);
-  void on_vote_leaves(const Host& host, const SignedVote& vote);
+  void on_vote_leaves(const Host& host, const SignedVote& vote, const std::optional<NodeId>& to);
   void on_peer_message_leaves(const Host& host, const group::PeerMessage& message);
   void on_vote_arrives(const Host& host, const SignedVote& vote);
   void on_append(const Host& host, const LedgerBlock& block);
   void on_decided(const Host& host, const group::Decided& decided);
   void on_told(const Host& host, const Hash& hash, BlockNumber number, const Hash& header) { clients_.on_told(host, hash, number, header); }
-  void on_disk_lost(NodeNumber node) { clients_.on_disk_lost(node); }
+  void on_disk_lost(NodeNumber node) { clients_.on_disk_lost(node), raft_.on_disk_lost(node); }
   void on_stated(const Host& host, Epoch epoch, View view) { votes_.on_stated(host, epoch, view); }
   void on_recovers(NodeNumber node, const std::set<NodeNumber>& by, Epoch epoch) {
     votes_.on_recovers(node, by, epoch);
@@ -51,6 +57,7 @@ class Checkers {
   Knowledge known_;
   ChainChecker chain_;
   VoteChecker votes_;
+  RaftChecker raft_;
   ClientChecker clients_;
   Probes& probes_;
   std::optional<pbft::LeaderRule> leaders_;      // of the reference's epoch

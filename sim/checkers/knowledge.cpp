@@ -25,7 +25,7 @@ Knowledge::Knowledge(const Plan& plan, const KeyRing& keys, std::shared_ptr<cons
 
 void Knowledge::learn(const ProposalHead& head) { heads_.try_emplace(hash_of(head), head); }
 
-void Knowledge::learn(const Hash& digest, const pbft::Message& message) {
+void Knowledge::learn(const Hash& digest, const ordering::Message& message) {
   if (!learned_.insert(digest).second) return;
   if (const auto* pre_prepare = std::get_if<pbft::PrePrepare>(&message)) learn(pre_prepare->proposal.head);
   if (const auto* change = std::get_if<pbft::ViewChange>(&message))
@@ -123,8 +123,8 @@ bool proves_decided(const Knowledge& known, const pbft::NewView& new_view, Block
   if (known.base_of(new_view.epoch) == decided) return true;
   if (!new_view.decided_proof) return false;
   const Certificate& proof = *new_view.decided_proof;
-  const Hash digest =
-      pbft::commit_digest(known.group_name(), {proof.epoch, proof.view, proof.number, proof.proposal, proof.header});
+  const Hash digest = ordering::commit_digest(known.group_name(),
+                                              {proof.epoch, proof.view, proof.number, proof.proposal, proof.header});
   return proof.number == decided && proof.epoch == new_view.epoch &&
          !known.wrong_quorum(proof.epoch, digest, proof.signatures);
 }

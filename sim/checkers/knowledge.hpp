@@ -27,14 +27,16 @@ class Knowledge {
 
   // ---- proposals ----
   void learn(const ProposalHead& head);
-  void learn(const Hash& digest, const pbft::Message& message);      // heads inside; once per digest
+  void learn(const Hash& digest, const ordering::Message& message);  // heads inside; once per digest
   const ProposalHead* head(const Hash& proposal) const;
   Hash hash_of(const ProposalHead& head) const;
 
   // ---- weights ----
   Weight weight(Epoch epoch, NodeNumber node) const { return weights_[epoch][node]; }
   Weight weight(Epoch epoch, const std::set<NodeNumber>& nodes) const;
-  Weight quorum(Epoch epoch) const { return totals_[epoch] - (totals_[epoch] - 1) / 3; }
+  Weight quorum(Epoch epoch) const {
+    return is_raft() ? totals_[epoch] / 2 + 1 : totals_[epoch] - (totals_[epoch] - 1) / 3;
+  }
   Weight byzantine(Epoch epoch) const { return byzantine_[epoch]; }  // at most f by the plan
   bool known_epoch(Epoch epoch) const { return epoch < totals_.size(); }
   // Distinct sealers of `epoch`, each with a signature over `digest`, of a quorum's weight; else what is wrong.
@@ -46,9 +48,10 @@ class Knowledge {
   void extend_reference(std::shared_ptr<const Outcome> outcome) { reference_.push_back(std::move(outcome)); }
   std::optional<BlockNumber> base_of(Epoch epoch) const;             // the block that ended the epoch before; 0 for 0
 
+  bool is_raft() const { return plan_.consensus == ConsensusKind::raft; }
   const Plan& plan() const { return plan_; }
   const KeyRing& keys() const { return keys_; }
-  const pbft::GroupName& group_name() const { return group_name_; }
+  const ordering::GroupName& group_name() const { return group_name_; }
 
   template <class... Args>
   void violate(std::string invariant, fmt::format_string<Args...> text, Args&&... args) {   // the first one counts
@@ -59,7 +62,7 @@ class Knowledge {
  private:
   const Plan& plan_;
   const KeyRing& keys_;
-  pbft::GroupName group_name_;
+  ordering::GroupName group_name_;
   struct Hashed { ProposalHead head; Hash hash; };
   mutable std::unordered_map<std::uint64_t, Hashed> hashes_;         // of heads, each computed once; by a checksum
   std::unordered_map<Hash, ProposalHead> heads_;                     // looked up only, never walked

@@ -24,7 +24,7 @@ void VoteChecker::on_boot(const Host& host) {
   auto& views = at_hand_[host.node()];
   views.clear();
   for (const LogEntry& entry : host.disk().log())
-    if (const auto* record = std::get_if<group::ViewRecord>(&entry.record); record && record->entered_by)
+    if (const auto* record = std::get_if<pbft::ViewRecord>(&entry.record); record && record->entered_by)
       if (auto allowed = resolve(known_, *record->entered_by)) views.push_back(*allowed);
 }
 
@@ -38,7 +38,7 @@ void VoteChecker::on_arrives(const Host& host, const SignedVote& vote) {
   if (resolved) at_hand_[host.node()].push_back(*resolved);
 }
 
-void VoteChecker::on_asked(const Host& host, const pbft::Message& message) {
+void VoteChecker::on_asked(const Host& host, const ordering::Message& message) {
   if (const auto* pre_prepare = std::get_if<pbft::PrePrepare>(&message)) {
     known_.learn(pre_prepare->proposal.head);
     not_above_epoch_end(host, pre_prepare->proposal.head.epoch, pre_prepare->view, pre_prepare->proposal.head,
@@ -46,7 +46,7 @@ void VoteChecker::on_asked(const Host& host, const pbft::Message& message) {
   } else if (const auto* prepare = std::get_if<pbft::Prepare>(&message)) {
     if (const ProposalHead* head = known_.head(prepare->proposal))
       not_above_epoch_end(host, prepare->epoch, prepare->view, *head, "Prepare");
-  } else if (const auto* commit = std::get_if<pbft::Commit>(&message)) {
+  } else if (const auto* commit = std::get_if<ordering::Commit>(&message)) {
     executed_before_commit(host, *commit);
   }
 }
@@ -80,7 +80,7 @@ void VoteChecker::check(const Host& host, const pbft::Prepare& vote, const Hash&
   prepared_in_[vote.number].emplace(vote.epoch, vote.view);
 }
 
-void VoteChecker::check(const Host& host, const pbft::Commit& vote, const Hash& digest) {
+void VoteChecker::check(const Host& host, const ordering::Commit& vote, const Hash& digest) {
   once(host, commit, vote.epoch, vote.view, vote.number, digest);
   not_left(host, vote.epoch, vote.view, "Commit");
   const ProposalHead* head = known_.head(vote.proposal);
@@ -159,7 +159,7 @@ void VoteChecker::not_left(const Host& host, Epoch epoch, View view, const char*
 void VoteChecker::bound_is_durable(const Host& host, Epoch epoch, View view, BlockNumber number) {
   if (host.disk().head() >= number) return;
   for (const LogEntry& entry : host.disk().log())
-    if (const auto* bound = std::get_if<group::VoteBound>(&entry.record);
+    if (const auto* bound = std::get_if<pbft::VoteBound>(&entry.record);
         bound && bound->epoch == epoch && bound->view == view && bound->number >= number)
       return;
   known_.violate("durable-before-sent", "n{} sends a vote for n{} of e{} v{} above its durable bound", host.node(), number,
@@ -168,7 +168,7 @@ void VoteChecker::bound_is_durable(const Host& host, Epoch epoch, View view, Blo
 
 void VoteChecker::view_is_durable(const Host& host, Epoch epoch, View view, const char* what) {
   for (const LogEntry& entry : host.disk().log())
-    if (const auto* record = std::get_if<group::ViewRecord>(&entry.record);
+    if (const auto* record = std::get_if<pbft::ViewRecord>(&entry.record);
         record && std::pair(record->epoch, record->view) >= std::pair(epoch, view))
       return;
   known_.violate("durable-before-sent", "n{} sends a {} of e{} v{} before that view is durable", host.node(), what,
@@ -177,12 +177,12 @@ void VoteChecker::view_is_durable(const Host& host, Epoch epoch, View view, cons
 
 // A Commit that waited for the disk may leave together with a decision of its number that came about without it; the
 // ledger row then stands for the records that it erased.
-void VoteChecker::prepared_is_durable(const Host& host, const pbft::Commit& vote) {
+void VoteChecker::prepared_is_durable(const Host& host, const ordering::Commit& vote) {
   Hash proposal = vote.proposal;
   for (BlockNumber number = vote.number; number > host.disk().head(); --number) {
     const auto& log = host.disk().log();
     const auto record = std::ranges::find_if(log, [&](const LogEntry& entry) {
-      const auto* prepared = std::get_if<group::PreparedRecord>(&entry.record);
+      const auto* prepared = std::get_if<pbft::PreparedRecord>(&entry.record);
       return prepared && prepared->prepared.proposal == proposal && prepared->prepared.view == vote.view &&
              prepared->prepared.epoch == vote.epoch && (number != vote.number || prepared->header == vote.header) &&
              has_bodies(entry, prepared->proposal);
@@ -191,7 +191,7 @@ void VoteChecker::prepared_is_durable(const Host& host, const pbft::Commit& vote
       return known_.violate("durable-before-sent",
                             "n{} commits n{} v{}, but n{} {} is not durable there with its bodies", host.node(),
                             vote.number, vote.view, number, brief(proposal));
-    proposal = std::get<group::PreparedRecord>(record->record).proposal.head.parent;
+    proposal = std::get<pbft::PreparedRecord>(record->record).proposal.head.parent;
   }
 }
 
@@ -214,7 +214,7 @@ void VoteChecker::ancestor_prepared(const Host& host, const pbft::Prepare& vote,
                  vote.view, brief(head.parent));
 }
 
-void VoteChecker::ancestor_committed(const Host& host, const pbft::Commit& vote, const ProposalHead& head) {
+void VoteChecker::ancestor_committed(const Host& host, const ordering::Commit& vote, const ProposalHead& head) {
   if (auto at = commits_.find({vote.epoch, vote.view, vote.number - 1, head.parent}); at != commits_.end())
     for (const auto& [header, voters] : at->second)
       if (voters.contains(host.node())) return;
@@ -244,7 +244,7 @@ void VoteChecker::not_above_epoch_end(const Host& host, Epoch epoch, View view, 
                    host.node(), what, epoch, head.number, parent->state.epoch);
 }
 
-void VoteChecker::executed_before_commit(const Host& host, const pbft::Commit& vote) {
+void VoteChecker::executed_before_commit(const Host& host, const ordering::Commit& vote) {
   const auto outcome = host.executed(vote.proposal);
   if (!outcome)
     return known_.violate("commit-only-executed", "n{} commits {} at n{}, not executed there", host.node(),
@@ -270,7 +270,7 @@ void VoteChecker::claims_cover_commits(const Host& host, const pbft::ClaimList& 
   }
   for (const auto& claim : list.claims) {
     const bool durable = std::ranges::any_of(host.disk().log(), [&](const LogEntry& entry) {
-      const auto* record = std::get_if<group::PreparedRecord>(&entry.record);
+      const auto* record = std::get_if<pbft::PreparedRecord>(&entry.record);
       return record && record->prepared.view == claim.view && record->prepared.proposal == claim.proposal;
     });
     if (!durable && host.disk().head() < claim.number)

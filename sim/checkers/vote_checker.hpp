@@ -23,7 +23,7 @@ class VoteChecker {
   VoteChecker(Knowledge& known, ChainChecker& chain) : known_(known), chain_(chain) {}
 
   void on_boot(const Host& host);
-  void on_asked(const Host& host, const pbft::Message& message);
+  void on_asked(const Host& host, const ordering::Message& message);
   void on_leaves(const Host& host, const SignedVote& vote);
   void on_arrives(const Host& host, const SignedVote& vote);
   // A statement counts like a message that left: nothing is voted below its view.
@@ -42,20 +42,21 @@ class VoteChecker {
 
   void check(const Host& host, const pbft::PrePrepare& vote, const Hash& digest);
   void check(const Host& host, const pbft::Prepare& vote, const Hash& digest);
-  void check(const Host& host, const pbft::Commit& vote, const Hash& digest);
+  void check(const Host& host, const ordering::Commit& vote, const Hash& digest);
   void check(const Host& host, const pbft::ViewChange& message, const Hash& digest);
   void check(const Host& host, const pbft::NewView& message, const Hash& digest);
+  void check(const Host&, const raft::TermMessage auto&, const Hash&) { CHECK(false); }
 
   void once(const Host& host, int kind, Epoch epoch, View view, BlockNumber number, const Hash& digest);
   void not_left(const Host& host, Epoch epoch, View view, const char* what);
   void bound_is_durable(const Host& host, Epoch epoch, View view, BlockNumber number);
   void view_is_durable(const Host& host, Epoch epoch, View view, const char* what);
-  void prepared_is_durable(const Host& host, const pbft::Commit& vote);
+  void prepared_is_durable(const Host& host, const ordering::Commit& vote);
   void ancestor_prepared(const Host& host, const pbft::Prepare& vote, const ProposalHead& head);
-  void ancestor_committed(const Host& host, const pbft::Commit& vote, const ProposalHead& head);
+  void ancestor_committed(const Host& host, const ordering::Commit& vote, const ProposalHead& head);
   void allowed_by_new_view(const Host& host, const pbft::Prepare& vote);
   void not_above_epoch_end(const Host& host, Epoch epoch, View view, const ProposalHead& head, const char* what);
-  void executed_before_commit(const Host& host, const pbft::Commit& vote);
+  void executed_before_commit(const Host& host, const ordering::Commit& vote);
   void claims_cover_commits(const Host& host, const pbft::ClaimList& list);
   bool may_be_prepared(const Slot& slot) const;
   bool decided_as(const Host& host, BlockNumber number, const Hash& proposal) const;

@@ -42,13 +42,16 @@ int command(int argc, char** argv) {
       "Example: hanse-sim --whole --seeds 1000 -o json");
   Options options;
   std::optional<std::uint64_t> seed;
-  std::string plant, output = "text";
+  std::string plant, output = "text", consensus = "pbft";
   bool whole = false, trace = false, plants = false, all_probes = false;
   app.add_flag("--whole", whole, "what this is about");
   app.add_option("--seeds", options.count, "how many seeds to run")->capture_default_str();
   app.add_option("--from", options.first, "the first of them")->capture_default_str();
   app.add_option("--seed", seed, "run this one only");
   app.add_flag("--trace", trace, "with --seed: what happens, line by line");
+  app.add_option("--consensus", consensus, "the kind")
+      ->check(CLI::IsMember({"pbft", "raft", "rpbft"}))
+      ->capture_default_str();
   app.add_option("--threads", options.threads, "0: as many as there are cores")->capture_default_str();
   app.add_option("--twice-every", options.twice_every, "run every so many seeds twice and compare the traces");
   app.add_flag("--all-probes", all_probes, "fail when a situation was not reached");
@@ -61,9 +64,10 @@ int command(int argc, char** argv) {
     std::fprintf(stderr, "no planted bug is called %s; --plants lists them\n", plant.c_str());
     return 2;
   }
+  options.consensus = *consensus_named(consensus);
   if (seed) {
     Probes probes;
-    return sim::show(run_seed(*seed, sim::trace_to_output(trace), probes));
+    return sim::show(run_seed(*seed, options.consensus, sim::trace_to_output(trace), probes));
   }
   if (!plant.empty()) options.seconds_max = plant::kCaughtWithinSeconds, options.count = ~std::uint64_t{0} >> 1;
   const Report report = run_seeds(options);

@@ -18,7 +18,8 @@ void DurableLog::apply(const kv::WriteBatch& batch) {
       const auto position = static_cast<std::uint64_t>(ledger::number_in(key));
       if (!value) return static_cast<void>(records_.erase(position));
       const group::Record& record = records_[position] = tars::decode<group::Record>(value->subspan(8)).value();
-      if (const auto* one = std::get_if<group::ViewRecord>(&record)) view_ = std::max(view_, {one->epoch, one->view});
+      if (const auto* one = std::get_if<pbft::ViewRecord>(&record)) view_ = std::max(view_, {one->epoch, one->view});
+      if (const auto* one = std::get_if<raft::TermRecord>(&record)) view_ = std::max(view_, {one->epoch, one->term});
     } else if (tag == Tag::payload || tag == Tag::body) {
       auto& rows = tag == Tag::payload ? payloads_ : bodies_;
       const std::pair row(ledger::number_in(key), Hash::of(key.subspan(ledger::kNumberedKeySize)));

@@ -66,7 +66,7 @@ void LostDisks::begin_again(NodeNumber node) {
   const std::uint64_t question = world_.prng().next() | 1;
   kv::WriteBatch batch;
   (*ledger)->log().add(batch, {(*ledger)->log().next_position(), std::nullopt,
-                               tars::encode(pbft::Record(pbft::VotesLostRecord{question}))});
+                               tars::encode(ordering::Record(ordering::VotesLostRecord{question}))});
   CHECK((*ledger)->write(batch, true).has_value());
   lost_.push_back({world_.keys()[node].public_key, question});
 }

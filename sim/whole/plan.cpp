@@ -59,7 +59,7 @@ LoadPlan draw_load(Prng& prng) {
 
 }  // namespace
 
-Plan draw_plan(std::uint64_t seed) {
+Plan draw_plan(std::uint64_t seed, ConsensusKind consensus) {
   Prng prng(seed);
   Plan plan;
   plan.seed = seed;
@@ -72,6 +72,7 @@ Plan draw_plan(std::uint64_t seed) {
     plan.weights.push_back(weighted ? static_cast<Weight>(prng.between(1, 3)) : 1);
   }
   plan.config = draw_config(prng);
+  choose_consensus(plan.config.features, consensus);
   plan.limits.view_timeout_ms = static_cast<TimeMs>(prng.between(200, 800));
   plan.limits.view_timeout_ms_max = 4'000;
   plan.limits.window_max = static_cast<std::uint32_t>(prng.between(1, 8));
@@ -85,7 +86,8 @@ Plan draw_plan(std::uint64_t seed) {
   if (more.chance(1, 3)) {
     plan.config.features.set(Feature::governance);
     plan.load.governing_interval = between(more, 3'000, 20'000);
-  } else if (plan.load.change_percent == 0 && plan.nodes.size() > 1 && more.chance(1, 5)) {
+  } else if (consensus == ConsensusKind::pbft && plan.load.change_percent == 0 && plan.nodes.size() > 1 &&
+             more.chance(1, 5)) {
     plan.faults.disks_lost_at = between(more, 100'000, plan.faults.end);  // all know one configuration
   }
   if (seed % 2 == 0) {

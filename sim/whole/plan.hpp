@@ -64,6 +64,6 @@ struct Plan {
   std::string describe() const;        // one line
 };
 
-Plan draw_plan(std::uint64_t seed);
+Plan draw_plan(std::uint64_t seed, ConsensusKind consensus);
 
 }  // namespace hanse::whole

@@ -5,7 +5,7 @@
 #include "base/hex.hpp"
 #include "codec/tars.hpp"
 #include "computing/executor/execute_block.hpp"
-#include "scheduling/ordering/pbft/messages.hpp"
+#include "scheduling/ordering/commit.hpp"
 
 namespace hanse::whole {
 
@@ -71,9 +71,9 @@ void Replay::look_at_change(const GroupConfig& before, const GroupConfig& after)
 
 void Replay::check_certificate(const Certificate& certificate) {
   const GroupConfig& config = view_->config();
-  const pbft::GroupName name{config.suite, config.chain_id, config.group_id};
-  const Hash digest = pbft::commit_digest(name, {certificate.epoch, certificate.view, certificate.number,
-                                                 certificate.proposal, certificate.header});
+  const ordering::GroupName name{config.suite, config.chain_id, config.group_id};
+  const Hash digest = ordering::commit_digest(
+      name, {certificate.epoch, certificate.view, certificate.number, certificate.proposal, certificate.header});
   std::set<NodeIndex> signers;
   Weight signed_by = 0, all = 0;
   for (const Sealer& sealer : config.sealers) all += sealer.weight;
@@ -81,7 +81,7 @@ void Replay::check_certificate(const Certificate& certificate) {
     if (one.node < config.sealers.size() && signers.insert(one.node).second &&
         verify(config.suite, config.sealers[one.node].node, digest, one.signature))
       signed_by += config.sealers[one.node].weight;
-  if (signed_by < all - (all - 1) / 3)
+  if (signed_by < (consensus_of(config) == ConsensusKind::raft ? all / 2 + 1 : all - (all - 1) / 3))
     violations_.add("certificate", "block {} is certified by {} of {}", certificate.number, signed_by, all);
 }
 

@@ -27,11 +27,11 @@ struct Shared {
   double seconds() const { return std::chrono::duration<double>(Clock::now() - begin).count(); }
 };
 
-sim::RunResult run_maybe_twice(std::uint64_t seed, std::uint64_t twice_every, Probes& probes) {
-  sim::RunResult result = run_seed(seed, {}, probes);
-  if (result.violation || twice_every == 0 || seed % twice_every != 0) return result;
+sim::RunResult run_maybe_twice(std::uint64_t seed, const Options& options, Probes& probes) {
+  sim::RunResult result = run_seed(seed, options.consensus, {}, probes);
+  if (result.violation || options.twice_every == 0 || seed % options.twice_every != 0) return result;
   Probes ignored;
-  const sim::RunResult again = run_seed(seed, {}, ignored);
+  const sim::RunResult again = run_seed(seed, options.consensus, {}, ignored);
   if (again.trace_hash != result.trace_hash || again.steps != result.steps)
     result.violation = sim::Violation{"determinism", "the same seed went another way the second time"};
   return result;
@@ -44,7 +44,7 @@ void work(Shared& shared) {
     if (index >= options.count || shared.stop) return;
     if (options.seconds_max > 0 && shared.seconds() > options.seconds_max) return;
     Probes probes;
-    sim::RunResult result = run_maybe_twice(options.first + index, options.twice_every, probes);
+    sim::RunResult result = run_maybe_twice(options.first + index, options, probes);
     const std::lock_guard lock(shared.mutex);
     Report& all = shared.report;
     ++all.seeds;
@@ -61,10 +61,10 @@ void work(Shared& shared) {
 
 // In a thread of its own: what the product keeps for each thread (analysed code) would else let a seed do without reads
 // that may fail, depending on the seeds before it.
-sim::RunResult run_seed(std::uint64_t seed, const sim::TraceSink& sink, Probes& probes) {
+sim::RunResult run_seed(std::uint64_t seed, ConsensusKind consensus, const sim::TraceSink& sink, Probes& probes) {
   sim::RunResult result;
   std::jthread([&] {
-    World world(draw_plan(seed), sink);
+    World world(draw_plan(seed, consensus), sink);
     result = world.run();
     probes.add(world.probes());
   }).join();
@@ -84,8 +84,9 @@ Report run_seeds(const Options& options) {
   return std::move(shared.report);
 }
 
-std::string replay_command(std::uint64_t seed) {
+std::string replay_command(std::uint64_t seed, ConsensusKind consensus) {
   std::string command = fmt::format("hanse-sim --whole --seed {} --trace", seed);
+  if (consensus != ConsensusKind::pbft) command += fmt::format(" --consensus {}", name_of(consensus));
   const auto add_if_selected = [&](const plant::Plant& plant) {
     if (plant.name == plant::selected) command += fmt::format(" --plant {}", plant.text);
   };
@@ -105,7 +106,7 @@ std::string Report::to_text(const Options& options) const {
   for (std::size_t i = 0; i < kProbes; ++i) out += fmt::format("  {:>9}  {}\n", probes.counts[i], kProbeTexts[i]);
   if (!failure) return out + "no violation";
   return out + fmt::format("VIOLATION of {} in seed {}: {}\nreplay: {}", failure->violation->invariant, failure->seed,
-                           failure->violation->text, replay_command(failure->seed));
+                           failure->violation->text, replay_command(failure->seed, options.consensus));
 }
 
 std::string Report::to_json(const Options& options) const {
@@ -115,8 +116,10 @@ std::string Report::to_json(const Options& options) const {
   for (std::size_t i = 0; i < kProbes; ++i) out["probes"][std::string(kProbeTexts[i])] = probes.counts[i];
   out["violation"] = nullptr;
   if (failure)
-    out["violation"] = {{"invariant", failure->violation->invariant}, {"text", failure->violation->text},
-                        {"seed", failure->seed}, {"replay", replay_command(failure->seed)}};
+    out["violation"] = {{"invariant", failure->violation->invariant},
+                        {"text", failure->violation->text},
+                        {"seed", failure->seed},
+                        {"replay", replay_command(failure->seed, options.consensus)}};
   return out.dump(2);
 }
 

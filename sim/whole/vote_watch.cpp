@@ -19,27 +19,14 @@ bool some_record(const DurableLog& disk, const Holds& holds) {
 }
 
 bool is_covered(const DurableLog& disk, Epoch epoch, View view, BlockNumber number) {
-  return disk.head() >= number || some_record<group::VoteBound>(disk, [&](const group::VoteBound& bound) {
+  return disk.head() >= number || some_record<pbft::VoteBound>(disk, [&](const pbft::VoteBound& bound) {
            return bound.epoch == epoch && bound.view == view && bound.number >= number;
          });
 }
 
 }  // namespace
 
-std::string vote_text(const pbft::Message& message) {
-  const auto text = [](const char* kind, View view, BlockNumber number, const Hash& hash) {
-    return fmt::format("{} {} in view {}: {}", kind, number, view, to_hex(hash).substr(0, 8));
-  };
-  if (const auto* one = std::get_if<pbft::PrePrepare>(&message))
-    return text("PrePrepare", one->view, one->proposal.head.number, one->proposal.head.payload_hash);
-  if (const auto* one = std::get_if<pbft::Prepare>(&message)) return text("Prepare", one->view, one->number, one->proposal);
-  if (const auto* one = std::get_if<pbft::Commit>(&message)) return text("Commit", one->view, one->number, one->header);
-  if (const auto* one = std::get_if<pbft::ViewChange>(&message))
-    return text("ViewChange", one->list.view, one->list.decided, one->list.decided_proposal);
-  return fmt::format("NewView {}", std::get<pbft::NewView>(message).view);
-}
-
-void VoteWatch::leaves(NodeNumber from, const pbft::Message& message, const DurableLog& disk) {
+void VoteWatch::leaves(NodeNumber from, const ordering::Message& message, const DurableLog& disk) {
   std::visit([&](const auto& one) { check(from, one, disk); }, message);
 }
 
@@ -66,19 +53,22 @@ void VoteWatch::check(NodeNumber from, const pbft::Prepare& vote, const DurableL
                     vote.view);
 }
 
-void VoteWatch::check(NodeNumber from, const pbft::Commit& vote, const DurableLog& disk) {
+void VoteWatch::check(NodeNumber from, const ordering::Commit& vote, const DurableLog& disk) {
   Bytes both = to_bytes(vote.proposal);
   append(both, vote.header);
   once(from, "Commits", vote.epoch, vote.view, vote.number, keccak256(both));
   if (disk.head() >= vote.number) return;
   const Hash empty = payload_hash_of(group_.suite, {});  // of a block without transactions, which has no bodies
-  const bool recorded = some_record<group::PreparedRecord>(disk, [&](const group::PreparedRecord& record) {
-    return record.prepared.epoch == vote.epoch && record.prepared.view == vote.view &&
-           record.prepared.proposal == vote.proposal && record.header == vote.header &&
-           disk.has_payload(vote.number, record.proposal.head.payload_hash) &&
-           (record.proposal.head.payload_hash == empty ||
-            disk.has_bodies(vote.number, record.proposal.head.payload_hash));
-  });
+  const auto is_stored = [&](const ProposalHead& head, View view, const Hash& header) {
+    return head.epoch == vote.epoch && view == vote.view && header == vote.header &&
+           proposal_hash(group_.suite, group_.chain_id, group_.group_id, head) == vote.proposal &&
+           disk.has_payload(vote.number, head.payload_hash) &&
+           (head.payload_hash == empty || disk.has_bodies(vote.number, head.payload_hash));
+  };
+  const auto as_prepared = [&](const auto& one) { return is_stored(one.proposal.head, one.prepared.view, one.header); };
+  const auto as_entry = [&](const auto& one) { return is_stored(one.proposal.head, one.term, one.header); };
+  const bool recorded =
+      some_record<pbft::PreparedRecord>(disk, as_prepared) || some_record<raft::EntryRecord>(disk, as_entry);
   if (!recorded)
     violations_.add("durable before sent", "node {} sends a Commit for {} in view {} without its prepared record or bodies",
                     from, vote.number, vote.view);
@@ -89,6 +79,15 @@ void VoteWatch::check(NodeNumber from, const pbft::ViewChange& message, const Du
 }
 void VoteWatch::check(NodeNumber from, const pbft::NewView& message, const DurableLog& disk) {
   view_recorded(from, "a NewView", message.epoch, message.view, disk);
+}
+
+// A term has one leader, so its entries are filed under node 0 whoever sends them.
+void VoteWatch::check(NodeNumber from, const raft::AppendEntry& message, const DurableLog& disk) {
+  view_recorded(from, "an AppendEntry", message.epoch, message.term, disk);
+  if (!message.entry) return;
+  const ProposalHead& head = message.entry->head;
+  once(0, "entries", message.epoch, message.term, head.number,
+       proposal_hash(group_.suite, group_.chain_id, group_.group_id, head));
 }
 
 void VoteWatch::view_recorded(NodeNumber from, const char* kind, Epoch epoch, View view, const DurableLog& disk) {

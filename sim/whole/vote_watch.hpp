@@ -16,23 +16,26 @@ namespace hanse::whole {
 
 using NodeNumber = std::size_t;
 
-std::string vote_text(const pbft::Message& message);   // for the trace
-
 class VoteWatch {
  public:
-  VoteWatch(pbft::GroupName group, Violations& violations) : group_(std::move(group)), violations_(violations) {}
-  void leaves(NodeNumber from, const pbft::Message& message, const DurableLog& disk);
+  VoteWatch(ordering::GroupName group, Violations& violations) : group_(std::move(group)), violations_(violations) {}
+  void leaves(NodeNumber from, const ordering::Message& message, const DurableLog& disk);
 
  private:
   void check(NodeNumber from, const pbft::PrePrepare& vote, const DurableLog& disk);
   void check(NodeNumber from, const pbft::Prepare& vote, const DurableLog& disk);
-  void check(NodeNumber from, const pbft::Commit& vote, const DurableLog& disk);
+  void check(NodeNumber from, const ordering::Commit& vote, const DurableLog& disk);
   void check(NodeNumber from, const pbft::ViewChange& message, const DurableLog& disk);
   void check(NodeNumber from, const pbft::NewView& message, const DurableLog& disk);
+  void check(NodeNumber from, const raft::AppendEntry& message, const DurableLog& disk);
+  void check(NodeNumber, const raft::AppendReply&, const DurableLog&) {}  // it promises nothing
+  void check(NodeNumber from, const raft::TermMessage auto& vote, const DurableLog& disk) {
+    if (vote.term > 0) view_recorded(from, "a vote", vote.epoch, vote.term, disk);
+  }
   void once(NodeNumber from, const char* kind, Epoch epoch, View view, BlockNumber number, const Hash& said);
   void view_recorded(NodeNumber from, const char* kind, Epoch epoch, View view, const DurableLog& disk);
 
-  const pbft::GroupName group_;
+  const ordering::GroupName group_;
   Violations& violations_;
   std::map<std::tuple<NodeNumber, std::string, Epoch, View, BlockNumber>, Hash> said_;
 };

@@ -4,7 +4,8 @@
 
 #include "base/hex.hpp"
 #include "node/group/group_metrics.hpp"
-#include "scheduling/ordering/pbft/sealer_set.hpp"
+#include "scheduling/ordering/sealer_set.hpp"
+#include "sim/wire.hpp"
 
 namespace hanse::whole {
 namespace {
@@ -164,7 +165,7 @@ void World::watch_votes(NodeNumber from, const node::SharedBytes& message) {
   const auto envelope = node::decode_envelope(*message);
   if (!envelope) return violations_.add("well formed", "node {} sends what does not decode: {}", from, envelope.error().text);
   if (const auto* vote = std::get_if<node::SignedVote>(&*envelope)) {
-    if (sink_) trace("node {} sends {}", from, vote_text(vote->message));
+    if (sink_) trace("node {} sends {}", from, sim::describe(vote->message));
     votes_.leaves(from, vote->message, nodes_[from]->disk().durable());
   } else if (const auto* peer = std::get_if<group::PeerMessage>(&*envelope)) {
     if (std::holds_alternative<group::BlockReply>(*peer)) probes_.hit(Probe::served_blocks);
@@ -197,12 +198,13 @@ bool World::stands_still() const {
   if (!std::ranges::all_of(nodes_, [](const auto& node) { return node->up(); })) return false;
   const auto head = [](const auto& node) { return node->host().view()->head().number; };
   const auto last = (*std::ranges::max_element(nodes_, {}, head))->host().view();
-  const pbft::SealerSet sealers(last->config().sealers);
-  pbft::WeightSum voting = 0;
+  const ordering::SealerSet sealers(last->config());
+  ordering::WeightSum voting = 0;
   for (NodeNumber node = 0; node < nodes_.size(); ++node) {
     if (head(nodes_[node]) < last->head().number && is_member(last->config(), keys_[node].public_key)) return false;
     const auto index = sealers.index_of(keys_[node].public_key);
-    if (index && !nodes_[node]->host().status().core.votes_lost) voting += sealers.weight(*index);
+    if (index && nodes_[node]->host().status().core.condition != group::Condition::votes_lost)
+      voting += sealers.weight(*index);
   }
   return voting < sealers.quorum();
 }
@@ -215,10 +217,12 @@ std::string World::where_everybody_is() const {
       continue;
     }
     const auto status = node->host().status();
-    out += fmt::format("; {} shows {}, has decided {}, view {}{}, {} in the pool{}{}{}", node->number(),
-                       node->host().view()->head().number, status.core.decided, status.core.view,
-                       status.core.in_view ? "" : " asked for", status.core.pending, status.core.syncing ? ", syncs" : "",
-                       status.core.halted ? ", halted: " + status.core.halt_reason : "", status.disk_trouble);
+    out +=
+        fmt::format("; {} shows {}, has decided {}, view {}{}, {} in the pool{}{}{}", node->number(),
+                    node->host().view()->head().number, status.core.decided, status.core.view,
+                    status.core.in_view ? "" : " asked for", status.core.pending, status.core.syncing ? ", syncs" : "",
+                    status.core.condition == group::Condition::halted ? ", halted: " + status.core.halt_reason : "",
+                    status.disk_trouble);
     const GroupConfig config = node->host().view()->config();
     out += fmt::format(", epoch {} with {} sealers and {} observers, {} peers with up to {}", config.epoch,
                        config.sealers.size(), config.observers.size(), status.core.peers.size(),

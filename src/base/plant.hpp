@@ -88,6 +88,34 @@ namespace hanse::plant { inline constexpr double kCaughtWithinSeconds = 60; }
   plant(lost_disk_votes, "a node that lost its disk starts again under its old key")                                   \
   plant(disk_error_ignored, "a sync that failed counts as done")                                                       \
   plant(full_disk_gives_up, "a write that a full disk refused is not tried again")
+
+// In Raft. The simulator runs that kind for them.
+#define HANSE_RAFT_PLANT_TABLE(plant)                                                                                  \
+  plant(raft_vote_twice, "a sealer votes for two candidates in one term")                                              \
+  plant(raft_vote_not_durable, "a vote is granted without a record of it")                                             \
+  plant(raft_term_not_durable, "a term is entered without a record of it")                                             \
+  plant(raft_vote_forgotten, "a restart forgets whom the sealer voted for")                                            \
+  plant(raft_any_log_wins, "a vote is granted whatever the log of the candidate is")                                   \
+  plant(raft_longest_log_wins, "logs are compared by their length alone")                                              \
+  plant(raft_length_ignored, "logs are compared by their term alone")                                                  \
+  plant(raft_old_vote_counts, "a vote of an earlier term counts in this one")                                          \
+  plant(raft_pre_vote_counts, "a pre-vote counts as a vote")                                                           \
+  plant(raft_no_pre_vote, "a sealer begins a term without asking for pre-votes")                                       \
+  plant(raft_heads_counted, "an election counts sealers instead of their weights")                                     \
+  plant(raft_half_is_majority, "half of the weight is a majority")                                                     \
+  plant(raft_leads_after_restart, "a leader goes on in its term after a restart")                                      \
+  plant(raft_leader_drops_log, "a new leader gives up the entries that it has not seen decided")                       \
+  plant(raft_stale_leader_obeyed, "the leader of an earlier term is followed")                                         \
+  plant(raft_stale_leader_reads, "a replica without a majority shows the entries of its own log")                      \
+  plant(raft_older_term_counted, "an entry of an older term is decided by counting its copies")                        \
+  plant(raft_log_adopted_early, "a log gets the leader's term before it has what the leader inherited")                \
+  plant(raft_cut_entries_return, "entries that a later leader cut off are in the log again after a restart")           \
+  plant(raft_entry_not_durable, "an entry is acknowledged without a record of it")                                     \
+  plant(raft_entry_sent_once, "an entry that was lost on its way is not sent again")                                   \
+  plant(raft_epoch_not_bound, "terms and votes of another epoch are taken")                                            \
+  plant(raft_two_lead_next_epoch, "whoever leads when it sees an epoch end leads the next one")                        \
+  plant(raft_lost_keeps_term, "a sealer that lost its log votes again under the same leader")                          \
+  plant(raft_lost_votes_behind, "a sealer that lost its log votes again before it has the blocks")
 // clang-format on
 
 // In the dispatcher of src/node alone: hanse-sim --whole finds them.
@@ -105,8 +133,7 @@ namespace hanse::plant {
 enum class Name {
   none,
 #define HANSE_PLANT(name, line) name,
-  HANSE_PLANT_TABLE(HANSE_PLANT)
-  HANSE_HOST_PLANT_TABLE(HANSE_PLANT)
+  HANSE_PLANT_TABLE(HANSE_PLANT) HANSE_RAFT_PLANT_TABLE(HANSE_PLANT) HANSE_HOST_PLANT_TABLE(HANSE_PLANT)
 #undef HANSE_PLANT
 };
 
@@ -118,7 +145,7 @@ struct Plant {
 
 inline constexpr Plant kPlants[] = {
 #define HANSE_PLANT(name, line) {Name::name, #name, line},
-    HANSE_PLANT_TABLE(HANSE_PLANT)
+    HANSE_PLANT_TABLE(HANSE_PLANT) HANSE_RAFT_PLANT_TABLE(HANSE_PLANT)
 #undef HANSE_PLANT
 };
 inline constexpr Plant kHostPlants[] = {

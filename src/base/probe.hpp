@@ -46,7 +46,15 @@
   probe(ancestor_not_known, "a proposal waits for what its ancestors ran")                          \
   probe(held_though_refused, "a body held for a proposal though the pool refused it")               \
   probe(recovered_by_statements, "a replica without its log votes again by the others' statements") \
-  probe(next_epoch_begun_before, "a replica without its log comes to an epoch that it may know")
+  probe(next_epoch_begun_before, "a replica without its log comes to an epoch that it may know")    \
+  probe(raft_leader_kept, "Raft: a pre-vote refused because the leader is heard")                   \
+  probe(raft_log_refused, "Raft: a candidate refused for its log")                                  \
+  probe(raft_election_failed, "Raft: an election without a winner in time")                         \
+  probe(raft_several_inherited, "Raft: a leader inherits several entries")                          \
+  probe(raft_stepped_down, "Raft: a leader that hears no majority steps down")                      \
+  probe(raft_entry_sent_again, "Raft: an entry sent again")                                         \
+  probe(raft_log_cut, "Raft: a log cut back to the leader's")                                       \
+  probe(raft_led_into_epoch, "Raft: a leader goes on in the next epoch")
 // clang-format on
 
 namespace hanse::probe {

@@ -21,6 +21,8 @@ enum class Feature : std::uint8_t {
   native_limits = 8,       // long code by native transactions; tx_gas_limit takes the limit of a block along
   native_rules = 9,        // contracts see what FISCO BCOS shows them, where Ethereum shows something else
   governance = 10,         // a committee decides about members, settings and permissions (protocol/committee.hpp)
+  raft = 11,               // the kind of consensus, where it is not PBFT (protocol/consensus_kind.hpp)
+  rpbft = 12,
 };
 
 struct NamedFeature {
@@ -40,6 +42,8 @@ constexpr NamedFeature kFeatures[] = {
     {Feature::native_limits, "native_limits"},
     {Feature::native_rules, "native_rules", true},
     {Feature::governance, "governance", true},
+    {Feature::raft, "raft", true},
+    {Feature::rpbft, "rpbft", true},
 };
 
 struct Features {

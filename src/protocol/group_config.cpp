@@ -77,6 +77,8 @@ Result<void> check_config(const GroupConfig& config) {
   if (config.empty_block_period_ms > kEmptyBlockPeriodMsMax)
     return fail(Code::bad_config, "empty_block_period_ms is {}, at most {}", config.empty_block_period_ms,
                 kEmptyBlockPeriodMsMax);
+  if (config.features.has(Feature::raft) && config.features.has(Feature::rpbft))
+    return fail(Code::bad_config, "a group has one kind of consensus, this one names raft and rpbft");
   if (config.features.bits & ~Features::known().bits)
     return fail(Code::bad_config, "the group uses features that this version does not know: 0x{:x}",
                 config.features.bits & ~Features::known().bits);

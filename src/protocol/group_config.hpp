@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "protocol/features.hpp"
+#include "protocol/consensus_kind.hpp"
 #include "protocol/types.hpp"
 
 namespace hanse {
@@ -73,6 +73,8 @@ constexpr std::uint32_t kEmptyBlocksMax = 100, kEmptyBlockPeriodMsMax = 3'600'00
 constexpr TimeMs empty_block_period(const GroupConfig& config) {
   return config.empty_block_period_ms == 0 ? 1'000 : config.empty_block_period_ms;
 }
+
+inline ConsensusKind consensus_of(const GroupConfig& config) { return consensus_of(config.features); }
 
 Hash config_hash(const GroupConfig& config);          // with the config's own suite
 bool is_sealer(const GroupConfig& config, const NodeId& node);

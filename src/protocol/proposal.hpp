@@ -45,7 +45,7 @@ struct IndexedSignature {
 };
 
 // A quorum of Commits, equal in epoch, view, number, proposal and header hash: number is decided. The signatures are
-// over commit_digest (scheduling/ordering/pbft/messages.hpp); which nodes and weights count is the epoch's affair.
+// over commit_digest (scheduling/ordering/commit.hpp); which nodes and weights count is the epoch's affair.
 struct Certificate {
   Epoch epoch = 0;
   View view = 0;

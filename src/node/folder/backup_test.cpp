@@ -15,7 +15,7 @@
 #include "crypto/pem_file.hpp"
 #include "node/folder/copy_request.hpp"
 #include "node/folder/open_store.hpp"
-#include "scheduling/ordering/pbft/effects.hpp"
+#include "scheduling/ordering/effects.hpp"
 
 namespace hanse::node {
 namespace {
@@ -43,7 +43,7 @@ struct Node {
     const auto ledger = ledger::Ledger::open(std::move(*open()), genesis);
     const auto& records = (*ledger)->log().loaded();
     return !records.empty() &&
-           std::holds_alternative<pbft::VotesLostRecord>(*tars::decode<pbft::Record>(records.back().record));
+           std::holds_alternative<ordering::VotesLostRecord>(*tars::decode<ordering::Record>(records.back().record));
   }
 
   TemporaryFolder folder{"backup"};

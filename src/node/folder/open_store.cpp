@@ -14,8 +14,8 @@
 #include "base/hex.hpp"
 #include "codec/tars.hpp"
 #include "crypto/pem_file.hpp"
-#include "scheduling/ordering/pbft/effects.hpp"
-#include "scheduling/ordering/pbft/sealer_set.hpp"
+#include "scheduling/ordering/effects.hpp"
+#include "scheduling/ordering/sealer_set.hpp"
 #include "storage/kv/access_check.hpp"
 
 namespace hanse::node {
@@ -149,7 +149,7 @@ Result<void> keep_config(const StorePlace& place, const GroupConfig& config) {
 bool can_fetch_again(const StorePlace& place) {
   const auto config = known_config(place);
   if (!config) return false;
-  const pbft::SealerSet sealers(config->sealers);
+  const ordering::SealerSet sealers(*config);
   const auto index = sealers.index_of(place.self);
   return sealers.total() - (index ? sealers.weight(*index) : 0) >= sealers.quorum();
 }
@@ -182,7 +182,7 @@ bool is_given_up(const std::string& folder) { return exists(lost(folder)) || !ex
 Result<std::uint64_t> note_votes_lost(ledger::Ledger& ledger) {
   std::random_device entropy;
   const std::uint64_t question = std::uint64_t{entropy()} << 32 | (entropy() | 1u);
-  const pbft::Record record = pbft::VotesLostRecord{question};
+  const ordering::Record record = ordering::VotesLostRecord{question};
   kv::WriteBatch batch;
   ledger.log().add(batch, {ledger.log().next_position(), std::nullopt, tars::encode(record)});
   if (const auto written = ledger.write(batch, true); !written) return pass(written);

@@ -10,7 +10,7 @@
 #include "base/temporary_folder.hpp"
 #include "codec/tars.hpp"
 #include "crypto/pem_file.hpp"
-#include "scheduling/ordering/pbft/effects.hpp"
+#include "scheduling/ordering/effects.hpp"
 #include "storage/ledger/ledger.hpp"
 
 namespace hanse::node {
@@ -41,18 +41,18 @@ struct Node {
     ASSERT_TRUE(keep_config(place(), config));
   }
   // What the core is told about its votes.
-  std::vector<pbft::Record> records() const {
+  std::vector<ordering::Record> records() const {
     auto store = open();
     EXPECT_TRUE(store) << store.error().text;
     const auto ledger = ledger::Ledger::open(std::move(*store), genesis);
-    std::vector<pbft::Record> out;
-    for (const auto& record : (*ledger)->log().loaded()) out.push_back(*tars::decode<pbft::Record>(record.record));
+    std::vector<ordering::Record> out;
+    for (const auto& record : (*ledger)->log().loaded()) out.push_back(*tars::decode<ordering::Record>(record.record));
     return out;
   }
   void vote() const {
     auto ledger = *ledger::Ledger::open(std::move(*open()), genesis);
     kv::WriteBatch batch;
-    const pbft::Record record = pbft::ViewRecord{0, 3, {}};
+    const ordering::Record record = pbft::ViewRecord{0, 3, {}};
     ledger->log().add(batch, {ledger->log().next_position(), std::nullopt, tars::encode(record)});
     ASSERT_TRUE(ledger->write(batch, true));
   }
@@ -93,11 +93,12 @@ TEST(OpenStore, ADamagedStoreIsSetAsideAndTheNodeKnowsThatItsVotesAreLost) {
   ASSERT_FALSE(node.damage().empty());
   const auto records = node.records();
   ASSERT_EQ(records.size(), 1u);
-  ASSERT_TRUE(std::holds_alternative<pbft::VotesLostRecord>(records[0]));
-  EXPECT_NE(std::get<pbft::VotesLostRecord>(records[0]).question, 0u);
+  ASSERT_TRUE(std::holds_alternative<ordering::VotesLostRecord>(records[0]));
+  EXPECT_NE(std::get<ordering::VotesLostRecord>(records[0]).question, 0u);
   EXPECT_EQ(node.aside().size(), 1u);
   const auto again = node.records();
-  EXPECT_EQ(std::get<pbft::VotesLostRecord>(again.at(0)).question, std::get<pbft::VotesLostRecord>(records[0]).question);
+  EXPECT_EQ(std::get<ordering::VotesLostRecord>(again.at(0)).question,
+            std::get<ordering::VotesLostRecord>(records[0]).question);
   EXPECT_EQ(node.aside().size(), 1u) << "it is done once";
 }
 
@@ -105,10 +106,10 @@ TEST(OpenStore, ACrashWhileTheStoreIsReplacedForgetsNothing) {
   const Node node;
   node.vote();
   ASSERT_TRUE(give_up_store(node.data(), "a block could not be read"));   // and the process ends here
-  ASSERT_TRUE(std::holds_alternative<pbft::VotesLostRecord>(node.records().at(0)));
+  ASSERT_TRUE(std::holds_alternative<ordering::VotesLostRecord>(node.records().at(0)));
   fs::remove_all(node.data());                                            // or between setting aside and beginning again
   ASSERT_TRUE(give_up_store(node.data(), "a block could not be read"));
-  EXPECT_TRUE(std::holds_alternative<pbft::VotesLostRecord>(node.records().at(0)));
+  EXPECT_TRUE(std::holds_alternative<ordering::VotesLostRecord>(node.records().at(0)));
 }
 
 TEST(OpenStore, WithoutAQuorumOfOthersADamagedStoreStaysWhereItIs) {
@@ -162,7 +163,7 @@ TEST(OpenStore, TheSealersOfTodayDecideWhetherADamagedStoreIsReplaced) {
   ASSERT_FALSE(refused);
   EXPECT_EQ(refused.error().code, Code::corrupt);
   EXPECT_TRUE(shrunk.aside().empty());
-  EXPECT_TRUE(std::holds_alternative<pbft::VotesLostRecord>(grown.records().at(0)));
+  EXPECT_TRUE(std::holds_alternative<ordering::VotesLostRecord>(grown.records().at(0)));
 }
 
 TEST(OpenStore, NothingIsSetAsideWhileTheDiskTakesNoWrites) {
@@ -177,7 +178,7 @@ TEST(OpenStore, NothingIsSetAsideWhileTheDiskTakesNoWrites) {
     EXPECT_TRUE(node.aside().empty());
   }
   fs::remove_all(node.data() + ".trial");
-  EXPECT_TRUE(std::holds_alternative<pbft::VotesLostRecord>(node.records().at(0)));
+  EXPECT_TRUE(std::holds_alternative<ordering::VotesLostRecord>(node.records().at(0)));
 }
 
 TEST(OpenStore, AFolderThatIsGoneIsRefusedUntilSomebodySaysThatItIsLost) {
@@ -189,7 +190,7 @@ TEST(OpenStore, AFolderThatIsGoneIsRefusedUntilSomebodySaysThatItIsLost) {
   EXPECT_EQ(refused.error().code, Code::bad_config);
   EXPECT_NE(refused.error().text.find("data.lost"), std::string::npos) << refused.error().text;
   fs::rename(node.data() + ".initialised", node.data() + ".lost");
-  EXPECT_TRUE(std::holds_alternative<pbft::VotesLostRecord>(node.records().at(0)));
+  EXPECT_TRUE(std::holds_alternative<ordering::VotesLostRecord>(node.records().at(0)));
 }
 
 TEST(OpenStore, AnotherNodeKeyIsRefused) {

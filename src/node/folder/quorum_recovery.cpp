@@ -115,8 +115,8 @@ Result<SignedStatement> make_statement(const NodeConfig& config, const GroupFold
   return (*stopped)->make_statement(config.name, std::move(*lost), request.view);
 }
 
-Result<pbft::RecoveryPoint> take_statements(const NodeConfig& config, const GroupFolder& group,
-                                            std::span<const SignedStatement> statements) {
+Result<ordering::RecoveryPoint> take_statements(const NodeConfig& config, const GroupFolder& group,
+                                                std::span<const SignedStatement> statements) {
   const auto stopped = open(config, group);
   return stopped ? (*stopped)->take_statements(statements) : pass(stopped);
 }

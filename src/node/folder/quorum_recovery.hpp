@@ -24,7 +24,7 @@ struct StatementRequest {
 Result<SignedStatement> make_statement(const NodeConfig& config, const GroupFolder& group,
                                        const StatementRequest& request);
 
-Result<pbft::RecoveryPoint> take_statements(const NodeConfig& config, const GroupFolder& group,
-                                            std::span<const SignedStatement> statements);
+Result<ordering::RecoveryPoint> take_statements(const NodeConfig& config, const GroupFolder& group,
+                                                std::span<const SignedStatement> statements);
 
 }  // namespace hanse::node

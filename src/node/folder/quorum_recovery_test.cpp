@@ -38,10 +38,10 @@ class QuorumRecovery : public testing::Test {
   std::unique_ptr<ledger::Ledger> open(std::size_t i) const {
     return std::move(*open_ledger(group(i).data_folder, genesis, 0));
   }
-  void write(std::size_t i, const pbft::Record& record) const {
+  void write(std::size_t i, const ordering::Record& record) const {
     const auto ledger = open(i);
     kv::WriteBatch batch;
-    ledger->log().add(batch, {ledger->log().next_position(), pbft::number_of(record), tars::encode(record)});
+    ledger->log().add(batch, {ledger->log().next_position(), ordering::number_of(record), tars::encode(record)});
     ASSERT_TRUE(ledger->write(batch, true));
   }
 
@@ -55,7 +55,7 @@ class QuorumRecovery : public testing::Test {
     head.number = 1, head.payload_hash = payload_hash_of(Suite::standard, tx.identity);
     record.prepared = {
         0, 2, 1, proposal_hash(Suite::standard, genesis.config.chain_id, genesis.config.group_id, head), {}};
-    const pbft::GroupName name{Suite::standard, genesis.config.chain_id, genesis.config.group_id};
+    const ordering::GroupName name{Suite::standard, genesis.config.chain_id, genesis.config.group_id};
     for (NodeIndex i = 1; i < 4; ++i)
       record.prepared.signatures.push_back(
           {i, sign(keys[i], prepare_digest(name, {0, 2, 1, record.prepared.proposal}))});
@@ -63,7 +63,7 @@ class QuorumRecovery : public testing::Test {
     kv::WriteBatch batch;
     const Transaction* const plain[] = {&tx};
     ledger->proposed().add(batch, {head, to_bytes(tx.identity)}, plain);
-    ledger->log().add(batch, {ledger->log().next_position(), 1, tars::encode(pbft::Record(record))});
+    ledger->log().add(batch, {ledger->log().next_position(), 1, tars::encode(ordering::Record(record))});
     EXPECT_TRUE(ledger->write(batch, true));
     return tx;
   }
@@ -113,7 +113,7 @@ TEST_F(QuorumRecovery, WhoLostItsLogGetsWhatOneOfTheOthersHasCommittedTo) {
     const auto restored = this->restored(i, bodies);
     ASSERT_EQ(restored.records.size(), 2u);
     EXPECT_EQ(std::get<pbft::PreparedRecord>(restored.records[0]).proposal.payload, to_bytes(tx.identity));
-    EXPECT_EQ(std::get<pbft::VotesLostRecord>(restored.records[1]).recovery->view, pbft::kViewStep);
+    EXPECT_EQ(std::get<ordering::VotesLostRecord>(restored.records[1]).recovery->view, pbft::kViewStep);
     EXPECT_TRUE(bodies.find(tx.identity));
   }
   BodyStore bodies(0);

@@ -34,11 +34,12 @@ void GroupHost::Impl::carry_out() {
 }
 
 void GroupHost::Impl::on(group::SendVote& effect) {
-  Bytes signature = sign(config.key, pbft::digest_of(name, effect.message));
+  Bytes signature;
+  if (ordering::is_signed(effect.message)) signature = sign(config.key, ordering::digest_of(name, effect.message));
   auto bytes = std::make_shared<const Bytes>(encode_vote(effect.message, signature));
   Outgoing outgoing{effect.to, std::move(bytes), {}, true};
   if (!effect.to) outgoing.own = group::VoteReceived{self, std::move(effect.message), std::move(signature)};
-  send(std::move(outgoing), effect.needs_bound_alone ? bound_ticket : held.last_ticket());
+  send(std::move(outgoing), effect.needs_promise_alone ? promise_ticket : held.last_ticket());
 }
 
 void GroupHost::Impl::on(group::SendPeer& effect) {
@@ -84,14 +85,14 @@ void GroupHost::Impl::on(group::ServeBlocks& effect) { peers.serve_blocks(effect
 // The payload is written apart from the record, once for all records and the block that may come of it.
 void GroupHost::Impl::on(group::Persist& effect) {
   WriteRecord job{.ticket = held.next_ticket()};
-  if (std::holds_alternative<group::VoteBound>(effect.record)) bound_ticket = job.ticket;
-  if (auto* prepared = std::get_if<group::PreparedRecord>(&effect.record)) {
-    job.proposal = Proposal{prepared->proposal.head, std::exchange(prepared->proposal.payload, {})};
-    const auto ran = executed.find(prepared->prepared.proposal);
+  if (ordering::is_promise(effect.record)) promise_ticket = job.ticket;
+  if (Proposal* proposal = ordering::proposal_in(effect.record)) {
+    job.proposal = Proposal{proposal->head, std::exchange(proposal->payload, {})};
+    const auto ran = executed.find(proposal_hash(name.suite, name.chain_id, name.group_id, proposal->head));
     CHECK(ran != executed.end());                     // the core votes only for a result that it was told
     job.bodies = ran->second->bodies;
   }
-  job.record = {effect.position, pbft::number_of(effect.record), tars::encode(effect.record)};
+  job.record = {effect.position, ordering::number_of(effect.record), tars::encode(effect.record)};
   writer->write(std::move(job));
 }
 

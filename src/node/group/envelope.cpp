@@ -9,13 +9,13 @@
 namespace hanse::node {
 namespace {
 
-// Kinds: the alternatives of pbft::Message from kFirstVote on, those of group::PeerMessage from kFirstPeer on.
+// Kinds: the alternatives of ordering::Message from kFirstVote on, those of group::PeerMessage from kFirstPeer on.
 constexpr std::uint8_t kFirstVote = 0x01;
 constexpr std::uint8_t kFirstPeer = 0x10;
 constexpr std::uint8_t kSignedHeaders = 0x20;
 static_assert(group::kBodiesAskedMax <= kBodiesCountMax);
 static_assert(txpool::kAcceptedBytesMax < kEnvelopeBytesMax, "a BlockReply holds any block that sealers accept");
-static_assert(std::variant_size_v<pbft::Message> <= kFirstPeer - kFirstVote);
+static_assert(std::variant_size_v<ordering::Message> <= kFirstPeer - kFirstVote);
 static_assert(std::variant_size_v<group::PeerMessage> <= kSignedHeaders - kFirstPeer);
 
 template <class Message>
@@ -93,7 +93,7 @@ struct Alternatives<std::variant<Messages...>> {
 
 }  // namespace
 
-Bytes encode_vote(const pbft::Message& message, BytesView signature) {
+Bytes encode_vote(const ordering::Message& message, BytesView signature) {
   const auto kind = static_cast<std::uint8_t>(kFirstVote + message.index());
   return std::visit([&]<class Message>(const Message& one) {
     return framed(kind, BorrowedVoteBody<Message>{one, signature});
@@ -116,7 +116,7 @@ Bytes encode_bodies(std::span<const std::shared_ptr<const Transaction>> transact
 }
 
 Result<Envelope> decode_envelope(BytesView bytes) {
-  using Votes = Alternatives<pbft::Message>;
+  using Votes = Alternatives<ordering::Message>;
   using Peers = Alternatives<group::PeerMessage>;
   if (bytes.empty()) return fail(Code::bad_frame, "an empty message");
   if (bytes.size() > kEnvelopeBytesMax)

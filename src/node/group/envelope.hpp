@@ -12,7 +12,7 @@
 namespace hanse::node {
 
 struct SignedVote {
-  pbft::Message message;
+  ordering::Message message;
   Bytes signature;
 };
 
@@ -41,7 +41,7 @@ constexpr std::size_t kSignatureBytesMax = 128;
 // message that is then found to have too many. A BlockReply of the smallest real transactions needs half of it.
 constexpr std::size_t kItemsBytesMax = 32u << 20;
 
-Bytes encode_vote(const pbft::Message& message, BytesView signature);
+Bytes encode_vote(const ordering::Message& message, BytesView signature);
 Bytes encode_peer(const group::PeerMessage& message);
 Bytes encode_signed_headers(const SignedHeaders& headers);
 

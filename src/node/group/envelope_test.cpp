@@ -31,7 +31,7 @@ Message peer_back(const Message& message) {
 TEST(Envelope, VotesComeBackWithTheirSignature) {
   const pbft::Prepare prepare{1, 2, 3, hash(4)};
   EXPECT_EQ(vote_back(prepare), prepare);
-  const pbft::Commit commit{1, 2, 3, hash(4), hash(5)};
+  const ordering::Commit commit{1, 2, 3, hash(4), hash(5)};
   EXPECT_EQ(vote_back(commit), commit);
   const pbft::PrePrepare proposed{7, Proposal{{1, 3, hash(1), 1000, 2, 0, hash(2)}, Bytes(64, 9)}};
   EXPECT_EQ(vote_back(proposed), proposed);
@@ -72,7 +72,8 @@ TEST(Envelope, SignedHeadersAreNoVotes) {
 
 TEST(Envelope, WhatIsBeyondABoundIsRefused) {
   EXPECT_EQ(decode_envelope({}).error().code, Code::bad_frame);
-  const int after_votes = 0x01 + std::variant_size_v<pbft::Message>, after_peer = 0x10 + std::variant_size_v<group::PeerMessage>;
+  const int after_votes = 0x01 + std::variant_size_v<ordering::Message>,
+            after_peer = 0x10 + std::variant_size_v<group::PeerMessage>;
   for (const int kind : {0x00, after_votes, 0x0f, after_peer, 0x1f, 0x21, 0xff})
     EXPECT_EQ(decode_envelope(Bytes{static_cast<std::uint8_t>(kind)}).error().code, Code::bad_frame) << kind;
   group::BodyRequest request;
@@ -82,7 +83,7 @@ TEST(Envelope, WhatIsBeyondABoundIsRefused) {
 }
 
 TEST(Envelope, ACutMessageIsRefused) {
-  const Bytes whole = encode_vote(pbft::Commit{1, 2, 3, hash(4), hash(5)}, Bytes(65, 1));
+  const Bytes whole = encode_vote(ordering::Commit{1, 2, 3, hash(4), hash(5)}, Bytes(65, 1));
   for (std::size_t size = 1; size < whole.size(); ++size) {
     const auto cut = decode_envelope(BytesView(whole).first(size));
     if (!cut) continue;

@@ -201,8 +201,8 @@ void GroupHost::Impl::publish_status() {
   metrics.sealers.set(static_cast<double>(ledger->view()->config().sealers.size()));
   metrics.is_sealer.set(status.self ? 1 : 0);
   metrics.pending.set(static_cast<double>(status.pending));
-  metrics.halted.set(status.halted ? 1 : 0);
-  metrics.votes_lost.set(status.votes_lost ? 1 : 0);
+  metrics.halted.set(status.condition == group::Condition::halted ? 1 : 0);
+  metrics.votes_lost.set(status.condition == group::Condition::votes_lost ? 1 : 0);
   metrics.inbox_size.set(static_cast<double>(inbox.size()));
   metrics.writer_size.set(static_cast<double>(writer->size()));
   metrics.execution_size.set(static_cast<double>(execution->size()));
@@ -348,7 +348,7 @@ GroupHost::Status GroupHost::status() const {
 
 bool GroupHost::is_serving() const {
   const Status now = status();
-  return !now.core.halted && now.disk_trouble.empty() && !impl_->hears_everybody();
+  return now.core.condition != group::Condition::halted && now.disk_trouble.empty() && !impl_->hears_everybody();
 }
 
 std::vector<port::Problem> GroupHost::problems() const { return impl_->monitor.health(status().core).problems; }

@@ -105,7 +105,7 @@ struct GroupHost::Impl {
 
   // ---- constant after start()
   const GroupHostConfig config;
-  const pbft::GroupName name;
+  const ordering::GroupName name;
   const NodeId self;
   Runtime& runtime;
   Log log;
@@ -132,7 +132,7 @@ struct GroupHost::Impl {
   std::vector<Input> inputs;                                              // of a turn
   group::Effects effects;
   HeldSends<Outgoing> held;
-  std::uint64_t bound_ticket = 0;                                         // of the last VoteBound
+  std::uint64_t promise_ticket = 0;                                       // of the last promise
   std::deque<group::VoteReceived> own_votes;                              // have left, not yet seen by the core
   std::unordered_map<Hash, ExecutedPtr> executed;                         // until appended or discarded
   std::unordered_map<Hash, std::shared_ptr<std::atomic<bool>>> executing; // set: given up

@@ -11,10 +11,10 @@ namespace {
 
 static_assert(HeaderSignatures::kWindow <= kSignedHeadersCountMax, "what is signed together is one message");
 
-Weight quorum_weight(const std::vector<std::int64_t>& weights) {
+Weight total_of(const std::vector<std::int64_t>& weights) {
   Weight sum = 0;
   for (const std::int64_t weight : weights) sum += static_cast<Weight>(weight);
-  return sum - (sum - 1) / 3;
+  return sum;
 }
 
 }  // namespace
@@ -74,7 +74,7 @@ void HeaderExchange::check(const HeaderSignatures::Kept& kept) {
       CheckedHeaderSignature one{number,
                                  {static_cast<NodeIndex>(index), signature},
                                  static_cast<Weight>(block->header.weights[index]),
-                                 quorum_weight(block->header.weights)};
+                                 quorum_weight(consensus_of(view->config()), total_of(block->header.weights))};
       if (from == self_) {
         good.push_back(std::move(one));
         continue;

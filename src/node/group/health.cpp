@@ -8,7 +8,7 @@
 
 #include "base/hex.hpp"
 #include "node/group/expiry.hpp"
-#include "scheduling/ordering/pbft/sealer_set.hpp"
+#include "scheduling/ordering/sealer_set.hpp"
 
 namespace hanse::node {
 namespace {
@@ -50,10 +50,10 @@ struct Voters {
 };
 
 Voters voters_of(const HealthFacts& facts) {
-  const pbft::SealerSet sealers(facts.config.sealers);
+  const ordering::SealerSet sealers(facts.config);
   Voters out{.quorum = static_cast<std::int64_t>(sealers.quorum())};
   const auto& [core, self] = std::tie(facts.core, facts.self);
-  const bool votes = !core.votes_lost && !core.halted && facts.disk_trouble.empty();
+  const bool votes = !ordering::is_silent(core.condition) && facts.disk_trouble.empty();
   for (const Sealer& sealer : facts.config.sealers) {
     if (sealer.node != self && std::ranges::find(core.peers, sealer.node, &PeerHead::node) == core.peers.end()) {
       out.away.push_back(sealer.node);
@@ -98,6 +98,10 @@ void judge_membership(const HealthFacts& facts, std::vector<Problem>& out) {
 }
 
 void judge_key(const HealthFacts& facts, std::vector<Problem>& out) {
+  if (!facts.core.misconduct.empty())
+    out.push_back({ProblemKind::misconduct, Severity::error, facts.core.misconduct,
+                   "Raft does not tolerate that: stop that node, remove it from the group, and compare the members' "
+                   "last blocks"});
   for (const auto& [node, where] : facts.network.two_processes) {
     if (node == facts.self)
       out.push_back(
@@ -152,7 +156,7 @@ void judge_surroundings(const HealthFacts& facts, std::vector<Problem>& out) {
 Health judge(const HealthFacts& facts) {
   Health out;
   const group::GroupStatus& core = facts.core;
-  if (core.halted)
+  if (core.condition == group::Condition::halted)
     out.problems.push_back({ProblemKind::halted, Severity::stopped, "halted: " + core.halt_reason,
                             "this node must not vote again as it is: docs/OPERATIONS.md, \"A node halted\""});
   if (!facts.disk_trouble.empty())
@@ -169,12 +173,14 @@ Health judge(const HealthFacts& facts) {
          fmt::format("transactions wait, and nothing was decided for {} s; the last block, {}, is of {}",
                      core.waits_ms / 1000, core.decided, at(facts.last_block_ms)),
          "mend what else is wrong here; if nothing is, look at the other members' logs"});
-  if (core.votes_lost)
-    out.problems.push_back({ProblemKind::votes_lost, Severity::warning,
-                            "this node is silent, because its store does not know what it has voted for",
-                            voters.weight < voters.quorum
-                                ? kTooManySilent
-                                : "wait: it votes again once the others have decided some 16 more blocks"});
+  if (core.condition == group::Condition::votes_lost)
+    out.problems.push_back(
+        {ProblemKind::votes_lost, Severity::warning,
+         "this node is silent, because its store does not know what it has voted for",
+         voters.weight < voters.quorum ? kTooManySilent
+         : consensus_of(facts.config) == ConsensusKind::raft
+             ? "wait: it votes again once it has the blocks and the others have elected a leader anew"
+             : "wait: it votes again once the others have decided some 16 more blocks"});
   judge_key(facts, out.problems);
   judge_clock(facts, out.problems);
   judge_surroundings(facts, out.problems);

@@ -82,7 +82,7 @@ TEST(Health, WhoIsConnectedAndSilentDoesNotCount) {
   one.core.silent = {node(3), node(4)};
   EXPECT_EQ(one.found(), "no_quorum");
   one.core.silent = {node(3)};
-  one.core.votes_lost = true;
+  one.core.condition = group::Condition::votes_lost;
   EXPECT_EQ(one.found(), "no_quorum votes_lost") << "nor does this node";
   EXPECT_NE(one.judged().problems[0].text.find("silent: this node, 03"), std::string::npos);
   for (const port::Problem& problem : one.judged().problems)
@@ -125,11 +125,19 @@ TEST(Health, TransactionsThatWaitInVainMakeItNotReadyWhateverTheReason) {
 
 TEST(Health, WhatStopsThisNodeComesFirst) {
   Facts one;
-  one.core.votes_lost = true;
+  one.core.condition = group::Condition::votes_lost;
   one.facts.disk_trouble = "less than 256 MiB of disk space are left";
-  one.core.halted = true, one.core.halt_reason = "two headers";
-  EXPECT_EQ(one.found(), "halted disk_failing votes_lost");
+  EXPECT_EQ(one.found(), "disk_failing votes_lost");
+  one.core.condition = group::Condition::halted, one.core.halt_reason = "two headers";
+  EXPECT_EQ(one.found(), "halted disk_failing");
   EXPECT_EQ(one.judged().problems[1].severity, Severity::stopped);
+}
+
+TEST(Health, NamesASealerThatLies) {
+  Facts one;
+  one.core.misconduct = "sealer 01 signed two headers";
+  EXPECT_EQ(one.found(), "misconduct");
+  EXPECT_EQ(one.judged().problems[0].text, one.core.misconduct);
 }
 
 TEST(Health, SaysWhatWeakensItAndStaysReady) {

@@ -8,26 +8,9 @@ namespace {
 constexpr auto kTryAgain = std::chrono::milliseconds(1);
 constexpr std::size_t kWorthSharingBytes = 64u << 10;   // to decode: votes take less time than waking a thread does
 
-// A Prepare after the quorum changes nothing, but its signature would take as long to check as any.
-bool is_too_late(const Settled& settled, const pbft::Message& message) {
-  const auto* vote = std::get_if<pbft::Prepare>(&message);
-  return vote && vote->epoch == settled.epoch && vote->view == settled.view && vote->number > settled.decided &&
-         vote->number <= settled.prepared;
-}
-
-// The core takes such a vote for nothing but a sign that its sender, whom the session has proved, may be behind.
-bool is_of_the_past(const Settled& settled, const pbft::Message& message) {
-  const auto number = [](const auto& vote) -> std::optional<BlockNumber> {
-    if constexpr (requires { vote.number; }) return vote.number;
-    else if constexpr (requires { vote.proposal.head; }) return vote.proposal.head.number;
-    else return std::nullopt;
-  };
-  return std::visit(number, message).value_or(settled.decided + 1) <= settled.decided;
-}
-
 }  // namespace
 
-Incoming::Incoming(pbft::GroupName group, IncomingRoutes routes, Runtime& runtime, Counter& dropped, Log log)
+Incoming::Incoming(ordering::GroupName group, IncomingRoutes routes, Runtime& runtime, Counter& dropped, Log log)
     : group_(std::move(group)),
       routes_(std::move(routes)),
       runtime_(runtime),
@@ -84,9 +67,9 @@ void Incoming::check_votes(std::vector<Decoded>& messages) const {
   std::vector<SignedBy> signatures;
   for (Decoded& message : messages) {
     const auto* vote = vote_in(message);
-    if (!vote || is_of_the_past(settled, vote->message)) continue;
+    if (!vote || !ordering::is_signed(vote->message) || is_of_the_past(settled, vote->message)) continue;
     votes.push_back(&message);
-    signatures.push_back({message.from, pbft::digest_of(group_, vote->message), vote->signature});
+    signatures.push_back({message.from, ordering::digest_of(group_, vote->message), vote->signature});
   }
   constexpr std::size_t kTogether = 8;               // cost little more than one
   runtime_.for_each_piece(votes.size(), kTogether, kTogether, [&](std::size_t from, std::size_t end) {

@@ -17,13 +17,7 @@
 
 namespace hanse::node {
 
-// What the core needs no more votes for.
-struct Settled {
-  Epoch epoch = 0;
-  View view = 0;
-  BlockNumber decided = 0;
-  BlockNumber prepared = 0;  // in that view
-};
+using ordering::Settled;
 
 struct IncomingRoutes {                                    // on the incoming strand
   std::function<bool()> core_is_behind;                    // nothing is taken meanwhile
@@ -37,7 +31,7 @@ struct IncomingRoutes {                                    // on the incoming st
 
 class Incoming {
  public:
-  Incoming(pbft::GroupName group, IncomingRoutes routes, Runtime& runtime, Counter& dropped, Log log);
+  Incoming(ordering::GroupName group, IncomingRoutes routes, Runtime& runtime, Counter& dropped, Log log);
   ~Incoming();
 
   void push(const NodeId& from, Bytes message);            // any thread; what does not fit is dropped and counted
@@ -51,7 +45,7 @@ class Incoming {
   void check_votes(std::vector<Decoded>& messages) const;
   void route(Decoded& message);
 
-  const pbft::GroupName group_;
+  const ordering::GroupName group_;
   IncomingRoutes routes_;
   Runtime& runtime_;
   Counter& dropped_;

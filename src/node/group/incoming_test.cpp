@@ -47,21 +47,21 @@ TEST(Incoming, ChecksTheSignaturesThatMatter) {
     const std::lock_guard lock(mutex);
     const auto& message = std::get<group::VoteReceived>(event).message;
     if (const auto* vote = std::get_if<pbft::Prepare>(&message)) told.push_back(vote->number);
-    else told.push_back(100 + std::get<pbft::Commit>(message).number);
+    else told.push_back(100 + std::get<ordering::Commit>(message).number);
   };
   Incoming incoming({},
                     {[] { return false; }, [] { return Settled{.epoch = 1, .view = 2, .decided = 5, .prepared = 7}; },
                      [&](std::size_t bytes) { taken += bytes; }, to_core, nothing, nothing, nothing},
                     threads, dropped, Log());
   std::size_t sent = 0;
-  const auto send = [&](const pbft::Message& vote) {
+  const auto send = [&](const ordering::Message& vote) {
     const Bytes bytes = encode_vote(vote, Bytes(64));
     sent += bytes.size();
     incoming.push(NodeId{{1}}, bytes);
   };
   for (const BlockNumber number : {5, 7, 8}) {
     send(pbft::Prepare{.epoch = 1, .view = 2, .number = number, .proposal = {}});
-    send(pbft::Commit{.epoch = 1, .view = 2, .number = number, .proposal = {}, .header = {}});
+    send(ordering::Commit{.epoch = 1, .view = 2, .number = number, .proposal = {}, .header = {}});
   }
   send(pbft::Prepare{.epoch = 1, .view = 3, .number = 7, .proposal = {}});
   send(pbft::Prepare{.epoch = 2, .view = 2, .number = 7, .proposal = {}});

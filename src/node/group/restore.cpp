@@ -4,7 +4,6 @@
 
 #include "base/plant.hpp"
 #include "codec/tars.hpp"
-#include "scheduling/ordering/pbft/leader_rule.hpp"
 
 namespace hanse::node {
 namespace {
@@ -37,11 +36,11 @@ Result<group::Record> record_of(const ledger::LogRecord& stored, const std::map<
   auto record = tars::decode<group::Record>(stored.record);
   if (!record)
     return fail(Code::corrupt, "consensus log: record {} cannot be read: {}", stored.position, record.error().text);
-  if (auto* prepared = std::get_if<group::PreparedRecord>(&*record)) {
-    const auto payload = payloads.find(prepared->proposal.head.payload_hash);
+  if (Proposal* proposal = ordering::proposal_in(*record)) {
+    const auto payload = payloads.find(proposal->head.payload_hash);
     if (payload == payloads.end())
       return fail(Code::corrupt, "consensus log: the payload of record {} is missing", stored.position);
-    prepared->proposal.payload = payload->second;
+    proposal->payload = payload->second;
   }
   return record;
 }
@@ -61,7 +60,7 @@ Result<group::Restored> restore(ledger::Ledger& ledger, const NodeId& self, Body
     restored.head.certificate = std::move(*certificate);
   }
   const auto span = static_cast<BlockNumber>(view->config().block_limit_span);
-  const BlockNumber back = std::max(span, pbft::kLeaderHistory);
+  const BlockNumber back = std::max(span, ordering::history_needed(consensus_of(view->config())));
   for (BlockNumber number = std::max<BlockNumber>(1, head.number - back + 1); number <= head.number; ++number) {
     auto block = recent_block(*view, number, number > head.number - span);
     if (!block) return pass(block);

@@ -14,7 +14,7 @@ namespace hanse::node {
 namespace {
 
 Result<void> check_proofs(const pbft::Statement& statement) {
-  for (const pbft::SignatureCheck& check : signatures_of(statement))
+  for (const ordering::SignatureCheck& check : signatures_of(statement))
     if (!verify(statement.config.suite, check.signer, check.digest, check.signature))
       return fail(Code::bad_signature,
                   "the statement of {} holds votes that nobody cast: its node does not keep to the rules",
@@ -49,7 +49,7 @@ std::optional<pbft::LostLog> StoppedGroup::lost_log() const {
   std::optional<pbft::LostLog> lost;
   for (const group::Record& record : restored_.records) {
     if (const auto* one = std::get_if<group::VotesLostRecord>(&record)) lost = {key_.public_key, one->question};
-    if (std::holds_alternative<group::ViewRecord>(record)) lost.reset();
+    if (std::holds_alternative<pbft::ViewRecord>(record)) lost.reset();
   }
   return lost;
 }
@@ -62,15 +62,15 @@ Result<bool> StoppedGroup::is_new_to_its_group() const {
   return restored_.begun_ms != 0 && first->time_ms < restored_.begun_ms;
 }
 
-Result<void> StoppedGroup::write(kv::WriteBatch batch, const pbft::Record& record) {
+Result<void> StoppedGroup::write(kv::WriteBatch batch, const ordering::Record& record) {
   ledger::ConsensusLog& log = ledger_->log();
-  log.add(batch, {log.next_position(), pbft::number_of(record), tars::encode(record)});
+  log.add(batch, {log.next_position(), ordering::number_of(record), tars::encode(record)});
   return ledger_->write(batch, true);
 }
 
 Result<SignedStatement> StoppedGroup::make_statement(std::string name, std::vector<pbft::LostLog> lost,
                                                      std::optional<View> view, View step) {
-  auto promise = pbft::promise_of(group::pbft_start(restored_), std::move(lost), view, step);
+  auto promise = pbft::promise_of(group::replica_start(restored_), std::move(lost), view, step);
   if (!promise) return pass(promise);
   if (const auto written = write({}, promise->record); !written) return pass(written);
   pbft::Statement& statement = promise->statement;
@@ -102,13 +102,13 @@ Result<void> StoppedGroup::add_claim(kv::WriteBatch& batch, pbft::StatedClaim cl
   for (const Transaction& tx : *transactions) plain.push_back(&tx);
   ledger_->proposed().add(batch, claim.record.proposal, plain);
   claim.record.proposal.payload.clear();
-  const pbft::Record record = std::move(claim.record);
+  const ordering::Record record = std::move(claim.record);
   ledger::ConsensusLog& log = ledger_->log();
-  log.add(batch, {log.next_position(), pbft::number_of(record), tars::encode(record)});
+  log.add(batch, {log.next_position(), ordering::number_of(record), tars::encode(record)});
   return {};
 }
 
-Result<pbft::RecoveryPoint> StoppedGroup::take_statements(std::span<const SignedStatement> statements) {
+Result<ordering::RecoveryPoint> StoppedGroup::take_statements(std::span<const SignedStatement> statements) {
   const auto lost = lost_log();
   if (!lost) return fail(Code::bad_config, "this node knows what it voted for: it needs no statement of others");
   std::vector<pbft::Statement> plain;
@@ -126,8 +126,8 @@ Result<pbft::RecoveryPoint> StoppedGroup::take_statements(std::span<const Signed
     if (claim.record.prepared.number <= restored_.head.number) continue;
     if (const auto added = add_claim(batch, std::move(claim)); !added) return pass(added);
   }
-  const auto written = write(std::move(batch), pbft::VotesLostRecord{lost->question, recovery->point});
-  return written ? Result<pbft::RecoveryPoint>(recovery->point) : pass(written);
+  const auto written = write(std::move(batch), ordering::VotesLostRecord{lost->question, recovery->point});
+  return written ? Result<ordering::RecoveryPoint>(recovery->point) : pass(written);
 }
 
 Result<SignedStatement> parse_statement(BytesView encoded) {

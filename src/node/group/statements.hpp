@@ -38,13 +38,13 @@ class StoppedGroup {
   Result<SignedStatement> make_statement(std::string name, std::vector<pbft::LostLog> lost, std::optional<View> view,
                                          View step = pbft::kViewStep);
   // With it the next start of this node fetches what it lacks, and votes. Nothing has changed on an error.
-  Result<pbft::RecoveryPoint> take_statements(std::span<const SignedStatement> statements);
+  Result<ordering::RecoveryPoint> take_statements(std::span<const SignedStatement> statements);
 
  private:
   StoppedGroup(std::unique_ptr<ledger::Ledger> ledger, const KeyPair& key) : ledger_(std::move(ledger)), key_(key) {}
   Result<void> check_signature(const SignedStatement& one) const;
   Result<void> add_claim(kv::WriteBatch& batch, pbft::StatedClaim claim);
-  Result<void> write(kv::WriteBatch batch, const pbft::Record& record);
+  Result<void> write(kv::WriteBatch batch, const ordering::Record& record);
 
   std::unique_ptr<ledger::Ledger> ledger_;
   const KeyPair key_;

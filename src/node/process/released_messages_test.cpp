@@ -41,10 +41,10 @@ const pbft::ClaimProof kProof{.head = kHead, .prepared = kPrepared};
 const EncodedTransaction kTransaction{
     .kind = TransactionKind::web3, .bytes = {1, 2, 3}, .named_sender = filled<Address>(4)};
 
-const std::pair<std::string, pbft::Message> kVotes[] = {
+const std::pair<std::string, ordering::Message> kVotes[] = {
     {"PrePrepare", pbft::PrePrepare{.view = 1, .proposal = kProposal}},
     {"Prepare", pbft::Prepare{.epoch = 1, .view = 2, .number = 3, .proposal = hash(4)}},
-    {"Commit", pbft::Commit{.epoch = 1, .view = 2, .number = 3, .proposal = hash(4), .header = hash(5)}},
+    {"Commit", ordering::Commit{.epoch = 1, .view = 2, .number = 3, .proposal = hash(4), .header = hash(5)}},
     {"ViewChange", pbft::ViewChange{.list = kClaims, .decided_proof = kCertificate, .proofs = {kProof}}},
     {"NewView", pbft::NewView{.epoch = 1,
                               .view = 2,
@@ -142,7 +142,7 @@ std::size_t kinds(std::span<const std::pair<std::string, Variant>> examples) {
 }
 
 TEST_F(ReleasedMessages, EachKindHasAnExample) {
-  EXPECT_EQ(kinds<pbft::Message>(kVotes), std::variant_size_v<pbft::Message>);
+  EXPECT_EQ(kinds<ordering::Message>(kVotes), std::variant_size_v<ordering::Message>);
   EXPECT_EQ(kinds<group::PeerMessage>(kPeerMessages), std::variant_size_v<group::PeerMessage>);
   EXPECT_EQ(kinds<amop::PeerMessage>(kAmopMessages), std::variant_size_v<amop::PeerMessage>);
 }
@@ -158,11 +158,11 @@ TEST_F(ReleasedMessages, AndWhatIsSigned) {
       .session_key = hash(1), .role = net::TlsRole::dialed, .own_certificate = hash(2), .peer_certificate = hash(3)};
   expect("digest of a claim", gateway::claim_digest(session, hello, claim));
 
-  const pbft::GroupName standard{.suite = Suite::standard, .chain_id = "chain0", .group_id = "group0"};
-  const pbft::GroupName sm{.suite = Suite::sm, .chain_id = "chain0", .group_id = "group1"};
+  const ordering::GroupName standard{.suite = Suite::standard, .chain_id = "chain0", .group_id = "group0"};
+  const ordering::GroupName sm{.suite = Suite::sm, .chain_id = "chain0", .group_id = "group1"};
   for (const auto& [name, vote] : kVotes) {
-    expect("digest of " + name, pbft::digest_of(standard, vote));
-    expect("digest of " + name + " (sm)", pbft::digest_of(sm, vote));
+    expect("digest of " + name, ordering::digest_of(standard, vote));
+    expect("digest of " + name + " (sm)", ordering::digest_of(sm, vote));
   }
   expect("hash of a proposal", proposal_hash(Suite::standard, "chain0", "group0", kHead));
 }

@@ -258,8 +258,8 @@ void NodeService::handle(port::GetStatus, port::ReplyTo<port::GetStatus> reply) 
   out.pending = status.core.pending;
   out.syncing = status.core.syncing;
   out.highest_known = std::max(status.core.highest_known, out.number);
-  out.halted = status.core.halted || !status.disk_trouble.empty();
-  out.halt_reason = status.core.halted ? status.core.halt_reason : status.disk_trouble;
+  out.halted = status.core.condition == group::Condition::halted || !status.disk_trouble.empty();
+  out.halt_reason = status.core.condition == group::Condition::halted ? status.core.halt_reason : status.disk_trouble;
   out.transaction_count = view->head().transaction_count;
   out.failed_transaction_count = view->head().failed_transaction_count;
   out.peers = std::move(status.core.peers);

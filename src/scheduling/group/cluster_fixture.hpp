@@ -100,7 +100,7 @@ class Cluster {
     for (const auto& tx : txs) nodes_[i].bodies[tx.hash] = tx;
     queue_.push_back({i, TransactionsAdmitted{std::move(txs), {}, false, saturated}});
   }
-  void hear(std::size_t to, std::size_t from, pbft::Message message) {
+  void hear(std::size_t to, std::size_t from, ordering::Message message) {
     queue_.push_back({to, VoteReceived{node_id(from), std::move(message), Bytes{1}}});
     settle();
   }
@@ -189,8 +189,8 @@ class Cluster {
     to_each(i, e.to, [&](std::size_t) -> Event { return PeerReceived{node_id(i), reply}; });
   }
   void answer(std::size_t i, Persist& e) {
-    if (std::holds_alternative<ViewRecord>(e.record))      // as the ledger's log does
-      std::erase_if(nodes_[i].restored.records, [](const Record& r) { return !pbft::number_of(r); });
+    if (std::holds_alternative<pbft::ViewRecord>(e.record))  // as the ledger's log does
+      std::erase_if(nodes_[i].restored.records, [](const Record& r) { return !ordering::number_of(r); });
     nodes_[i].restored.records.push_back(e.record), nodes_[i].restored.next_position = e.position + 1;
   }
   void answer(std::size_t i, Verify& e) { queue_.push_back({i, Verified{e.token, true}}); }
@@ -230,7 +230,10 @@ class Cluster {
     EXPECT_EQ(head.number, node.restored.head.number + 1);
     node.ledger[head.number] = {e.proposal, e.certificate, {}};
     node.restored.head = {head.number, e.certificate.proposal, e.certificate.header, head.time_ms, e.certificate};
-    std::erase_if(node.restored.records, [&](const Record& r) { auto n = pbft::number_of(r); return n && *n <= head.number; });
+    std::erase_if(node.restored.records, [&](const Record& r) {
+      auto n = ordering::number_of(r);
+      return n && *n <= head.number;
+    });
     if (!node.disk_stands) queue_.push_back({i, Appended{head.number}});
   }
   void answer(std::size_t i, Decided& e) { nodes_[i].decided.push_back(e); }

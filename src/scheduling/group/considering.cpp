@@ -18,8 +18,8 @@ constexpr TimeMs kAskAgainMs = 150, kAskAgainMsMax = 2'000;   // doubled each ti
 
 }  // namespace
 
-void Considering::add(const pbft::Pbft& pbft, txpool::TxPool& pool, const Proposal& proposal, TimeMs now) {
-  const auto& config = pbft.config();
+void Considering::add(const ordering::Replica& replica, txpool::TxPool& pool, const Proposal& proposal, TimeMs now) {
+  const auto& config = replica.config();
   const Hash hash = proposal_hash(config.suite, config.chain_id, config.group_id, proposal.head);
   if (waiting_.contains(hash) || !is_well_formed(proposal.payload, config)) return;
   auto& waiting = waiting_[hash];
@@ -29,8 +29,8 @@ void Considering::add(const pbft::Pbft& pbft, txpool::TxPool& pool, const Propos
 
 // The proposer first, who held every body; then the others in turn. Gossip usually brings a body a moment after the
 // proposal that lists it, so the first question waits a little.
-void Considering::on_tick(const pbft::Pbft& pbft, const txpool::TxPool& pool, TimeMs now, Effects& effects) {
-  const auto& sealers = pbft.config().sealers;
+void Considering::on_tick(const ordering::Replica& replica, const txpool::TxPool& pool, TimeMs now, Effects& effects) {
+  const auto& sealers = replica.config().sealers;
   for (auto& [hash, waiting] : waiting_) {
     if (now - waiting.asked_at < waiting.pause) continue;
     const auto missing = pool.missing(waiting.hashes);
@@ -39,7 +39,7 @@ void Considering::on_tick(const pbft::Pbft& pbft, const txpool::TxPool& pool, Ti
     waiting.asked_at = now;
     waiting.pause = waiting.asked ? std::min(2 * waiting.pause, kAskAgainMsMax) : kAskAgainMs;
     waiting.asked = static_cast<NodeIndex>(next % sealers.size());
-    if (waiting.asked == pbft.self()) continue;
+    if (waiting.asked == replica.self()) continue;
     for (auto first = missing.begin(); first != missing.end();) {
       const auto last = first + std::min<std::ptrdiff_t>(kBodiesAskedMax, missing.end() - first);
       effects.push_back(SendPeer{sealers[*waiting.asked].node, BodyRequest{{first, last}}});
@@ -48,11 +48,11 @@ void Considering::on_tick(const pbft::Pbft& pbft, const txpool::TxPool& pool, Ti
   }
 }
 
-std::vector<Hash> Considering::passed(const pbft::Pbft& pbft, const txpool::TxPool& pool,
+std::vector<Hash> Considering::passed(const ordering::Replica& replica, const txpool::TxPool& pool,
                                       const EmptyBlocks& empty_blocks) {
   std::vector<Hash> out;
   for (auto it = waiting_.begin(); it != waiting_.end();) {
-    if (!passes(pbft, pool, empty_blocks, it->second)) {
+    if (!passes(replica, pool, empty_blocks, it->second)) {
       ++it;
       continue;
     }
@@ -71,40 +71,42 @@ bool Considering::holds_all(const txpool::TxPool& pool, Waiting& waiting) {
   return false;
 }
 
-bool Considering::passes(const pbft::Pbft& pbft, const txpool::TxPool& pool, const EmptyBlocks& empty_blocks,
+bool Considering::passes(const ordering::Replica& replica, const txpool::TxPool& pool, const EmptyBlocks& empty_blocks,
                          Waiting& waiting) {
-  if (waiting.head.number <= pbft.decided().number) return false;
-  const auto ancestors = pbft.undecided_ancestors(waiting.head.parent);
-  if (std::ssize(ancestors) < waiting.head.number - pbft.decided().number - 1) return false;   // one is not known here yet
+  if (waiting.head.number <= replica.decided().number) return false;
+  const auto ancestors = replica.undecided_ancestors(waiting.head.parent);
+  if (std::ssize(ancestors) < waiting.head.number - replica.decided().number - 1)
+    return false;  // one is not known here yet
   const auto is_held = [&](const Hash& ancestor) {
     const auto at = waiting_.find(ancestor);
-    return at == waiting_.end() || pbft.executed(ancestor) || holds_all(pool, at->second);
+    return at == waiting_.end() || replica.executed(ancestor) || holds_all(pool, at->second);
   };
   if (!std::ranges::all_of(ancestors, is_held) || !holds_all(pool, waiting)) return false;
-  if (waiting.hashes.empty()) return empty_blocks.allows(pbft, waiting.head);
+  if (waiting.hashes.empty()) return empty_blocks.allows(replica, waiting.head);
   if (PLANTED(run_twice)) return true;
   if (!pool.may_run(waiting.head.number, waiting.hashes)) return false;
   std::size_t bytes = 0;
   for (const Hash& hash : waiting.hashes) {
     const TxSummary& tx = *pool.find(hash);
     bytes += tx.size + txpool::kBesideBytes;
-    if (tx.gas_limit > pbft.config().block_gas_limit || bytes > txpool::kAcceptedBytesMax) return false;
+    if (tx.gas_limit > replica.config().block_gas_limit || bytes > txpool::kAcceptedBytesMax) return false;
   }
-  return std::ranges::all_of(ancestors, [&](const Hash& one) { return clear_of_ancestor(pbft, pool, waiting, one); });
+  return std::ranges::all_of(ancestors,
+                             [&](const Hash& one) { return clear_of_ancestor(replica, pool, waiting, one); });
 }
 
 // Nothing of `waiting`, by hash or native nonce, ran in `ancestor`. Once the ancestor is executed that is known exactly.
 // Before, what it lists counts as run, and wait if a body of it is not held: its nonce is unknown.
-bool Considering::clear_of_ancestor(const pbft::Pbft& pbft, const txpool::TxPool& pool, const Waiting& waiting,
-                                    const Hash& ancestor) {
+bool Considering::clear_of_ancestor(const ordering::Replica& replica, const txpool::TxPool& pool,
+                                    const Waiting& waiting, const Hash& ancestor) {
   boost::unordered_flat_set<Hash, std::hash<Hash>> used, not_run;
-  used.reserve(pbft.find(ancestor)->payload.size() / Hash::kSize);
-  const auto* summary = pbft.executed(ancestor);
+  used.reserve(replica.find(ancestor)->payload.size() / Hash::kSize);
+  const auto* summary = replica.executed(ancestor);
   if (summary) {
     used.insert(summary->nonce_keys.begin(), summary->nonce_keys.end());
     not_run.insert(summary->not_run.begin(), summary->not_run.end());
   }
-  for (const auto& hash : hashes_of(pbft.find(ancestor)->payload)) {
+  for (const auto& hash : hashes_of(replica.find(ancestor)->payload)) {
     if (not_run.contains(hash)) continue;
     used.insert(hash);
     if (summary) continue;
@@ -121,13 +123,13 @@ bool Considering::clear_of_ancestor(const pbft::Pbft& pbft, const txpool::TxPool
   });
 }
 
-void drop_nonces_of_unheld_ancestors(const pbft::Pbft& pbft, const txpool::TxPool& pool,
+void drop_nonces_of_unheld_ancestors(const ordering::Replica& replica, const txpool::TxPool& pool,
                                      std::span<const Hash> ancestors, std::vector<Hash>& sealed) {
   const auto is_native = [&pool](const Hash& hash) { return pool.find(hash)->kind == TransactionKind::native; };
   if (ancestors.empty() || std::ranges::none_of(sealed, is_native)) return;
   for (const Hash& ancestor : ancestors) {
-    if (pool.missing(hashes_of(pbft.find(ancestor)->payload)).empty()) continue;
-    const auto* summary = pbft.executed(ancestor);
+    if (pool.missing(hashes_of(replica.find(ancestor)->payload)).empty()) continue;
+    const auto* summary = replica.executed(ancestor);
     boost::unordered_flat_set<Hash, std::hash<Hash>> used;
     if (summary) used.insert(summary->nonce_keys.begin(), summary->nonce_keys.end());
     std::erase_if(sealed, [&](const Hash& hash) {

@@ -11,7 +11,7 @@
 
 #include <span>
 
-#include "scheduling/ordering/pbft/pbft.hpp"
+#include "scheduling/ordering/replica.hpp"
 
 namespace hanse::group {
 
@@ -22,20 +22,21 @@ class EmptyBlocks {
   }
 
   // Whether an empty proposal with this head may be voted for. Its ancestors are known here.
-  bool allows(const pbft::Pbft& pbft, const ProposalHead& head) const {
-    if (!may_follow(pbft.config(), last_filled(pbft, head.parent), head.number)) return false;
-    const Proposal* parent = pbft.find(head.parent);
-    const TimeMs parent_time = parent ? parent->head.time_ms : pbft.decided().time_ms;
-    return head.time_ms >= parent_time + empty_block_period(pbft.config());
+  bool allows(const ordering::Replica& replica, const ProposalHead& head) const {
+    if (!may_follow(replica.config(), last_filled(replica, head.parent), head.number)) return false;
+    const Proposal* parent = replica.find(head.parent);
+    const TimeMs parent_time = parent ? parent->head.time_ms : replica.decided().time_ms;
+    return head.time_ms >= parent_time + empty_block_period(replica.config());
   }
 
   // Since when the next block is due though it is empty; none: it is not. Nothing is under way, and `decided_at` is the
   // time of this node's clock at which the last one was decided: members whose clocks differ agree on the pace.
   // `ahead_max`: so far may a proposal be ahead of their clocks.
-  std::optional<TimeMs> due_since(const pbft::Pbft& pbft, TimeMs now, TimeMs decided_at, TimeMs ahead_max) const {
-    if (!may_follow(pbft.config(), last_filled_, pbft.decided().number + 1)) return std::nullopt;
-    const TimeMs period = empty_block_period(pbft.config());
-    const TimeMs since = std::max(decided_at, pbft.decided().time_ms - ahead_max) + period;
+  std::optional<TimeMs> due_since(const ordering::Replica& replica, TimeMs now, TimeMs decided_at,
+                                  TimeMs ahead_max) const {
+    if (!may_follow(replica.config(), last_filled_, replica.decided().number + 1)) return std::nullopt;
+    const TimeMs period = empty_block_period(replica.config());
+    const TimeMs since = std::max(decided_at, replica.decided().time_ms - ahead_max) + period;
     return since <= now ? std::optional(since) : std::nullopt;
   }
 
@@ -43,9 +44,9 @@ class EmptyBlocks {
   static bool may_follow(const GroupConfig& config, std::optional<BlockNumber> filled, BlockNumber number) {
     return filled && number - *filled <= static_cast<BlockNumber>(config.empty_blocks);
   }
-  std::optional<BlockNumber> last_filled(const pbft::Pbft& pbft, const Hash& parent) const {
-    for (const Hash& ancestor : pbft.undecided_ancestors(parent))  // the nearest first
-      if (const Proposal* proposal = pbft.find(ancestor); !proposal->payload.empty()) return proposal->head.number;
+  std::optional<BlockNumber> last_filled(const ordering::Replica& replica, const Hash& parent) const {
+    for (const Hash& ancestor : replica.undecided_ancestors(parent))  // the nearest first
+      if (const Proposal* proposal = replica.find(ancestor); !proposal->payload.empty()) return proposal->head.number;
     return last_filled_;
   }
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // What GroupCore is told and what it answers. The host (node/group_host for real, sim/ under seeds) carries effects out
-// in the order of the list. One rule is the crash-safety proof: **a Send or an Append that stands after a Persist leaves
-// only after that Persist, and every earlier one, is durable**. (A SendVote may ask for less: needs_bound_alone.) Persist and
-// Append are one log: a Persist is durable only when every Persist and Append before it is. Everything else may go on
-// meanwhile; steps go on too.
+// in the order of the list. One rule is the crash-safety proof: **a Send or an Append that stands after a Persist
+// leaves only after that Persist, and every earlier one, is durable**. (A SendVote may ask for less:
+// needs_promise_alone.) Persist and Append are one log: a Persist is durable only when every Persist and Append before
+// it is. Everything else may go on meanwhile; steps go on too.
 #pragma once
 
 #include <memory>
@@ -15,7 +15,8 @@
 
 #include "protocol/block.hpp"
 #include "protocol/scheduling.hpp"
-#include "scheduling/ordering/pbft/effects.hpp"
+#include "scheduling/ordering/condition.hpp"
+#include "scheduling/ordering/effects.hpp"
 
 namespace hanse::group {
 
@@ -59,7 +60,7 @@ struct Bodies {                     // gossip of new transactions (`asked` false
   bool asked = false;
   static void fields(auto& self, auto&& field) { field(1, self.transactions), field(2, self.asked); }
 };
-struct StandingRequest {            // of a sealer that lost its votes (ordering/pbft/lost_votes.hpp)
+struct StandingRequest {  // of a sealer that lost its votes (Replica::question)
   std::uint64_t question = 0;
   static void fields(auto& self, auto&& field) { field(1, self.question); }
 };
@@ -82,7 +83,7 @@ struct Tick {  // every 10 ms or so; the only source of time
 };
 struct VoteReceived {                                                 // outer signature verified by the host; own votes
   NodeId from;                                                        // come back this way once they have left
-  pbft::Message message;
+  ordering::Message message;
   Bytes signature;
 };
 struct PeerReceived { NodeId from; PeerMessage message; };            // never BodyRequest or Bodies: the host's affair
@@ -100,19 +101,17 @@ using Event = std::variant<Tick, VoteReceived, PeerReceived, PeerChanged, Transa
                            Executed, Appended>;
 
 // ---- records of the consensus log, and the effects that the consensus core asks for ----
-using pbft::Discard;
-using pbft::Execute;
-using pbft::Halt;
-using pbft::Note;
-using pbft::Persist;
-using pbft::PreparedRecord;
-using pbft::Record;
-using pbft::SendVote;
-using pbft::SignatureCheck;
-using pbft::Verify;
-using pbft::ViewRecord;
-using pbft::VotesLostRecord;
-using pbft::VoteBound;
+using ordering::Condition;
+using ordering::Discard;
+using ordering::Execute;
+using ordering::Halt;
+using ordering::Note;
+using ordering::Persist;
+using ordering::Record;
+using ordering::SendVote;
+using ordering::SignatureCheck;
+using ordering::Verify;
+using ordering::VotesLostRecord;
 
 // ---- effects ----
 struct SendPeer { std::optional<NodeId> to; PeerMessage message; };   // none: to every connected member

@@ -9,7 +9,6 @@
 
 #include "base/plant.hpp"
 #include "base/probe.hpp"
-#include "scheduling/ordering/pbft/pbft.hpp"
 #include "scheduling/group/block_fill.hpp"
 #include "scheduling/group/considering.hpp"
 #include "scheduling/group/empty_blocks.hpp"
@@ -18,6 +17,7 @@
 #include "scheduling/group/payload.hpp"
 #include "scheduling/group/peer_notes.hpp"
 #include "scheduling/group/restored_parts.hpp"
+#include "scheduling/ordering/replica.hpp"
 #include "scheduling/sync/sync.hpp"
 
 namespace hanse::group {
@@ -35,7 +35,7 @@ constexpr TimeMs kDropBodiesMs = 1'000;            // while fetched blocks wait,
 struct GroupCore::Parts {
   Parts(const Restored& restored, GroupLimits limits)
       : limits(limits),
-        pbft(pbft_start(restored), pbft_limits(limits)),
+        replica(ordering::make_replica(replica_start(restored), replica_limits(limits))),
         pool(pool_config(restored.config, restored.self), limits.pool, restored.head.number, pool_recent(restored)),
         sync(sync::SyncLimits{}, restored.head.number, sync::sources_of(restored.config, restored.self)),
         self(restored.self),
@@ -44,9 +44,13 @@ struct GroupCore::Parts {
         appended_header(restored.head.header) {
     listeners.appended(appended);
     for (const auto& block : restored.recent) empty_blocks.decided(block.number, !block.hashes.empty());
-    for (const auto& record : restored.records)   // their bodies are durable: the pool must not give them up
-      if (const auto* prepared = std::get_if<PreparedRecord>(&record); prepared && pbft.find(prepared->prepared.proposal))
-        pool.proposed(prepared->prepared.proposal, hashes_of(prepared->proposal.payload));
+    const GroupConfig& config = restored.config;
+    for (const auto& record : restored.records) {  // their bodies are durable: the pool must not give them up
+      const Proposal* proposal = ordering::proposal_in(record);
+      if (!proposal) continue;
+      const Hash hash = proposal_hash(config.suite, config.chain_id, config.group_id, proposal->head);
+      if (replica->find(hash)) pool.proposed(hash, hashes_of(proposal->payload));
+    }
   }
 
   // events
@@ -70,12 +74,12 @@ struct GroupCore::Parts {
 
   // consensus effects that the other cores answer
   void carry_out(Effects& effects);
-  void answer(pbft::Consider& effect, Effects& effects);
-  void answer(pbft::Forget& effect, Effects& effects);
-  void answer(pbft::FetchProposal& effect, Effects& effects);
-  void answer(pbft::AnswerDecided& effect, Effects& effects);
-  void answer(pbft::Decide& effect, Effects& effects);
-  void answer(pbft::RefuseCertified& effect, Effects& effects);
+  void answer(ordering::Consider& effect, Effects& effects);
+  void answer(ordering::Forget& effect, Effects& effects);
+  void answer(ordering::FetchProposal& effect, Effects& effects);
+  void answer(ordering::AnswerDecided& effect, Effects& effects);
+  void answer(ordering::Decide& effect, Effects& effects);
+  void answer(ordering::RefuseCertified& effect, Effects& effects);
   template <class HostEffect>
   void answer(HostEffect& effect, Effects& effects) {
     if constexpr (std::is_same_v<HostEffect, Halt>) halt_reason = effect.reason;
@@ -95,11 +99,11 @@ struct GroupCore::Parts {
   void release_bodies(Effects& effects);
   void spread_status(Effects& effects);
   void send_status(std::optional<NodeId> to, Effects& effects);
-  bool is_silent() const { return pbft.halted() || pbft.question() || is_held_up(); }
+  bool is_silent() const { return ordering::is_silent(replica->condition()) || is_held_up(); }
 
   GroupLimits limits;
-  pbft::Pbft pbft;
-  pbft::Effects asked;                       // by consensus, not yet carried out
+  const std::unique_ptr<ordering::Replica> replica;
+  ordering::Effects asked;  // by consensus, not yet carried out
   txpool::TxPool pool;
   sync::Sync sync;
   const NodeId self;
@@ -125,7 +129,7 @@ GroupCore::GroupCore(Restored restored, GroupLimits limits) : parts_(std::make_u
 GroupCore::~GroupCore() = default;
 
 void GroupCore::start(Effects& effects) {
-  parts_->pbft.start(parts_->asked);
+  parts_->replica->start(parts_->asked);
   parts_->settle(effects);
 }
 
@@ -135,7 +139,7 @@ void GroupCore::step(const Event& event, Effects& effects) {
 }
 
 void GroupCore::stop(Effects& effects) {
-  parts_->pbft.stop(parts_->asked);
+  parts_->replica->stop(parts_->asked);
   parts_->carry_out(effects);
 }
 
@@ -143,15 +147,15 @@ void GroupCore::stop(Effects& effects) {
 
 void GroupCore::Parts::on(const Tick& tick, Effects& effects) {
   now = std::max(now, tick.now_ms);
-  pbft.set_overshoot(overshoot = tick.overshoot_ms);
+  replica->set_overshoot(overshoot = tick.overshoot_ms);
   if (decided_at == 0) decided_at = now;
-  if (is_held_up()) pbft.stand_still(now);
+  if (is_held_up()) replica->stand_still(now);
   else
-    pbft.on_tick(now, waiting_since(), pool.size() / std::max(pbft.config().tx_count_limit, 1u),
-                 sync.highest_known() > pbft.decided().number, asked);
-  considering.on_tick(pbft, pool, now, effects);
+    replica->on_tick(now, waiting_since(), pool.size() / std::max(replica->config().tx_count_limit, 1u),
+                     sync.highest_known() > replica->decided().number, asked);
+  considering.on_tick(*replica, pool, now, effects);
   spread_status(effects);
-  if (auto due = idle_gossip.due(pbft, pool, now, decided_at, limits.view_timeout_ms); !due.empty())
+  if (auto due = idle_gossip.due(*replica, pool, now, decided_at, limits.view_timeout_ms); !due.empty())
     effects.push_back(Gossip{std::move(due)});
   if (now - housekept_at < kHousekeepingMs) return;
   housekept_at = now;
@@ -168,21 +172,21 @@ std::optional<TimeMs> GroupCore::Parts::waiting_since() const {
 
 // Of this epoch nothing longer is kept, or hashed.
 bool GroupCore::Parts::may_be_of_a_proposal(const Proposal& proposal) const {
-  return proposal.head.epoch != pbft.epoch() || is_well_formed(proposal.payload, pbft.config());
+  return proposal.head.epoch != replica->epoch() || is_well_formed(proposal.payload, replica->config());
 }
 
 // A block that is decided and not appended lives in memory: no more of them than two windows. A full disk would else fill it
 // with what the others decide; sync brings that when the disk takes it.
 void GroupCore::Parts::on(const VoteReceived& event, Effects&) {
   if (is_held_up()) return;
-  const auto* pre_prepare = std::get_if<pbft::PrePrepare>(&event.message);
-  if (pre_prepare && !may_be_of_a_proposal(pre_prepare->proposal)) return;
-  pbft.on_vote(event.from, event.message, event.signature, asked);
+  const Proposal* proposal = ordering::proposal_in(event.message);
+  if (proposal && !may_be_of_a_proposal(*proposal)) return;
+  replica->on_vote(event.from, event.message, event.signature, asked);
 }
 
-void GroupCore::Parts::on(const Verified& event, Effects&) { pbft.on_verified(event.token, event.good, asked); }
+void GroupCore::Parts::on(const Verified& event, Effects&) { replica->on_verified(event.token, event.good, asked); }
 
-void GroupCore::Parts::on(const Executed& event, Effects&) { pbft.on_executed(event.summary, asked); }
+void GroupCore::Parts::on(const Executed& event, Effects&) { replica->on_executed(event.summary, asked); }
 
 void GroupCore::Parts::on(const Appended& event, Effects&) {
   if (event.number <= appended) return;
@@ -194,7 +198,11 @@ void GroupCore::Parts::on(const Appended& event, Effects&) {
 
 void GroupCore::Parts::on(const PeerChanged& event, Effects& effects) {
   sync.on_peer(event.peer, event.connected);
-  if (!event.connected) return peer_notes.forget(event.peer), listeners.gone(event.peer);
+  if (!event.connected) {
+    replica->on_peer_gone(event.peer);
+    peer_notes.forget(event.peer);
+    return listeners.gone(event.peer);
+  }
   listeners.connected(event.peer);
   send_status(event.peer, effects);
 }
@@ -221,11 +229,11 @@ void GroupCore::Parts::on(const PeerReceived& event, Effects& effects) {
 
 void GroupCore::Parts::on_message(const NodeId& from, const SyncStatus& message, Effects&) {
   sync.on_status({from, message.number, message.header}, now);
-  if (message.epoch > pbft.epoch() && is_sealer(pbft.config(), from))
+  if (message.epoch > replica->epoch() && is_sealer(replica->config(), from))
     sync.hurry(message.number);  // this node may have to vote now
   peer_notes.note(from, message.clock_ms, message.silent, now);
-  pbft.note_clock(peer_notes.clock_ahead().value_or(0));
-  pbft.on_peer_view(from, message.epoch, message.view, asked);
+  replica->note_clock(peer_notes.clock_ahead().value_or(0));
+  replica->on_peer_view(from, message.epoch, message.view, asked);
 }
 
 void GroupCore::Parts::on_message(const NodeId& from, const BlockRequest& message, Effects& effects) {
@@ -240,50 +248,52 @@ void GroupCore::Parts::on_message(const NodeId& from, const BlockReply& message,
 }
 
 void GroupCore::Parts::on_message(const NodeId& from, const ProposalRequest& message, Effects& effects) {
-  if (const auto* proposal = pbft.find(message.proposal)) effects.push_back(SendPeer{from, ProposalReply{*proposal}});
+  if (const auto* proposal = replica->find(message.proposal))
+    effects.push_back(SendPeer{from, ProposalReply{*proposal}});
 }
 
 void GroupCore::Parts::on_message(const NodeId&, const ProposalReply& message, Effects&) {
-  if (may_be_of_a_proposal(message.proposal)) pbft.on_proposal(message.proposal, asked);
+  if (may_be_of_a_proposal(message.proposal)) replica->on_proposal(message.proposal, asked);
 }
 
 void GroupCore::Parts::on_message(const NodeId& from, const StandingRequest& message, Effects& effects) {
-  if (!pbft.question())
-    effects.push_back(SendPeer{from, StandingReply{message.question, pbft.epoch(), pbft.decided().number, pbft.view()}});
+  if (!replica->question())
+    effects.push_back(
+        SendPeer{from, StandingReply{message.question, replica->epoch(), replica->decided().number, replica->view()}});
 }
 
 void GroupCore::Parts::on_message(const NodeId& from, const StandingReply& message, Effects&) {
-  pbft.on_standing(from, message.question, message.epoch, message.decided, message.view);
+  replica->on_standing(from, message.question, message.epoch, message.decided, message.view);
 }
 
 // ---------------------------------------------------------------------------------------------- what consensus asks for
 
 void GroupCore::Parts::carry_out(Effects& effects) {
   while (!asked.empty()) {
-    pbft::Effects batch;
+    ordering::Effects batch;
     batch.swap(asked);                        // answers may ask for more
     for (auto& effect : batch) std::visit([&](auto& one) { answer(one, effects); }, effect);
   }
 }
 
-void GroupCore::Parts::answer(pbft::Consider& effect, Effects&) {
-  considering.add(pbft, pool, effect.proposal, now);
+void GroupCore::Parts::answer(ordering::Consider& effect, Effects&) {
+  considering.add(*replica, pool, effect.proposal, now);
 }
 
 // One that sync has handed on is still needed: its certificate is being checked.
-void GroupCore::Parts::answer(pbft::Forget& effect, Effects&) {
+void GroupCore::Parts::answer(ordering::Forget& effect, Effects&) {
   considering.forget(effect.proposal);
   if (!PLANTED(dropped_stays_listed) && std::ranges::none_of(feeding, [&](const auto& fed) { return fed.second == effect.proposal; }))
     pool.dropped(effect.proposal);
 }
 
-void GroupCore::Parts::answer(pbft::FetchProposal& effect, Effects& effects) {
+void GroupCore::Parts::answer(ordering::FetchProposal& effect, Effects& effects) {
   for (const auto& node : effect.from) effects.push_back(SendPeer{node, ProposalRequest{effect.proposal}});
 }
 
-void GroupCore::Parts::answer(pbft::AnswerDecided& effect, Effects& effects) { send_status(effect.to, effects); }
+void GroupCore::Parts::answer(ordering::AnswerDecided& effect, Effects& effects) { send_status(effect.to, effects); }
 
-void GroupCore::Parts::answer(pbft::Decide& effect, Effects& effects) {
+void GroupCore::Parts::answer(ordering::Decide& effect, Effects& effects) {
   const auto& summary = effect.summary;
   const BlockNumber number = effect.proposal.head.number;
   const std::set<Hash> left_out(summary.not_run.begin(), summary.not_run.end());
@@ -314,14 +324,14 @@ void GroupCore::Parts::answer(pbft::Decide& effect, Effects& effects) {
     effects.push_back(Verdict{hash, code});
 }
 
-void GroupCore::Parts::answer(pbft::RefuseCertified& effect, Effects&) {
-  if (effect.number > pbft.decided().number) {   // else it was decided by votes meanwhile: nothing is missing
+void GroupCore::Parts::answer(ordering::RefuseCertified& effect, Effects&) {
+  if (effect.number > replica->decided().number) {  // else it was decided by votes meanwhile: nothing is missing
     PROBE(certified_refused);
     sync.on_refused(effect.number, now);
     std::erase_if(fetched, [&](const CertifiedBlock& one) { return one.certificate.number >= effect.number; });
   }
   if (const auto it = feeding.find(effect.number); it != feeding.end()) {
-    if (!pbft.find(it->second)) pool.dropped(it->second);
+    if (!replica->find(it->second)) pool.dropped(it->second);
     feeding.erase(it);
   }
 }
@@ -332,7 +342,8 @@ void GroupCore::Parts::answer(pbft::RefuseCertified& effect, Effects&) {
 void GroupCore::Parts::settle(Effects& effects) {
   do {
     carry_out(effects);
-    for (const auto& proposal : considering.passed(pbft, pool, empty_blocks)) pbft.on_considered(proposal, asked);
+    for (const auto& proposal : considering.passed(*replica, pool, empty_blocks))
+      replica->on_considered(proposal, asked);
   } while (!asked.empty() || feed_certified() || seal());
   fetch(effects);
   for (const auto& [hash, code] : pool.take_outbid()) effects.push_back(Verdict{hash, code});
@@ -346,20 +357,20 @@ bool GroupCore::Parts::feed_certified() {
     if (!next) break;
     fetched.push_back(std::move(*next));
   }
-  const BlockNumber decided = pbft.decided().number;
+  const BlockNumber decided = replica->decided().number;
   while (!fetched.empty() && fetched.front().certificate.number <= decided) fetched.pop_front();
   if (fetched.empty()) return false;
   const auto& block = fetched.front();
-  if (!pbft.takes_certified(block.certificate)) {
+  if (!replica->takes_certified(block.certificate)) {
     // The next block must be of this epoch; blocks further up may belong to one that begins in between.
-    if (block.certificate.number == decided + 1 && block.certificate.epoch != pbft.epoch())
-      asked.push_back(pbft::RefuseCertified{block.certificate.number});
-    else if (block.certificate.epoch > pbft.epoch()) PROBE(certified_of_next_epoch);
+    if (block.certificate.number == decided + 1 && block.certificate.epoch != replica->epoch())
+      asked.push_back(ordering::RefuseCertified{block.certificate.number});
+    else if (block.certificate.epoch > replica->epoch()) PROBE(certified_of_next_epoch);
     return !asked.empty();
   }
   feeding[block.certificate.number] = block.certificate.proposal;
   pool.proposed(block.certificate.proposal, hashes_of(block.proposal.payload));
-  pbft.on_certified(block.proposal, block.certificate, asked);
+  replica->on_certified(block.proposal, block.certificate, asked);
   fetched.pop_front();
   return true;
 }
@@ -367,46 +378,47 @@ bool GroupCore::Parts::feed_certified() {
 // At once when nothing is in flight; under load only full proposals go beside those in flight.
 bool GroupCore::Parts::seal() {
   if (others_pause()) pool.end_cooldowns();
-  const auto number = pbft.may_propose();
+  const auto number = replica->may_propose();
   if (!number) return false;
-  const auto& config = pbft.config();
-  const bool must_be_full = pbft.undecided_in_flight() || fill.waits(now - decided_at, limits.view_timeout_ms);
+  const auto& config = replica->config();
+  const bool must_be_full = replica->undecided_in_flight() || fill.waits(now - decided_at, limits.view_timeout_ms);
   if (must_be_full && !pool.can_seal(*number, config.tx_count_limit)) return false;
   auto sealable = pool.seal(*number, config.tx_count_limit, config.block_gas_limit);
-  auto ancestors = pbft.undecided_ancestors(pbft.tip().value_or(pbft.decided().proposal));
+  auto ancestors = replica->undecided_ancestors(replica->tip().value_or(replica->decided().proposal));
   std::ranges::reverse(ancestors);  // oldest first
-  drop_nonces_of_unheld_ancestors(pbft, pool, ancestors, sealable);
+  drop_nonces_of_unheld_ancestors(*replica, pool, ancestors, sealable);
   const auto hashes = pool.that_follow(ancestors, std::move(sealable));
   if (hashes.empty()) return seal_empty_block();
-  pbft.propose(payload_of(hashes), asked);
-  pool.proposed(*pbft.tip(), hashes);
+  replica->propose(payload_of(hashes), asked);
+  pool.proposed(*replica->tip(), hashes);
   fill.has_backlog = hashes.size() < config.tx_count_limit && pool.oldest_includable_since();
   return true;
 }
 
 // Only senders that sit out have anything to run. Others may need a moment from a receipt to their next transaction.
 bool GroupCore::Parts::others_pause() const {
-  return !pbft.undecided_in_flight() && !pool.oldest_includable_since() &&
+  return !replica->undecided_in_flight() && !pool.oldest_includable_since() &&
          now - light_decided_at >= limits.view_timeout_ms / 2;
 }
 
 bool GroupCore::Parts::seal_empty_block() {
   if (!empty_block_due_since()) return false;
-  pbft.propose({}, asked, empty_block_period(pbft.config()));
+  replica->propose({}, asked, empty_block_period(replica->config()));
   return true;
 }
 
 std::optional<TimeMs> GroupCore::Parts::empty_block_due_since() const {
-  if (pbft.undecided_in_flight()) return std::nullopt;
-  return empty_blocks.due_since(pbft, now, decided_at, limits.proposal_ahead_ms_max);
+  if (replica->undecided_in_flight()) return std::nullopt;
+  return empty_blocks.due_since(*replica, now, decided_at, limits.proposal_ahead_ms_max);
 }
 
 void GroupCore::Parts::fetch(Effects& effects) {
-  const BlockNumber ahead = sync.highest_known() - pbft.decided().number;
+  const BlockNumber ahead = sync.highest_known() - replica->decided().number;
   const bool patient =
-      pbft.self() && !sync.catching_up() && ahead <= limits.window_max && now - decided_at < kBehindPatienceMs;
+      replica->self() && !sync.catching_up() && ahead <= limits.window_max && now - decided_at < kBehindPatienceMs;
   if (ahead <= 0 || patient) return;
-  for (const auto& one : sync.fetch(now, pbft.self().has_value())) effects.push_back(SendPeer{one.to, BlockRequest{one.first, one.count}});
+  for (const auto& one : sync.fetch(now, replica->self().has_value()))
+    effects.push_back(SendPeer{one.to, BlockRequest{one.first, one.count}});
 }
 
 // What a fetched block on its way to consensus lists is kept.
@@ -436,29 +448,29 @@ void GroupCore::Parts::spread_status(Effects& effects) {
 }
 
 void GroupCore::Parts::send_status(std::optional<NodeId> to, Effects& effects) {
-  effects.push_back(
-      SendPeer{to, SyncStatus{appended, appended_header, pbft.epoch(), pbft.view(), now - overshoot, is_silent()}});
-  if (const auto question = pbft.question()) effects.push_back(SendPeer{to, StandingRequest{*question}});
+  effects.push_back(SendPeer{
+      to, SyncStatus{appended, appended_header, replica->epoch(), replica->view(), now - overshoot, is_silent()}});
+  if (const auto question = replica->question()) effects.push_back(SendPeer{to, StandingRequest{*question}});
 }
 
 // ------------------------------------------------------------------------------------------------------------- status
 
 GroupStatus GroupCore::status() const {
-  const auto& pbft = parts_->pbft;
+  const auto& replica = parts_->replica;
   GroupStatus out;
-  out.decided = pbft.decided().number;
+  out.decided = replica->decided().number;
   out.appended = parts_->appended;
-  out.prepared = pbft.prepared();
-  out.head_header = pbft.decided().header;
-  out.epoch = pbft.epoch();
-  out.view = pbft.view();
-  out.in_view = pbft.in_view();
-  out.leader = pbft.leader(pbft.decided().number + 1);
-  out.self = pbft.self();
-  out.votes_lost = pbft.question().has_value();
+  out.prepared = replica->prepared();
+  out.head_header = replica->decided().header;
+  out.epoch = replica->epoch();
+  out.view = replica->view();
+  out.in_view = replica->in_view();
+  out.leader = replica->leader(replica->decided().number + 1);
+  out.self = replica->self();
+  out.condition = replica->condition();
   out.pending = parts_->pool.size();
   out.queued = parts_->pool.queued();
-  out.kept = pbft.kept();
+  out.kept = replica->kept();
   out.highest_known = std::max(parts_->sync.highest_known(), out.decided);
   out.syncing = parts_->sync.behind();
   out.peers = parts_->sync.peers();
@@ -467,7 +479,7 @@ GroupStatus GroupCore::status() const {
   if (const auto since = parts_->pool.oldest_includable_since())
     out.waits_ms = parts_->now - std::max(*since, parts_->decided_at);
   if (const auto ahead = parts_->peer_notes.clock_ahead()) out.clock_ahead_ms = *ahead - parts_->overshoot;
-  out.halted = pbft.halted();
+  out.misconduct = replica->misconduct();
   out.halt_reason = parts_->halt_reason;
   return out;
 }

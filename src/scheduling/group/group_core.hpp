@@ -31,7 +31,7 @@ struct GroupStatus {                       // for operators and tests; a copy
   bool in_view = true;                     // false: this replica asks for a new view
   NodeIndex leader = 0;                    // of the next number
   std::optional<NodeIndex> self;           // none: not a sealer
-  bool votes_lost = false;                 // silent until nothing that it may have voted for is undecided
+  Condition condition = Condition::voting;
   std::size_t pending = 0;                 // transactions that wait, with
   std::size_t queued = 0;                  // those behind a nonce that is missing
   std::size_t kept = 0;                    // consensus messages, certificates and proposals in memory
@@ -41,8 +41,8 @@ struct GroupStatus {                       // for operators and tests; a copy
   std::vector<NodeId> silent;              // those of them that say that they do not vote
   TimeMs waits_ms = 0;  // how long there has been something to decide, and nothing was; 0: there is nothing
   std::optional<TimeMs> clock_ahead_ms;  // of the others' clocks, by their middle one; none: nobody says
-  bool halted = false;
   std::string halt_reason;
+  std::string misconduct;  // of another sealer, where the kind of consensus does not tolerate it
 };
 
 class GroupCore {

@@ -323,7 +323,7 @@ TEST(GroupCore, WhoLostItsDiskIsSilentUntilNothingItMayHaveVotedForIsUndecided) 
   cluster.lose_disk(3);
   cluster.tick(3'000);
   EXPECT_EQ(cluster[3].core->status().decided, 3);
-  EXPECT_TRUE(cluster[3].core->status().votes_lost);
+  EXPECT_EQ(cluster[3].core->status().condition, Condition::votes_lost);
   decide(cluster, 0, 100, 15);                                   // number 18: one may have been voted for up to 19
   EXPECT_EQ(cluster[3].core->status().decided, 18);
   EXPECT_EQ(cluster[3].votes_sent, 0);
@@ -331,10 +331,10 @@ TEST(GroupCore, WhoLostItsDiskIsSilentUntilNothingItMayHaveVotedForIsUndecided) 
   decide(cluster, 0, 200, 15);
   EXPECT_EQ(cluster[3].votes_sent, 0);
   decide(cluster, 0, 300, 6);
-  EXPECT_FALSE(cluster[3].core->status().votes_lost);
+  EXPECT_EQ(cluster[3].core->status().condition, Condition::voting);
   EXPECT_GT(cluster[3].votes_sent, 0);
   cluster.boot(3);
-  EXPECT_FALSE(cluster[3].core->status().votes_lost);
+  EXPECT_EQ(cluster[3].core->status().condition, Condition::voting);
   EXPECT_GT(cluster[3].core->status().view, 0u) << "a view that it cannot have been in";
 
   cluster[0].away = true;                                        // now its votes are needed
@@ -379,11 +379,11 @@ TEST(GroupCore, WhoHasNothingLeftIsSilentWhereTheOthersHaveBlocks) {
   cluster.lose_all(3);
   cluster.tick(3'000);
   EXPECT_EQ(cluster[3].core->status().decided, 3);
-  EXPECT_TRUE(cluster[3].core->status().votes_lost);
+  EXPECT_EQ(cluster[3].core->status().condition, Condition::votes_lost);
   decide(cluster, 0, 100, 10);
   EXPECT_EQ(cluster[3].votes_sent, 0);
   decide(cluster, 0, 200, 12);
-  EXPECT_FALSE(cluster[3].core->status().votes_lost);
+  EXPECT_EQ(cluster[3].core->status().condition, Condition::voting);
   EXPECT_GT(cluster[3].votes_sent, 0);
 }
 
@@ -399,7 +399,7 @@ TEST(GroupCore, WhoBeginsWithItsGroupVotesAtOnce) {
   cluster[3].away = false;
   decide(cluster, 0, 10, 2);
   EXPECT_EQ(cluster[3].core->status().decided, 3);
-  EXPECT_FALSE(cluster[3].core->status().votes_lost);
+  EXPECT_EQ(cluster[3].core->status().condition, Condition::voting);
 }
 
 // What it said after the copy was made stands in the blocks that it fetches.
@@ -413,12 +413,12 @@ TEST(GroupCore, AnOlderCopyOfItsStoreIsNoticedAndSilent) {
   cluster.boot(3);
   cluster.tick(3'000);
   EXPECT_EQ(cluster[3].core->status().decided, 10);
-  EXPECT_TRUE(cluster[3].core->status().votes_lost);
+  EXPECT_EQ(cluster[3].core->status().condition, Condition::votes_lost);
   cluster[3].restored = cluster[2].restored;  // no older than the others: it was only away
   cluster[3].restored.self = node_id(3);
   cluster.boot(3);
   decide(cluster, 0, 200, 3);
-  EXPECT_FALSE(cluster[3].core->status().votes_lost);
+  EXPECT_EQ(cluster[3].core->status().condition, Condition::voting);
 }
 
 // For the sanitizers: sums of what a sealer sent overflowed.
@@ -431,7 +431,7 @@ TEST(GroupCore, NumbersAtTheEndOfTheirRangeAreNoTrouble) {
       const View view = epoch == 0 ? 1 : ~View{0};
       cluster.hear(0, 1, pbft::ViewChange{{epoch, view, number, {}, {}}, {}, {}});
       cluster.hear(0, 1, pbft::Prepare{epoch, view, number, {}});
-      cluster.hear(0, 1, pbft::Commit{epoch, view, number, {}, {}});
+      cluster.hear(0, 1, ordering::Commit{epoch, view, number, {}, {}});
       cluster.hear_status(0, 2, number, epoch, view);
     }
   }
@@ -464,7 +464,7 @@ TEST(GroupCore, WhoLostItsDiskTellsNobodyOfAView) {
   ASSERT_GT(cluster[3].core->status().view, 0u);
   ASSERT_TRUE(cluster[3].core->status().in_view);
   cluster.hear_status(3, 1, 0, 0, 0);  // of somebody who is in view 0
-  EXPECT_TRUE(cluster[3].core->status().votes_lost);
+  EXPECT_EQ(cluster[3].core->status().condition, Condition::votes_lost);
   EXPECT_EQ(cluster[3].votes_sent, 0);
 }
 

@@ -107,7 +107,7 @@ TEST(HardTimes, ARestartedNodeKeepsTheBodiesOfWhatItPrepared) {
   const auto hashes = LoneNode::hashes(2);
   const Proposal prepared = LoneNode::proposal(1, named("genesis"), {hashes[1]});
   const pbft::PreparedCertificate certificate{0, 0, 1, LoneNode::hash_of(prepared), {{1, {}}, {2, {}}, {3, {}}}};
-  LoneNode node({PreparedRecord{prepared, certificate, named("header")}});
+  LoneNode node({pbft::PreparedRecord{prepared, certificate, named("header")}});
   TransactionsAdmitted gossip{{transfer(0), transfer(1)}, node_id(2), false};
   for (TxSummary& tx : gossip.transactions) tx.balance_too_low = true;
   auto effects = node.tell(gossip);
@@ -137,7 +137,7 @@ TEST(HardTimes, ARefusalOfWhatVotesDecidedMeanwhileCostsNoFetchedBlock) {
   take(node.tell(VoteReceived{node_id(1), pbft::PrePrepare{0, blocks[0].proposal}, Bytes{1}}));
   const Certificate& decided = blocks[0].certificate;
   for (std::size_t i = 1; i < 4; ++i)
-    take(node.tell(VoteReceived{node_id(i), pbft::Commit{0, 0, 1, decided.proposal, decided.header}, Bytes{1}}));
+    take(node.tell(VoteReceived{node_id(i), ordering::Commit{0, 0, 1, decided.proposal, decided.header}, Bytes{1}}));
   bool refused = false;
   for (std::size_t i = 0; i < effects.size(); ++i) {  // grows
     const Effect effect = effects[i];

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "scheduling/ordering/pbft/pbft.hpp"
+#include "scheduling/ordering/replica.hpp"
 #include "scheduling/txpool/txpool.hpp"
 
 namespace hanse::group {
@@ -18,15 +18,16 @@ class IdleGossip {
 
   // What a leader would take and none does: first well before the view timer blames the leader for it, then ever more
   // seldom. An observer hears of no proposals, so it waits longer.
-  std::vector<Hash> due(const pbft::Pbft& pbft, const txpool::TxPool& pool, TimeMs now, TimeMs decided_at,
+  std::vector<Hash> due(const ordering::Replica& replica, const txpool::TxPool& pool, TimeMs now, TimeMs decided_at,
                         TimeMs view_timeout_ms) {
     const auto waits_since = pool.oldest_includable_since();
-    if (!waits_since || pbft.undecided_in_flight()) return due_out_of_view(pbft, pool, now, decided_at);
-    const TimeMs first = pbft.self() ? view_timeout_ms / 6 : 2 * view_timeout_ms;
+    if (waits_since && is_unknown_to_leader(replica, pool, now - std::max(*waits_since, gossiped_at_), view_timeout_ms))
+      return oldest(replica, pool, now);
+    if (!waits_since || replica.undecided_in_flight()) return due_out_of_view(replica, pool, now, decided_at);
+    const TimeMs first = replica.self() ? view_timeout_ms / 6 : 2 * view_timeout_ms;
     if (now - std::max({*waits_since, decided_at, gossiped_at_}) < std::max(first, pause_ms_)) return {};
     pause_ms_ = std::min(2 * std::max(first, pause_ms_), kPauseMsMax);
-    gossiped_at_ = now;
-    return pool.seal(pbft.decided().number + 1, kCountMax, pbft.config().block_gas_limit, kBytesMax);
+    return oldest(replica, pool, now);
   }
 
  private:
@@ -34,10 +35,24 @@ class IdleGossip {
   static constexpr std::size_t kCountMax = 100, kBytesMax = 256u << 10;
   static constexpr TimeMs kPauseMsMax = 2'000;
 
+  std::vector<Hash> oldest(const ordering::Replica& replica, const txpool::TxPool& pool, TimeMs now) {
+    gossiped_at_ = now;
+    return pool.seal(replica.decided().number + 1, kCountMax, replica.config().block_gas_limit, kBytesMax);
+  }
+
+  // A leader that keeps its place may be busy with other transactions for ever, having missed these.
+  static bool is_unknown_to_leader(const ordering::Replica& replica, const txpool::TxPool& pool, TimeMs waited_ms,
+                                   TimeMs view_timeout_ms) {
+    const auto backlog = static_cast<TimeMs>(pool.size() / replica.config().tx_count_limit);
+    return replica.has_fixed_leader() && replica.self() != replica.leader(replica.decided().number + 1) &&
+           waited_ms >= (1 + backlog) * view_timeout_ms / 2;
+  }
+
   // A sealer that left its view may be the only one to know a proposal. One of the transactions gives the others work,
   // and they decide that number or leave the view as well.
-  std::vector<Hash> due_out_of_view(const pbft::Pbft& pbft, const txpool::TxPool& pool, TimeMs now, TimeMs decided_at) {
-    if (pbft.in_view() || pool.size() == 0 || now - std::max(decided_at, gossiped_at_) < kPauseMsMax) return {};
+  std::vector<Hash> due_out_of_view(const ordering::Replica& replica, const txpool::TxPool& pool, TimeMs now,
+                                    TimeMs decided_at) {
+    if (replica.in_view() || pool.size() == 0 || now - std::max(decided_at, gossiped_at_) < kPauseMsMax) return {};
     gossiped_at_ = now;
     const std::vector<Hash> pending = pool.waiting({}).pending;
     if (pending.empty()) return {};

@@ -84,7 +84,7 @@ std::vector<Kind> those(const Effects& effects) {
     const Kind* one = nullptr;
     if constexpr (is_one_of<Kind>(std::type_identity<Effect>())) {
       one = std::get_if<Kind>(&effect);
-    } else if constexpr (is_one_of<Kind>(std::type_identity<pbft::Message>())) {
+    } else if constexpr (is_one_of<Kind>(std::type_identity<ordering::Message>())) {
       if (const auto* sent = std::get_if<SendVote>(&effect)) one = std::get_if<Kind>(&sent->message);
     } else if (const auto* sent = std::get_if<SendPeer>(&effect)) {
       one = std::get_if<Kind>(&sent->message);

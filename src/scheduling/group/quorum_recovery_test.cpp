@@ -14,8 +14,8 @@ namespace {
 constexpr std::size_t kLost[] = {2, 3}, kOthers[] = {0, 1};
 
 void write(Cluster::Node& node, Record record) {
-  if (!pbft::number_of(record))
-    std::erase_if(node.restored.records, [](const Record& old) { return !pbft::number_of(old); });
+  if (!ordering::number_of(record))
+    std::erase_if(node.restored.records, [](const Record& old) { return !ordering::number_of(old); });
   node.restored.records.push_back(std::move(record));
 }
 
@@ -24,7 +24,7 @@ std::vector<pbft::Statement> make_statements(Cluster& cluster) {
   for (const std::size_t i : kLost) lost.push_back({node_id(i), 77});
   std::vector<pbft::Statement> out;
   for (const std::size_t i : kOthers) {
-    auto promise = pbft::promise_of(pbft_start(cluster[i].restored), lost, std::nullopt);
+    auto promise = pbft::promise_of(replica_start(cluster[i].restored), lost, std::nullopt);
     EXPECT_TRUE(promise) << promise.error().text;
     write(cluster[i], promise->record);
     cluster.boot(i);
@@ -62,7 +62,7 @@ TEST(QuorumRecovery, AGroupGoesOnAfterHalfOfItLostItsDisks) {
   for (std::size_t i = 0; i < 4; ++i) {
     EXPECT_GT(cluster[i].core->status().decided, decided) << i;
     EXPECT_EQ(cluster[i].core->status().decided, cluster[0].core->status().decided) << i;
-    EXPECT_FALSE(cluster[i].core->status().votes_lost) << i;
+    EXPECT_EQ(cluster[i].core->status().condition, Condition::voting) << i;
   }
   cluster[0].away = true;  // the group tolerates a failure again
   const BlockNumber before = cluster[1].core->status().decided;

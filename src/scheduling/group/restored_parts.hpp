@@ -3,21 +3,22 @@
 // What the parts of a GroupCore begin with, made from what was durable.
 #pragma once
 
-#include "scheduling/ordering/pbft/pbft.hpp"
 #include "scheduling/group/group_core.hpp"
+#include "scheduling/ordering/replica.hpp"
 
 namespace hanse::group {
 
-inline pbft::Start pbft_start(const Restored& restored) {
-  pbft::Start out{restored.config, restored.self, {}, {}, restored.records, restored.next_position, restored.begun_ms};
+inline ordering::Start replica_start(const Restored& restored) {
+  ordering::Start out{restored.config,        restored.self,    {}, {}, restored.records,
+                      restored.next_position, restored.begun_ms};
   const auto& head = restored.head;
   out.head = {head.number, head.proposal, head.header, head.time_ms, head.certificate};
   for (const auto& block : restored.recent) out.steps.push_back({block.number, block.epoch, block.first_view});
   return out;
 }
 
-inline pbft::Limits pbft_limits(const GroupLimits& limits) {
-  pbft::Limits out;
+inline ordering::Limits replica_limits(const GroupLimits& limits) {
+  ordering::Limits out;
   out.view_timeout_ms = limits.view_timeout_ms;
   out.view_timeout_ms_max = limits.view_timeout_ms_max;
   out.leave_out_timeout_ms = limits.leave_out_timeout_ms;

@@ -27,7 +27,7 @@ void from_info_and_status(const Group& group, Reply reply, WriteStatus write) {
 std::string consensus_text(const Info& info, const Status& status) {
   std::uint64_t weight = 0;
   for (const Sealer& sealer : info.config.sealers) weight += sealer.weight;
-  const std::uint64_t faulty = weight == 0 ? 0 : (weight - 1) / 3;
+  const std::uint64_t faulty = faulty_weight_max(consensus_of(info.config), weight);
   JsonWriter json(1'024);
   json.begin_object().key("nodeID").bare_hex(info.self).key("index");
   json.number(status.self ? std::int64_t{*status.self} : std::int64_t{-1}).key("leaderIndex").number(std::int64_t{status.leader});

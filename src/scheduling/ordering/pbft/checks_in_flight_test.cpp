@@ -5,7 +5,7 @@
 
 #include "scheduling/ordering/pbft/pbft.hpp"
 
-namespace hanse::pbft {
+namespace hanse::ordering::pbft {
 namespace {
 
 const GroupName kGroup{Suite::standard, "chain0", "group0"};
@@ -84,4 +84,4 @@ TEST_F(ChecksInFlight, GoodProofsProveNoLaterViewChangeOfThatView) {
 }
 
 }  // namespace
-}  // namespace hanse::pbft
+}  // namespace hanse::ordering::pbft

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <set>
 
-namespace hanse::pbft {
+namespace hanse::ordering::pbft {
 
 LeaderRule::LeaderRule(std::size_t sealers, std::uint32_t leader_period, BlockNumber window)
     : sealers_(sealers), period_(std::max(leader_period, 1u)), window_(window) {}
@@ -54,4 +54,4 @@ std::vector<NodeIndex> LeaderRule::eligible(BlockNumber number) const {
   return out;
 }
 
-}  // namespace hanse::pbft
+}  // namespace hanse::ordering::pbft

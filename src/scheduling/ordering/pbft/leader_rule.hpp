@@ -15,7 +15,7 @@
 
 #include "protocol/types.hpp"
 
-namespace hanse::pbft {
+namespace hanse::ordering::pbft {
 
 constexpr BlockNumber kLeaderTerm = 4096;       // at each multiple of it all failures are forgotten
 constexpr BlockNumber kLeaderHistory = kLeaderTerm + 256;   // a term, and who led in the window before it
@@ -45,4 +45,4 @@ class LeaderRule {
   std::deque<Failure> failures_;                // rising numbers, of the term of the last decided
 };
 
-}  // namespace hanse::pbft
+}  // namespace hanse::ordering::pbft

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <vector>
 
-namespace hanse::pbft {
+namespace hanse::ordering::pbft {
 namespace {
 
 constexpr std::int64_t kClaimMax = std::int64_t{1} << 62;   // nobody gets that far; sums do not overflow
@@ -42,4 +42,4 @@ std::optional<View> LostVotes::view_to_ask_for(const SealerSet& sealers, NodeInd
   return static_cast<View>(*view) + 1;
 }
 
-}  // namespace hanse::pbft
+}  // namespace hanse::ordering::pbft

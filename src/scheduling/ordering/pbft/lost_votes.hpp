@@ -12,10 +12,10 @@
 #include <optional>
 
 #include "protocol/block.hpp"
-#include "scheduling/ordering/pbft/effects.hpp"
-#include "scheduling/ordering/pbft/sealer_set.hpp"
+#include "scheduling/ordering/effects.hpp"
+#include "scheduling/ordering/sealer_set.hpp"
 
-namespace hanse::pbft {
+namespace hanse::ordering::pbft {
 
 class LostVotes {
  public:
@@ -43,4 +43,4 @@ class LostVotes {
   std::map<NodeIndex, Answer> answers_;
 };
 
-}  // namespace hanse::pbft
+}  // namespace hanse::ordering::pbft

@@ -4,13 +4,13 @@
 
 #include <gtest/gtest.h>
 
-namespace hanse::pbft {
+namespace hanse::ordering::pbft {
 namespace {
 
 SealerSet sealers(std::size_t count) {
   std::vector<Sealer> out(count);
   for (std::size_t i = 0; i < count; ++i) out[i].node.bytes[0] = static_cast<std::uint8_t>(i + 1), out[i].weight = 1;
-  return SealerSet(out);
+  return SealerSet({.sealers = out});
 }
 
 TEST(LostVotes, StaysSilentUntilTwoWindowsAboveAQuorumAreDecided) {
@@ -73,4 +73,4 @@ TEST(LostVotes, AnotherEpochBeginsAnew) {
 }
 
 }  // namespace
-}  // namespace hanse::pbft
+}  // namespace hanse::ordering::pbft

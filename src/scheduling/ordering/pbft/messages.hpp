@@ -5,12 +5,12 @@
 // Proofs that travel beside a message (marked so) are outside the digest: they prove themselves.
 #pragma once
 
-#include <variant>
+#include <optional>
 #include <vector>
 
-#include "protocol/proposal.hpp"
+#include "scheduling/ordering/commit.hpp"
 
-namespace hanse::pbft {
+namespace hanse::ordering::pbft {
 
 struct PrePrepare {
   View view = 0;
@@ -27,18 +27,6 @@ struct Prepare {
   bool operator==(const Prepare&) const = default;
   static void fields(auto& self, auto&& field) {
     field(1, self.epoch), field(2, self.view), field(3, self.number), field(4, self.proposal);
-  }
-};
-
-struct Commit {
-  Epoch epoch = 0;
-  View view = 0;
-  BlockNumber number = 0;
-  Hash proposal;
-  Hash header;
-  bool operator==(const Commit&) const = default;
-  static void fields(auto& self, auto&& field) {
-    field(1, self.epoch), field(2, self.view), field(3, self.number), field(4, self.proposal), field(5, self.header);
   }
 };
 
@@ -117,16 +105,9 @@ struct NewView {
   }
 };
 
-using Message = std::variant<PrePrepare, Prepare, Commit, ViewChange, NewView>;
-
-struct GroupName {                            // what every digest is bound to
-  Suite suite = Suite::standard;
-  std::string chain_id;
-  std::string group_id;
-};
+Hash pre_prepare_digest(const GroupName& group, const PrePrepare& message);
+Hash new_view_digest(const GroupName& group, const NewView& message);
 Hash prepare_digest(const GroupName& group, const Prepare& vote);
-Hash commit_digest(const GroupName& group, const Commit& vote);
 Hash claim_list_digest(const GroupName& group, const ClaimList& list);
-Hash digest_of(const GroupName& group, const Message& message);
 
-}  // namespace hanse::pbft
+}  // namespace hanse::ordering::pbft

@@ -8,7 +8,7 @@
 
 #include "codec/tars.hpp"
 
-namespace hanse::pbft {
+namespace hanse::ordering::pbft {
 namespace {
 
 const GroupName kGroup{Suite::standard, "chain0", "group0"};
@@ -57,4 +57,4 @@ TEST(Message, ReadsBack) {
 }
 
 }  // namespace
-}  // namespace hanse::pbft
+}  // namespace hanse::ordering::pbft

@@ -7,13 +7,7 @@
 #include "base/plant.hpp"
 #include "base/probe.hpp"
 
-namespace hanse::pbft {
-
-std::optional<BlockNumber> number_of(const Record& record) {
-  if (const auto* bound = std::get_if<VoteBound>(&record)) return bound->number;
-  if (const auto* prepared = std::get_if<PreparedRecord>(&record)) return prepared->proposal.head.number;
-  return std::nullopt;
-}
+namespace hanse::ordering::pbft {
 
 std::pair<Epoch, View> epoch_and_view(const Record& record) {
   if (const auto* bound = std::get_if<VoteBound>(&record)) return {bound->epoch, bound->view};
@@ -123,15 +117,6 @@ std::optional<ViewPlan> plan_of(const GroupName& group, const SealerSet& sealers
 }
 
 std::vector<SignatureCheck> signatures_of(const GroupName& group, const SealerSet& sealers,
-                                          const Certificate& decided) {
-  const Hash digest =
-      commit_digest(group, {decided.epoch, decided.view, decided.number, decided.proposal, decided.header});
-  std::vector<SignatureCheck> checks;
-  for (const auto& one : decided.signatures) checks.push_back({sealers.node(one.node), digest, one.signature});
-  return checks;
-}
-
-std::vector<SignatureCheck> signatures_of(const GroupName& group, const SealerSet& sealers,
                                           const PreparedCertificate& prepared) {
   const Hash digest =
       prepare_digest(group, {prepared.epoch, prepared.view, prepared.number, prepared.proposal});
@@ -152,4 +137,4 @@ std::vector<SignatureCheck> signatures_of(const GroupName& group, const SealerSe
   return checks;
 }
 
-}  // namespace hanse::pbft
+}  // namespace hanse::ordering::pbft

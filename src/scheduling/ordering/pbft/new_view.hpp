@@ -8,10 +8,9 @@
 #include <optional>
 #include <vector>
 
-#include "scheduling/ordering/pbft/effects.hpp"
-#include "scheduling/ordering/pbft/sealer_set.hpp"
+#include "scheduling/ordering/commit_votes.hpp"
 
-namespace hanse::pbft {
+namespace hanse::ordering::pbft {
 
 struct Reproposal {
   BlockNumber number = 0;
@@ -25,6 +24,7 @@ struct ViewPlan {
   BlockNumber first_fresh() const { return decided + static_cast<BlockNumber>(reproposals.size()) + 1; }
 };
 
+std::pair<Epoch, View> epoch_and_view(const Record& record);
 
 // Shape of a claim list: rising numbers directly above `decided`, bounded, views below the one asked for.
 bool well_formed(const ClaimList& list, std::size_t window_max);
@@ -42,8 +42,7 @@ std::optional<ViewPlan> plan_of(const GroupName& group, const SealerSet& sealers
                                 BlockNumber epoch_base, std::size_t window_max);
 
 std::vector<SignatureCheck> signatures_of(const GroupName& group, const SealerSet& sealers, const NewView& new_view);
-std::vector<SignatureCheck> signatures_of(const GroupName& group, const SealerSet& sealers, const Certificate& decided);
 std::vector<SignatureCheck> signatures_of(const GroupName& group, const SealerSet& sealers,
                                           const PreparedCertificate& prepared);
 
-}  // namespace hanse::pbft
+}  // namespace hanse::ordering::pbft

@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-namespace hanse::pbft {
+namespace hanse::ordering::pbft {
 namespace {
 
 Hash hash_at(std::uint8_t byte) {
@@ -18,7 +18,7 @@ class NewViewPlan : public testing::Test {
   static SealerSet four() {
     std::vector<Sealer> sealers(4);
     for (std::size_t i = 0; i < sealers.size(); ++i) sealers[i].node.bytes[0] = static_cast<std::uint8_t>(i + 1);
-    return SealerSet(sealers);
+    return SealerSet({.sealers = sealers});
   }
 
   // Number 1, prepared in view 1 on the genesis block.
@@ -73,4 +73,4 @@ TEST_F(NewViewPlan, AClaimWithoutItsProofMakesItMalformed) {
 }
 
 }  // namespace
-}  // namespace hanse::pbft
+}  // namespace hanse::ordering::pbft

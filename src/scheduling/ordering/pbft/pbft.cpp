@@ -12,13 +12,10 @@
 #include "base/plant.hpp"
 #include "base/probe.hpp"
 
-namespace hanse::pbft {
+namespace hanse::ordering::pbft {
 
-Pbft::Pbft(Start start, Limits limits)
-    : config_(std::move(start.config)), group_{config_.suite, config_.chain_id, config_.group_id}, limits_(limits),
-      self_(start.self), sealers_(config_.sealers),
-      leaders_(config_.sealers.size(), config_.leader_period, limits.window_max),
-      self_index_(sealers_.index_of(self_)), next_position_(start.next_position), decided_(std::move(start.head)) {
+Pbft::Pbft(const Start& start, Limits limits)
+    : Replica(start, limits), leaders_(config_.sealers.size(), config_.leader_period, limits.window_max) {
   if (!decided_.certificate || decided_.certificate->epoch != epoch()) epoch_base_ = decided_.number;
   if (!start.steps.empty() && start.steps.front().epoch == epoch() && start.steps.front().number > 1)
     leaders_.begin_at(start.steps.front().number, start.steps.front().first_view);   // the epoch began further back
@@ -26,7 +23,7 @@ Pbft::Pbft(Start start, Limits limits)
     if (step.epoch != epoch()) epoch_base_ = std::max(epoch_base_, step.number);
     else if (!PLANTED(leaders_forgotten)) leaders_.on_decided(step.number, step.first_view);
   }
-  restore(start.records, start.begun_ms);
+  restore(start.records);
 }
 
 // ---------------------------------------------------------------------------------------------------- small questions
@@ -40,27 +37,6 @@ Pbft::Slot* Pbft::slot_of(BlockNumber number) {
 const Pbft::Slot* Pbft::slot_at(BlockNumber number) const {
   auto it = slots_.find(number);
   return it == slots_.end() ? nullptr : &it->second;
-}
-
-const Proposal* Pbft::find(const Hash& proposal) const {
-  auto it = known_.find(proposal);
-  return it == known_.end() ? nullptr : &it->second.proposal;
-}
-
-const ExecutionSummary* Pbft::executed(const Hash& proposal) const {
-  auto it = known_.find(proposal);
-  return it == known_.end() || !it->second.executed ? nullptr : &*it->second.executed;
-}
-
-std::vector<Hash> Pbft::undecided_ancestors(const Hash& parent) const {
-  std::vector<Hash> out;
-  for (Hash at = parent; at != decided_.proposal;) {
-    const Proposal* proposal = find(at);
-    if (!proposal || proposal->head.number <= decided_.number) break;
-    out.push_back(at);
-    at = proposal->head.parent;
-  }
-  return out;
 }
 
 // Within a view > 0 the sender of its NewView leads a window from the first fresh number on (leader_rule.hpp).
@@ -102,19 +78,8 @@ bool Pbft::ends_epoch_below(BlockNumber number) const {
   return false;
 }
 
-TimeMs Pbft::parent_time(const ProposalHead& head) const {
-  if (head.parent == decided_.proposal) return decided_.time_ms;
-  const Proposal* parent = find(head.parent);
-  return parent ? parent->head.time_ms : 0;
-}
-
-// In a view > 0: nothing up to d, exactly the re-proposals up to the last of them, above them fresh ones.
 bool Pbft::plan_allows(BlockNumber number, const Hash& proposal) const {
-  if (view_ == 0 || PLANTED(newview_ignored)) return true;
-  if (!plan_) return PLANTED(newview_not_needed);
-  if (number <= plan_->decided) return PLANTED(votes_below_base);
-  if (number >= plan_->first_fresh()) return true;
-  return plan_->reproposals[number - plan_->decided - 1].proposal == proposal;
+  return new_view_allows(view_, plan_, number, proposal);
 }
 
 // ------------------------------------------------------------------------------------------------------------- events
@@ -122,8 +87,11 @@ bool Pbft::plan_allows(BlockNumber number, const Hash& proposal) const {
 void Pbft::on_vote(const NodeId& from, const Message& message, const Bytes& signature, Effects& effects) {
   auto index = sealers_.index_of(from);
   if (PLANTED(strangers_count) && !index) index = from.bytes[0] % sealers_.size();
-  if (!index || halted_) return;
-  std::visit([&](const auto& one) { on(one, *index, signature, effects); }, message);
+  if (!index || is_halted()) return;
+  const auto handle = [&](const auto& one) {
+    if constexpr (requires { on(one, *index, signature, effects); }) on(one, *index, signature, effects);
+  };
+  std::visit(handle, message);
 }
 
 void Pbft::on(const PrePrepare& message, NodeIndex from, const Bytes&, Effects& effects) {
@@ -147,7 +115,7 @@ void Pbft::on(const PrePrepare& message, NodeIndex from, const Bytes&, Effects& 
 }
 
 void Pbft::accept_proposal(BlockNumber number, const Proposal& proposal, Effects& effects) {
-  const Hash hash = proposal_hash(group_.suite, group_.chain_id, group_.group_id, proposal.head);
+  const Hash hash = hash_of(proposal.head);
   slots_[number].proposal = hash;
   auto& known = known_.try_emplace(hash, Known{proposal}).first->second;
   if (!known.considered) effects.push_back(Consider{known.proposal});
@@ -192,10 +160,8 @@ void Pbft::on_executed(const ExecutionSummary& summary, Effects& effects) {
   note_execution(it->second.executing_since);
   Slot* slot = slot_of(number);
   if (slot && slot->claim && slot->claim->prepared.proposal == summary.proposal && slot->claim->header != Hash() &&
-      slot->claim->header != summary.header)
-    return halt(fmt::format("block {} was executed again with another result: header {} voted before, {} now", number,
-                            to_hex0x(slot->claim->header), to_hex0x(summary.header)),
-                effects);
+      !check_header(number, slot->claim->header, summary.header, effects))
+    return;
   if (PLANTED(epoch_at_execution) && slot && summary.next_config && number == decided_.number + 1)
     slot->certificate = Certificate{epoch(), view_, number, summary.proposal, summary.header, {}};
   check_results_agree(number, effects);
@@ -203,7 +169,7 @@ void Pbft::on_executed(const ExecutionSummary& summary, Effects& effects) {
 }
 
 void Pbft::on_proposal(const Proposal& proposal, Effects& effects) {
-  const Hash hash = proposal_hash(group_.suite, group_.chain_id, group_.group_id, proposal.head);
+  const Hash hash = hash_of(proposal.head);
   const BlockNumber number = proposal.head.number;
   if (proposal.head.epoch != epoch() || !slot_of(number) || known_.contains(hash)) return;
   Slot& slot = slots_[number];
@@ -227,7 +193,7 @@ void Pbft::on_proposal(const Proposal& proposal, Effects& effects) {
 // ------------------------------------------------------------------------------------------- what the state now allows
 
 void Pbft::advance(Effects& effects) {
-  if (halted_) return;
+  if (is_halted()) return;
   do {
     execute_ready(effects);
     for (BlockNumber number = decided_.number + 1; number <= decided_.number + limits_.window_max; ++number) {
@@ -246,50 +212,39 @@ void Pbft::execute_ready(Effects& effects) {
   for (BlockNumber number = decided_.number + 1;; ++number) {
     const Slot* slot = slot_at(number);
     if (!slot || (!slot->certificate && !slot->proposal)) return;
-    auto it = known_.find(slot->certificate ? slot->certificate->proposal : *slot->proposal);
-    if (it == known_.end() || !it->second.considered || it->second.proposal.head.parent != parent) return;
-    if (!it->second.executed) {
-      if (!it->second.executing) {
-        it->second.executing = true;
-        it->second.executing_since = now_;
-        effects.push_back(Execute{it->second.proposal});
-      }
-      return;
-    }
-    if (it->second.executed->next_config && !PLANTED(epoch_end_ignored)) return;
-    parent = it->first;
+    const Hash& proposal = slot->certificate ? slot->certificate->proposal : *slot->proposal;
+    if (!run(proposal, parent, effects)) return;
+    parent = proposal;
   }
 }
 
-bool Pbft::parent_allows_prepare(const ProposalHead& head) const {
-  if (head.number == decided_.number + 1) return head.parent == decided_.proposal;
-  if (PLANTED(prepare_without_parent)) return true;
-  const Slot* below = slot_at(head.number - 1);
-  return below && below->proposal == head.parent && (below->my_prepare == head.parent || below->prepared);
+VoteFacts Pbft::facts_of(const Slot& slot, const Hash& proposal, const ProposalHead& head) const {
+  VoteFacts facts{.condition = condition(),
+                  .in_view = in_view_,
+                  .is_above_epoch_end = ends_epoch_below(head.number),
+                  .is_other_certified = slot.certificate && slot.certificate->proposal != proposal};
+  if (head.number == decided_.number + 1) facts.parent.is_decided = head.parent == decided_.proposal;
+  if (const Slot* below = slot_at(head.number - 1)) {
+    facts.parent.is_prepared = below->proposal == head.parent && below->prepared;
+    facts.parent.has_own_prepare = below->my_prepare == head.parent;
+    facts.parent.has_own_commit =
+        below->my_commit && below->my_commit->proposal == head.parent && below->my_commit->view == view_;
+    facts.parent.is_claimed = below->claim && below->claim->prepared.proposal == head.parent;
+  }
+  return facts;
 }
 
-// Prepare: bodies at hand and stateless checks passed; the parent prepared here, voted for, or decided; the NewView of a
-// view > 0 at hand and allowing it; nothing below it ended the epoch. Never two, also after a restart.
+// Never two, also after a restart. A proposal whose time has not come waits: a tick comes back here.
 void Pbft::prepare_if(BlockNumber number, Effects& effects) {
   Slot& slot = slots_[number];
-  if (!votes() || !in_view_ || !slot.proposal || slot.my_prepare || number <= muted_up_to()) return;
+  if (!slot.proposal || slot.my_prepare || number <= muted_up_to()) return;
   const auto& known = known_.at(*slot.proposal);
   const auto& head = known.proposal.head;
-  if (!known.considered || !plan_allows(number, *slot.proposal) || !parent_allows_prepare(head)) return;
-  if (ends_epoch_below(number) || (slot.certificate && slot.certificate->proposal != *slot.proposal)) return;
-  if (head.time_ms <= parent_time(head) || !time_is_come(head)) return;
+  if (!known.considered || !plan_allows(number, *slot.proposal)) return;
+  if (!may_prepare(facts_of(slot, *slot.proposal, head))) return;
+  if (!time_allows(head, parent_time(head), view_, now_ + limits_.proposal_ahead_ms_max)) return;
   slot.my_prepare = slot.proposal;
   send_covered(Prepare{epoch(), view_, number, *slot.proposal}, number, effects);
-}
-
-// A proposal ahead of our clock waits: a tick comes back here. Not one that is proposed again, nor one that is as early as
-// its parent lets it be: clocks that were wrong for a while would stop the group until the time that they showed.
-bool Pbft::time_is_come(const ProposalHead& head) const {
-  if (head.first_view < view_ || head.time_ms <= now_ + limits_.proposal_ahead_ms_max) return true;
-  const bool earliest = head.time_ms == parent_time(head) + 1 && !PLANTED(late_time_refused);
-  if (earliest) PROBE(time_of_parent_ahead);
-  else PROBE(time_ahead);
-  return earliest;
 }
 
 void Pbft::note_prepared(BlockNumber number, Effects& effects) {
@@ -310,25 +265,13 @@ void Pbft::note_prepared(BlockNumber number, Effects& effects) {
   fetch(*missed, slot.prepares.voters(view_, *missed), effects);
 }
 
-bool Pbft::parent_allows_commit(const ProposalHead& head) const {
-  if (head.number == decided_.number + 1) return head.parent == decided_.proposal;
-  if (PLANTED(no_ancestor_rule)) return true;
-  const Slot* below = slot_at(head.number - 1);
-  if (PLANTED(ancestor_prepare_only)) return below && below->my_prepare == head.parent;
-  if (PLANTED(ancestor_other_view) && below && below->claim && below->claim->prepared.proposal == head.parent) return true;
-  return below && below->my_commit && below->my_commit->proposal == head.parent && below->my_commit->view == view_;
-}
-
-// Commit: prepared in this view, executed here with all ancestors, none of which ended the epoch, and Commit(n − 1) of
-// the same view sent or n − 1 decided. The prepared record with proposal, bodies and header is durable before it leaves.
+// The prepared record with proposal, bodies and header is durable before the Commit leaves.
 void Pbft::commit_if(BlockNumber number, Effects& effects) {
   Slot& slot = slots_[number];
-  if (!votes() || !slot.prepared || slot.my_commit) return;
-  if (!PLANTED(commit_after_view_change) && (!in_view_ || slot.prepared->view != view_)) return;
+  if (!slot.prepared || slot.my_commit) return;
   const auto known = known_.find(slot.prepared->proposal);
   if (known == known_.end() || !known->second.executed) return;
-  if (slot.certificate && slot.certificate->proposal != slot.prepared->proposal) return;
-  if (!parent_allows_commit(known->second.proposal.head) || ends_epoch_below(number)) return;
+  if (!may_commit(facts_of(slot, known->first, known->second.proposal.head), slot.prepared->view, view_)) return;
   const Commit vote{epoch(), slot.prepared->view, number, slot.prepared->proposal, known->second.executed->header};
   const bool recorded = slot.claim && slot.claim->prepared.view == vote.view && slot.claim->prepared.proposal == vote.proposal;
   if (recorded) PROBE(commit_repeated);
@@ -355,19 +298,13 @@ void Pbft::note_certificate(BlockNumber number, Effects& effects) {
 bool Pbft::decide_next(Effects& effects) {
   const BlockNumber number = decided_.number + 1;
   auto at = slots_.find(number);
-  if (halted_ || at == slots_.end() || !at->second.certificate) return false;
+  if (is_halted() || at == slots_.end() || !at->second.certificate) return false;
   if (PLANTED(abort_forgets_decision) && !in_view_) return false;
   const Certificate certificate = *at->second.certificate;
   auto it = known_.find(certificate.proposal);
   if (it == known_.end() || !it->second.executed) return false;
   const Known known = it->second;
-  if (known.executed->header != certificate.header) {
-    halt(fmt::format("block {} gave header {} here, but a quorum of epoch {} view {} signed {}", number,
-                     to_hex0x(known.executed->header), certificate.epoch, certificate.view,
-                     to_hex0x(certificate.header)),
-         effects);
-    return false;
-  }
+  if (!check_header(certificate, known.executed->header, effects)) return false;
   if (!in_view_) PROBE(decided_out_of_view);
   if (certificate.view < view_) PROBE(result_of_an_old_view);
   decided_ = {number, certificate.proposal, certificate.header, known.proposal.head.time_ms, certificate};
@@ -378,7 +315,7 @@ bool Pbft::decide_next(Effects& effects) {
   note_pace();
   progress_at_ = now_;
   failed_views_ = 0;
-  stopped_ = false;
+  fault_.reset();
   effects.push_back(Decide{known.proposal, certificate, *known.executed});
   known_.erase(certificate.proposal);                          // its overlay lives until the host has appended it
   if (known.executed->next_config) switch_epoch(*known.executed->next_config, effects);
@@ -391,12 +328,12 @@ bool Pbft::decide_next(Effects& effects) {
 // header can reach a quorum any more: halt.
 void Pbft::check_results_agree(BlockNumber number, Effects& effects) {
   Slot* slot = slot_of(number);
-  if (!slot || !slot->prepared || stopped_ || halted_) return;
+  if (!slot || !slot->prepared || fault_) return;
   const auto* mine = executed(slot->prepared->proposal);
   if (!mine) return;
   if (slot->commits.weight_against(sealers_, slot->prepared->proposal, mine->header) <= sealers_.faulty_max()) return;
   const auto other = slot->commits.other_header(slot->prepared->proposal, mine->header);
-  stopped_ = true;
+  fault_ = Condition::dissenting;
   std::string difference = fmt::format("block {} gave header {} here and {} at others", number, to_hex0x(mine->header),
                                        to_hex0x(*other));
   if (!slot->commits.some_header_can_win(sealers_, slot->prepared->proposal))
@@ -425,27 +362,12 @@ std::optional<BlockNumber> Pbft::may_propose() const {
   return below->prepared || (same_leader && parent_voted) ? std::optional(number) : std::nullopt;
 }
 
-void Pbft::propose(Bytes payload, Effects& effects, TimeMs after_parent_ms) {
-  const auto number = may_propose();
-  CHECK(number);
-  Proposal proposal;
-  proposal.head = {epoch(), *number, *tip(), now_, *self_index_, view_, payload_hash_of(group_.suite, payload)};
-  proposal.head.time_ms = std::max(now_ - overshoot_ms_, parent_time(proposal.head) + after_parent_ms);
-  proposal.payload = std::move(payload);
-  const Hash hash = proposal_hash(group_.suite, group_.chain_id, group_.group_id, proposal.head);
-  Slot& slot = slots_[*number];
+void Pbft::on_proposed(const Hash& hash, const Proposal& proposal, Effects& effects) {
+  Slot& slot = slots_[proposal.head.number];
   slot.proposal = hash;
   slot.my_pre_prepare = PrePrepare{view_, proposal};
-  known_[hash] = Known{std::move(proposal), true};
-  send_covered(*slot.my_pre_prepare, *number, effects);
+  send_covered(*slot.my_pre_prepare, proposal.head.number, effects);
   advance(effects);
 }
 
-void Pbft::persist(Record record, Effects& effects) { effects.push_back(Persist{next_position_++, std::move(record)}); }
-
-void Pbft::halt(std::string reason, Effects& effects) {
-  halted_ = true;
-  effects.push_back(Halt{std::move(reason)});
-}
-
-}  // namespace hanse::pbft
+}  // namespace hanse::ordering::pbft

@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // PBFT in three message delays, in which the commit vote carries the executed result. The statements that hold are in
-// docs/CONSENSUS.md; each rule stands in the function that is named after the vote it allows.
+// docs/CONSENSUS.md, and the rules of voting in rules.hpp.
 //
-// One Pbft orders proposals of one group. It is a core: events come in as calls, effects go out in a list, and a Send
-// that stands after a Persist leaves only when that is durable. Own votes count only when they come back through
-// on_vote, that is, after they were durable and left. A restart builds a new Pbft from the records; nothing else is
-// remembered. Numbers decided + 1 … decided + window_max are undecided and have a Slot; everything else is refused or
-// answered with what is decided, so all containers are bounded by the window and the sealers.
+// Numbers decided + 1 … decided + window_max are undecided and have a Slot. Everything else is refused, or answered
+// with what is decided.
 #pragma once
 
 #include <deque>
@@ -15,102 +12,45 @@
 #include <optional>
 #include <vector>
 
-#include "scheduling/ordering/pbft/effects.hpp"
 #include "scheduling/ordering/pbft/leader_rule.hpp"
 #include "scheduling/ordering/pbft/lost_votes.hpp"
 #include "scheduling/ordering/pbft/new_view.hpp"
-#include "scheduling/ordering/pbft/sealer_set.hpp"
+#include "scheduling/ordering/pbft/rules.hpp"
 #include "scheduling/ordering/pbft/votes.hpp"
+#include "scheduling/ordering/replica.hpp"
 
-namespace hanse::pbft {
+namespace hanse::ordering::pbft {
 
-struct Limits {
-  TimeMs view_timeout_ms = 600;          // without progress, while there is work; down to half of it where blocks are quick
-  TimeMs view_timeout_ms_max = 60'000;   // cap of the exponential back-off
-  TimeMs leave_out_timeout_ms = 5'000;   // a known includable transaction may be left out that long
-  TimeMs resend_ms = 200;
-  TimeMs proposal_ahead_ms_max = 5'000;  // a proposal further ahead of our clock waits
-  std::uint32_t window_max = 8;          // undecided numbers
-};
-
-struct Head {                            // the last decided block
-  BlockNumber number = 0;
-  Hash proposal;                         // genesis: its header hash
-  Hash header;
-  TimeMs time_ms = 0;
-  std::optional<Certificate> certificate;
-};
-
-struct HeadStep { BlockNumber number = 0; Epoch epoch = 0; View first_view = 0; };   // a decided block, for the leader rule
-
-struct Start {                           // what a Pbft is built from
-  GroupConfig config;                    // of the epoch of head.number + 1
-  NodeId self;
-  Head head;
-  std::vector<HeadStep> steps;           // of the last kLeaderHistory blocks, rising
-  std::vector<Record> records;           // of the log: none that a block up to head.number erased
-  std::uint64_t next_position = 1;
-  TimeMs begun_ms = 0;  // when the ledger was; 0: unknown
-};
-
-class Pbft {
+class Pbft final : public Replica {
  public:
-  Pbft(Start start, Limits limits);
+  Pbft(const Start& start, Limits limits);
 
-  void start(Effects& effects);
-  void stop(Effects& effects);            // last, in good order: says how far votes have left, so that a restart may go on above
-  void on_vote(const NodeId& from, const Message& message, const Bytes& signature, Effects& effects);
-  void on_verified(std::uint64_t token, bool good, Effects& effects);
-  void on_standing(const NodeId& from, std::uint64_t question, Epoch of, BlockNumber decided, View view);   // answers:
-  std::optional<std::uint64_t> question() const;   // asked while this replica does not know what it voted for
-  void on_peer_view(const NodeId& from, Epoch of, View view, Effects& effects);   // what a peer's status says
-  void on_considered(const Hash& proposal, Effects& effects);      // bodies at hand, stateless checks passed
-  void on_executed(const ExecutionSummary& summary, Effects& effects);
-  void on_proposal(const Proposal& proposal, Effects& effects);    // the answer to a FetchProposal
-  // `waiting_since`: when the oldest transaction that could be included arrived; `backlog`: blocks' worth that wait.
-  // `behind`: peers in good standing claim to have decided more.
-  void on_tick(TimeMs now, std::optional<TimeMs> waiting_since, std::uint64_t backlog, bool behind, Effects& effects);
-
-  // Timers keep the time of the ticks. Proposals get one that is so much earlier, or the others would let them wait.
-  void set_overshoot(TimeMs overshoot_ms) { overshoot_ms_ = overshoot_ms; }
-  void note_clock(TimeMs ahead_ms) { clock_ahead_ms_ = ahead_ms; }  // of this replica's, before those of its peers
-  void stand_still(TimeMs now);           // instead of on_tick, while this replica is told no votes: nobody is to blame for that
-
-  // Sync. takes_certified: the next call of on_certified may be this one.
-  bool takes_certified(const Certificate& certificate) const;
-  void on_certified(const Proposal& proposal, const Certificate& certificate, Effects& effects);
-
-  // Sealing: the number that this node leads and may propose now, if there is one; then propose(). `after_parent_ms`:
-  // so much is the least between the times of the two blocks.
-  std::optional<BlockNumber> may_propose() const;
-  void propose(Bytes payload, Effects& effects, TimeMs after_parent_ms = 1);
-
-  const Head& decided() const { return decided_; }
-  BlockNumber prepared() const;  // all above the decided ones are, in this view, up to there
-  const GroupConfig& config() const { return config_; }
-  Epoch epoch() const { return config_.epoch; }
-  View view() const { return view_; }
-  bool in_view() const { return in_view_; }
-  std::optional<NodeIndex> self() const { return self_index_; }
-  NodeIndex leader(BlockNumber number) const;
-  bool halted() const { return halted_; }
-  std::size_t kept() const;               // messages, certificates and proposals in memory: bounded
-  bool undecided_in_flight() const { return next_free() > decided_.number + 1; }
-
-  // Undecided proposals: by hash, and the undecided ancestors of a proposal, nearest first.
-  const Proposal* find(const Hash& proposal) const;
-  const ExecutionSummary* executed(const Hash& proposal) const;
-  std::vector<Hash> undecided_ancestors(const Hash& parent) const;
-  std::optional<Hash> tip() const;                                 // the proposal that the next one would extend
+  void start(Effects& effects) override;
+  void on_vote(const NodeId& from, const Message& message, const Bytes& signature, Effects& effects) override;
+  void on_verified(std::uint64_t token, bool good, Effects& effects) override;
+  void on_considered(const Hash& proposal, Effects& effects) override;
+  void on_executed(const ExecutionSummary& summary, Effects& effects) override;
+  std::optional<std::uint64_t> question() const override;
+  void on_standing(const NodeId& from, std::uint64_t question, Epoch of, BlockNumber decided, View view) override;
+  void on_tick(TimeMs now, std::optional<TimeMs> waiting_since, std::uint64_t backlog, bool behind,
+               Effects& effects) override;
+  void stand_still(TimeMs now) override;
+  bool takes_certified(const Certificate& certificate) const override;
+  void on_certified(const Proposal& proposal, const Certificate& certificate, Effects& effects) override;
+  std::optional<BlockNumber> may_propose() const override;
+  std::size_t kept() const override;
+  std::optional<Hash> tip() const override;
+  void stop(Effects& effects) override;  // says how far votes have left, so that a restart may go on above
+  void on_peer_view(const NodeId& from, Epoch of, View view, Effects& effects) override;
+  void on_proposal(const Proposal& proposal, Effects& effects) override;
+  View view() const override { return view_; }
+  bool in_view() const override { return in_view_; }
+  NodeIndex leader(BlockNumber number) const override;
+  bool has_fixed_leader() const override { return false; }
+  BlockNumber prepared() const override;
+  bool undecided_in_flight() const override { return next_free() > decided_.number + 1; }
 
  private:
-  struct Known {                          // a proposal whose hash was computed here
-    Proposal proposal;
-    bool considered = false;
-    bool executing = false;
-    TimeMs executing_since = 0;
-    std::optional<ExecutionSummary> executed;
-  };
   struct OwnClaim {                       // the prepared record of the highest view
     PreparedCertificate prepared;
     ProposalHead head;
@@ -146,6 +86,7 @@ class Pbft {
   void on(const PrePrepare& message, NodeIndex from, const Bytes& signature, Effects& effects);
   void on(const Prepare& vote, NodeIndex from, const Bytes& signature, Effects& effects);
   void on(const Commit& vote, NodeIndex from, const Bytes& signature, Effects& effects);
+  void on_proposed(const Hash& hash, const Proposal& proposal, Effects& effects) override;
   void accept_proposal(BlockNumber number, const Proposal& proposal, Effects& effects);
   void advance(Effects& effects);
   void execute_ready(Effects& effects);
@@ -155,12 +96,9 @@ class Pbft {
   void note_certificate(BlockNumber number, Effects& effects);
   bool decide_next(Effects& effects);
   void check_results_agree(BlockNumber number, Effects& effects);
-  bool parent_allows_prepare(const ProposalHead& head) const;
-  bool parent_allows_commit(const ProposalHead& head) const;
+  VoteFacts facts_of(const Slot& slot, const Hash& proposal, const ProposalHead& head) const;
   bool plan_allows(BlockNumber number, const Hash& proposal) const;
   bool ends_epoch_below(BlockNumber number) const;
-  bool time_is_come(const ProposalHead& head) const;
-  TimeMs parent_time(const ProposalHead& head) const;
 
   // pbft_view.cpp: leaving and entering views
   void on(const ViewChange& message, NodeIndex from, const Bytes& signature, Effects& effects);
@@ -194,7 +132,7 @@ class Pbft {
   TimeMs backed_off(TimeMs timeout) const;
   void note_pace();
 
-  void restore(const std::vector<Record>& records, TimeMs begun_ms);
+  void restore(const std::vector<Record>& records);
   void note_earlier_life(const ProposalHead& head, const Certificate& certificate, Effects& effects);
   bool may_have_proposed(const ProposalHead& head) const;
   void vote_again_if(Effects& effects);
@@ -208,27 +146,14 @@ class Pbft {
   BlockNumber muted_up_to() const;
   void raise_bound(BlockNumber number, Effects& effects);
   void send_covered(Message vote, BlockNumber number, Effects& effects);
-  void persist(Record record, Effects& effects);
-  void halt(std::string reason, Effects& effects);
   Slot* slot_of(BlockNumber number);
   const Slot* slot_at(BlockNumber number) const;
   BlockNumber next_free() const;          // the lowest number without a proposal in this view
-  bool votes() const { return self_index_ && !halted_ && !stopped_ && !lost_; }
 
-  GroupConfig config_;
-  GroupName group_;
-  Limits limits_;
-  NodeId self_;
-  SealerSet sealers_;
   LeaderRule leaders_;
-  std::optional<NodeIndex> self_index_;
-  std::uint64_t next_position_;
-  std::uint64_t next_token_ = 1;
-
   VoteBound muted_;                       // as a restart found it: votes up to there may have left, so none does again
   VoteBound recorded_;                    // in this life
 
-  Head decided_;
   BlockNumber epoch_base_ = 0;            // the last block of the epoch before
   std::deque<std::pair<BlockNumber, TimeMs>> decided_at_;   // of the last window_max numbers
   View view_ = 0;
@@ -236,18 +161,14 @@ class Pbft {
   std::optional<NewView> new_view_;       // entered by, for views > 0
   std::optional<ViewPlan> plan_;
   std::map<BlockNumber, Slot> slots_;
-  std::map<Hash, Known> known_;
   std::map<NodeIndex, StoredViewChange> view_changes_;      // the highest of each sealer
   std::map<std::uint64_t, PendingVerify> verifying_;
   std::map<NodeIndex, TimeMs> answered_at_, passed_at_;  // decisions told, NewViews passed on
 
-  bool halted_ = false, stopped_ = false;
   std::optional<LostVotes> lost_;         // set: this replica is silent
   std::vector<PreparedRecord> others_claims_;  // while it is, and recovers by them
   std::optional<EarlierLife> earlier_life_;
-  TimeMs begun_ms_ = 0;  // its ledger, in which it has not voted; 0: unknown, or it has
-  TimeMs clock_ahead_ms_ = 0, overshoot_ms_ = 0;
-  TimeMs now_ = 0, progress_at_ = 0, view_entered_at_ = 0, sent_at_ = 0;
+  TimeMs progress_at_ = 0, view_entered_at_ = 0, sent_at_ = 0;
   TimeMs others_done_at_ = 0;    // by then a slower replica, too, has executed the long blocks that this one has
   TimeMs leader_behind_at_ = 0;  // the next leader last voted for a number that is decided here
   TimeMs long_block_at_ = 0;     // decided: it took longer than the view timer
@@ -258,4 +179,4 @@ class Pbft {
   int failed_views_ = 0;                  // since the last decision
 };
 
-}  // namespace hanse::pbft
+}  // namespace hanse::ordering::pbft

@@ -7,7 +7,7 @@
 #include "base/probe.hpp"
 #include "scheduling/ordering/pbft/pbft.hpp"
 
-namespace hanse::pbft {
+namespace hanse::ordering::pbft {
 
 // A block of this epoch directly above what is decided or certified.
 bool Pbft::takes_certified(const Certificate& certificate) const {
@@ -19,13 +19,7 @@ bool Pbft::takes_certified(const Certificate& certificate) const {
 }
 
 void Pbft::on_certified(const Proposal& proposal, const Certificate& certificate, Effects& effects) {
-  const auto& head = proposal.head;
-  const bool sound = takes_certified(certificate) && head.epoch == certificate.epoch &&
-                     head.number == certificate.number &&
-                     proposal_hash(group_.suite, group_.chain_id, group_.group_id, head) == certificate.proposal &&
-                     payload_hash_of(group_.suite, proposal.payload) == head.payload_hash &&
-                     (PLANTED(sync_unchecked) || sealers_.weight_of(certificate.signatures) >= sealers_.quorum());
-  if (!sound) {
+  if (!is_sound(proposal, certificate)) {
     effects.push_back(RefuseCertified{certificate.number});
     return;
   }
@@ -62,4 +56,4 @@ void Pbft::on_verified(std::uint64_t token, bool good, Effects& effects) {
   }
 }
 
-}  // namespace hanse::pbft
+}  // namespace hanse::ordering::pbft

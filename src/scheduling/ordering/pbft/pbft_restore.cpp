@@ -11,10 +11,9 @@
 #include "base/probe.hpp"
 #include "scheduling/ordering/pbft/pbft.hpp"
 
-namespace hanse::pbft {
+namespace hanse::ordering::pbft {
 
-void Pbft::restore(const std::vector<Record>& records, TimeMs begun_ms) {
-  begun_ms_ = records.empty() ? begun_ms : 0;
+void Pbft::restore(const std::vector<Record>& records) {
   for (const auto& record : records) {
     if (const auto* lost = std::get_if<VotesLostRecord>(&record)) lost_.emplace(lost->question, lost->recovery);
     if (const auto* view = std::get_if<ViewRecord>(&record)) lost_.reset(), earlier_life_ = view->earlier_life;
@@ -30,7 +29,7 @@ void Pbft::restore(const std::vector<Record>& records, TimeMs begun_ms) {
     if (const auto* asked = std::get_if<ViewRecord>(&record); asked && asked->stated_from && PLANTED(promise_forgotten))
       view = *asked->stated_from;
     if (of == epoch()) view_ = std::max(view_, view);
-    if (of > epoch()) halted_ = true;  // start() says so: the block that ended our epoch is missing from the ledger
+    if (of > epoch()) fault_ = Condition::halted;  // start() says why
   }
   for (const auto& record : records) {
     const auto* entered = std::get_if<ViewRecord>(&record);
@@ -60,11 +59,7 @@ void Pbft::restore_prepared(const PreparedRecord& record) {
 
 // Votes that may have been lost with the crash are sent again; what is known is considered and executed again.
 void Pbft::start(Effects& effects) {
-  if (halted_) {
-    effects.push_back(Halt{"the consensus log holds votes of a later epoch than the ledger: the ledger was replaced by an "
-                           "older copy; this key must not vote again, let a configuration change admit a new one"});
-    return;
-  }
+  if (is_halted()) return halt_for_older_ledger(effects);
   for (const auto& [number, slot] : slots_) {
     if (!slot.proposal) continue;
     const auto& known = known_.at(*slot.proposal);
@@ -96,22 +91,13 @@ bool Pbft::may_have_proposed(const ProposalHead& head) const {
 // others are no quorum without this replica, its silence would end the group: whoever restores a backup there takes
 // that upon himself.
 void Pbft::note_earlier_life(const ProposalHead& head, const Certificate& certificate, Effects& effects) {
-  if (lost_ || !self_index_ || halted_ || sealers_.total() - sealers_.weight(*self_index_) < sealers_.quorum()) return;
+  if (lost_ || is_halted() || !is_dispensable()) return;
   const Slot* slot = slot_at(head.number);
   const bool committed = std::ranges::find(certificate.signatures, *self_index_, &IndexedSignature::node) !=
                              certificate.signatures.end() &&
                          !(slot && slot->claim);
   const bool proposed = head.proposer == *self_index_ && !may_have_proposed(head);
-  // Blocks have the time of others. Whoever takes a new group's first block for an old one is silent with no need.
-  const bool is_older = begun_ms_ != 0 && head.time_ms < begun_ms_ - clock_ahead_ms_;
-  if (!committed && !proposed && !is_older) return;
-  lost_.emplace(static_cast<std::uint64_t>(std::max<TimeMs>(now_, 1)));  // nobody was asked that before
-  begun_ms_ = 0;
-  persist(VotesLostRecord{lost_->question()}, effects);
-  effects.push_back(
-      Note{fmt::format("is silent: this node may have voted for block {}, and its store does not know it; the disk was "
-                       "lost, or an older copy was put back",
-                       head.number)});
+  if (committed || proposed || is_older_than_ledger(head)) lost_.emplace(record_votes_lost(head.number, effects));
 }
 
 std::optional<std::uint64_t> Pbft::question() const {
@@ -126,7 +112,7 @@ void Pbft::on_standing(const NodeId& from, std::uint64_t question, Epoch of, Blo
 // From here on this replica is one that asked for that view before it restarted: nothing is voted in a lower one. Where
 // the others have entered that view or a higher one meanwhile, it is in it like them.
 void Pbft::vote_again_if(Effects& effects) {
-  if (!lost_ || !self_index_ || halted_) return;
+  if (!lost_ || !self_index_ || is_halted()) return;
   if (lost_->recovery()) return recover_if(effects);
   const bool proved = decided_.certificate && decided_.certificate->epoch == epoch();
   const View reached = std::max(view_, proved ? decided_.certificate->view : 0);
@@ -186,4 +172,4 @@ void Pbft::recover_if(Effects& effects) {
   else leave_view(from, effects);
 }
 
-}  // namespace hanse::pbft
+}  // namespace hanse::ordering::pbft

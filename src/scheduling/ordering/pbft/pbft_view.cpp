@@ -10,7 +10,7 @@
 #include "base/probe.hpp"
 #include "scheduling/ordering/pbft/pbft.hpp"
 
-namespace hanse::pbft {
+namespace hanse::ordering::pbft {
 
 // --------------------------------------------------------------------------------------------------- leaving a view
 
@@ -284,13 +284,8 @@ void Pbft::take_early(Effects& effects) {
 
 // "When n is decided, everything of e above n is void, the epoch goes up by one, the view returns to 0."
 void Pbft::switch_epoch(const GroupConfig& next, Effects& effects) {
-  CHECK(next.epoch == config_.epoch + 1);
-  effects.push_back(Note{fmt::format("epoch {} begins above block {}: {} sealers", next.epoch, decided_.number,
-                                     next.sealers.size())});
-  config_ = next;
-  if (!PLANTED(old_weights)) sealers_ = SealerSet(config_.sealers);
+  begin_epoch(next, effects);
   leaders_ = LeaderRule(config_.sealers.size(), config_.leader_period, limits_.window_max);
-  self_index_ = sealers_.index_of(self_);
   epoch_base_ = decided_.number;
   view_ = 0;
   in_view_ = true;
@@ -323,9 +318,7 @@ void Pbft::forget_unreferenced(Effects& effects) {
       ++it;
       continue;
     }
-    effects.push_back(Forget{it->first});
-    if (it->second.executing || it->second.executed) effects.push_back(Discard{it->first});
-    it = known_.erase(it);
+    it = forget(it, effects);
   }
 }
 
@@ -401,7 +394,7 @@ void Pbft::on_tick(TimeMs now, std::optional<TimeMs> waiting_since, std::uint64_
     for (auto& [hash, known] : known_) known.executing_since = now;
   }
   now_ = std::max(now_, now);                                   // a clock that jumps back is not followed
-  if (halted_) return;
+  if (is_halted()) return;
   const bool work = waiting_since || std::ranges::any_of(slots_, [](const auto& one) {
                       return one.second.proposal || one.second.certificate;
                     });
@@ -478,4 +471,4 @@ void Pbft::answer_stale(NodeIndex from, Epoch of, BlockNumber number, View view,
   }
 }
 
-}  // namespace hanse::pbft
+}  // namespace hanse::ordering::pbft

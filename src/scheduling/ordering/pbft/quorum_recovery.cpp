@@ -10,7 +10,7 @@
 #include "base/text_encoding.hpp"
 #include "protocol/bound_hash.hpp"
 
-namespace hanse::pbft {
+namespace hanse::ordering::pbft {
 namespace {
 
 std::string digits(const NodeId& node) { return to_hex(node).substr(0, 16); }
@@ -66,7 +66,7 @@ Result<void> check_may_state(const Start& start, std::span<const LostLog> lost) 
                   "the consensus log holds votes of a later epoch than the ledger: this node has to be "
                   "named among those that lost theirs");
   }
-  const SealerSet sealers(start.config.sealers);
+  const SealerSet sealers(start.config);
   if (!sealers.index_of(start.self)) return fail(Code::not_found, "this node is no sealer: nobody needs its statement");
   if (silent || is_lost(lost, start.self))
     return fail(Code::bad_config, "this node {}: it makes no statement, and takes those of the others",
@@ -82,7 +82,7 @@ Hash statement_digest(const Statement& statement) {
 }
 
 Loss loss_of(const GroupConfig& config, std::span<const LostLog> lost) {
-  const SealerSet sealers(config.sealers);
+  const SealerSet sealers(config);
   WeightSum weight = 0;
   for (const LostLog& one : lost)
     if (const auto index = sealers.index_of(one.node)) weight += sealers.weight(*index);
@@ -223,7 +223,7 @@ BlockNumber decided_by(std::span<const Statement> statements, const SealerSet& s
 }  // namespace
 
 std::vector<SignatureCheck> signatures_of(const Statement& statement) {
-  const SealerSet sealers(statement.config.sealers);
+  const SealerSet sealers(statement.config);
   const GroupName group = group_of(statement.config);
   std::vector<SignatureCheck> checks;
   const auto add = [&](std::vector<SignatureCheck> more) { std::ranges::move(more, std::back_inserter(checks)); };
@@ -239,7 +239,7 @@ Result<Recovery> recovery_of(std::span<const Statement> statements, const LostLo
   const Statement& furthest = *std::ranges::max_element(statements, {}, &Statement::view);
   if (std::ranges::all_of(furthest.config.sealers, [](const Sealer& one) { return one.weight == 0; }))
     return fail(Code::bad_config, "{} knows a group without sealers", name_of(furthest));
-  const SealerSet sealers(furthest.config.sealers);
+  const SealerSet sealers(furthest.config);
   for (const Statement& one : statements) {
     if (const auto agrees = check_agrees(one, furthest); !agrees) return pass(agrees);
     if (const auto good = check_alone(one, sealers); !good) return pass(good);
@@ -266,4 +266,4 @@ Result<Recovery> recovery_of(std::span<const Statement> statements, const LostLo
   return out;
 }
 
-}  // namespace hanse::pbft
+}  // namespace hanse::ordering::pbft

@@ -15,7 +15,7 @@
 #include "protocol/transaction.hpp"
 #include "scheduling/ordering/pbft/pbft.hpp"
 
-namespace hanse::pbft {
+namespace hanse::ordering::pbft {
 
 struct LostLog {  // whose: a sealer that makes no statement
   NodeId node;
@@ -75,4 +75,4 @@ struct Recovery {
 // not fit, and what to do.
 Result<Recovery> recovery_of(std::span<const Statement> statements, const LostLog& self);
 
-}  // namespace hanse::pbft
+}  // namespace hanse::ordering::pbft

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace hanse::pbft {
+namespace hanse::ordering::pbft {
 namespace {
 
 NodeId node(std::uint8_t index) {
@@ -139,4 +139,4 @@ TEST(QuorumRecovery, KnowsWhoseLossTheGroupBears) {
 }
 
 }  // namespace
-}  // namespace hanse::pbft
+}  // namespace hanse::ordering::pbft

@@ -8,7 +8,7 @@
 #include "scheduling/ordering/pbft/new_view.hpp"
 #include "scheduling/ordering/pbft/votes.hpp"
 
-namespace hanse::pbft {
+namespace hanse::ordering::pbft {
 namespace {
 
 SealerSet sealers_of(std::vector<Weight> weights) {
@@ -18,7 +18,7 @@ SealerSet sealers_of(std::vector<Weight> weights) {
     id.bytes[0] = static_cast<std::uint8_t>(i + 1);
     sealers.push_back({id, weights[i]});
   }
-  return SealerSet(sealers);
+  return SealerSet({.sealers = sealers});
 }
 
 Hash hash(std::uint8_t value) {
@@ -233,4 +233,4 @@ TEST(PlanOf, IsCutAtTheFirstGapAndNeedsItsProofs) {
 }
 
 }  // namespace
-}  // namespace hanse::pbft
+}  // namespace hanse::ordering::pbft

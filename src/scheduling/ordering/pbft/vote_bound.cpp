@@ -8,7 +8,7 @@
 #include "base/plant.hpp"
 #include "scheduling/ordering/pbft/pbft.hpp"
 
-namespace hanse::pbft {
+namespace hanse::ordering::pbft {
 
 bool Pbft::covers(const VoteBound& bound, BlockNumber number) const {
   return bound.epoch == epoch() && bound.view == view_ && number <= bound.number;
@@ -45,4 +45,4 @@ bool Pbft::cannot_lead(bool behind) const {
   return next <= muted_up_to() && leader(next) == self_index_ && !behind && now_ - view_entered_at_ >= limits_.resend_ms;
 }
 
-}  // namespace hanse::pbft
+}  // namespace hanse::ordering::pbft

@@ -24,9 +24,9 @@
 
 #include "base/result.hpp"
 
-namespace hanse::pbft {
+namespace hanse::ordering {
 
 // Runs the text; an error names the line that did not hold.
 Result<void> run_scenario(std::string_view text);
 
-}  // namespace hanse::pbft
+}  // namespace hanse::ordering

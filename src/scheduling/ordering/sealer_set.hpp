@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The sealers of one epoch and their weights. W total weight, f = (W − 1) / 3 rounded down, quorum Q = W − f (never
-// 2f + 1): any two quorums share more than f, and the honest alone make one. Sums are 128 bits wide, so no configured
-// weights overflow them.
+// The sealers of one epoch and their weights. Of the total weight W, f may fail (protocol/consensus_kind.hpp), and a
+// quorum is W − f, never 2f + 1. Any two quorums share a sealer, and under PBFT more than f.
 #pragma once
 
 #include <map>
@@ -13,13 +12,13 @@
 #include "base/plant.hpp"
 #include "protocol/group_config.hpp"
 
-namespace hanse::pbft {
+namespace hanse::ordering {
 
-using WeightSum = unsigned __int128;
+using WeightSum = std::uint64_t;  // check_config bounds the sealers and their weights
 
 class SealerSet {
  public:
-  explicit SealerSet(const std::vector<Sealer>& sealers) : sealers_(sealers) {
+  explicit SealerSet(const GroupConfig& config) : sealers_(config.sealers), kind_(consensus_of(config)) {
     for (NodeIndex i = 0; i < sealers_.size(); ++i) {
       total_ += sealers_[i].weight;
       index_.emplace(sealers_[i].node, i);
@@ -30,7 +29,9 @@ class SealerSet {
   std::size_t size() const { return sealers_.size(); }
   const NodeId& node(NodeIndex index) const { return sealers_[index].node; }
   WeightSum weight(NodeIndex index) const { return sealers_[index].weight; }
-  WeightSum faulty_max() const { return (total_ - 1) / 3; }
+  WeightSum faulty_max() const {
+    return PLANTED(raft_half_is_majority) ? total_ / 2 : faulty_weight_max(kind_, total_);
+  }
   WeightSum quorum() const { return PLANTED(small_quorum) ? 2 * faulty_max() + 1 : total_ - faulty_max(); }
   WeightSum total() const { return total_; }
 
@@ -55,8 +56,9 @@ class SealerSet {
 
  private:
   std::vector<Sealer> sealers_;
+  ConsensusKind kind_;
   std::map<NodeId, NodeIndex> index_;
   WeightSum total_ = 0;
 };
 
-}  // namespace hanse::pbft
+}  // namespace hanse::ordering

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Every file of scenarios/ holds. The runner stands here, in the test: the words are in scenario.hpp.
-#include "scheduling/ordering/pbft/scenario.hpp"
+#include "scheduling/ordering/scenario.hpp"
 
 #include <gtest/gtest.h>
 
@@ -15,7 +15,7 @@
 #include "base/source_dir.hpp"
 #include "scheduling/ordering/pbft/pbft.hpp"
 
-namespace hanse::pbft {
+namespace hanse::ordering {
 namespace {
 
 const GroupName kGroup{Suite::standard, "chain0", "group0"};
@@ -395,4 +395,4 @@ std::vector<std::filesystem::path> scenario_files() {
 INSTANTIATE_TEST_SUITE_P(Files, Scenario, testing::ValuesIn(scenario_files()),
                          [](const auto& info) { return info.param.stem().string(); });
 
-}  // namespace hanse::pbft
+}  // namespace hanse::ordering

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The messages and records of all kinds of consensus, and all that a host needs to know of them. Hosts carry and store
+// these values without looking inside. The order of the alternatives is on the wire and on disk: append only.
+#pragma once
+
+#include <variant>
+
+#include "protocol/consensus_kind.hpp"
+#include "scheduling/ordering/pbft/records.hpp"
+#include "scheduling/ordering/raft/messages.hpp"
+#include "scheduling/ordering/raft/records.hpp"
+
+namespace hanse {
+namespace pbft = ordering::pbft;
+namespace raft = ordering::raft;
+}  // namespace hanse
+
+namespace hanse::ordering {
+
+using Message = std::variant<pbft::PrePrepare, pbft::Prepare, Commit, pbft::ViewChange, pbft::NewView,
+                             raft::VoteRequest, raft::VoteReply, raft::AppendEntry, raft::AppendReply>;
+
+// A message that is never shown to a third party has no signature: the session proves who sent it.
+bool is_signed(const Message& message);
+Hash digest_of(const GroupName& group, const Message& message);
+const Proposal* proposal_in(const Message& message);
+
+// What a replica needs no more votes for, so that its host can spare the check of their signatures.
+struct Settled {
+  Epoch epoch = 0;
+  View view = 0;
+  BlockNumber decided = 0;
+  BlockNumber prepared = 0;  // in that view
+};
+bool is_too_late(const Settled& settled, const Message& message);     // it changes nothing
+bool is_of_the_past(const Settled& settled, const Message& message);  // it only shows that its sender may be behind
+
+struct RecoveryPoint {  // where a replica without its log may vote again (quorum_recovery.hpp)
+  Epoch epoch = 0;
+  BlockNumber decided = 0;  // it has to decide this number first
+  BlockNumber claimed = 0;  // no higher one can have been decided
+  View view = 0;            // nobody votes in a lower one
+  static void fields(auto& self, auto&& field) {
+    field(1, self.epoch), field(2, self.decided), field(3, self.claimed), field(4, self.view);
+  }
+};
+// The host writes it into a new log when the old one was lost; the record with which the replica votes again
+// supersedes it. The question is a random number: what answers it was said after the loss. With a
+// recovery point the PreparedRecords of the log are claims of others.
+struct VotesLostRecord {
+  std::uint64_t question = 0;
+  std::optional<RecoveryPoint> recovery = {};
+  static void fields(auto& self, auto&& field) { field(1, self.question), field(2, self.recovery); }
+};
+using Record = std::variant<pbft::VoteBound, pbft::PreparedRecord, pbft::ViewRecord, VotesLostRecord, raft::TermRecord,
+                            raft::EntryRecord>;
+
+// The block that makes a record superfluous once it is durable in the ledger. None: the next such record does.
+std::optional<BlockNumber> number_of(const Record& record);
+// The executed proposal in a record, if any. The host stores its bodies with it.
+const Proposal* proposal_in(const Record& record);
+Proposal* proposal_in(Record& record);
+// A promise covers many later messages, which then need not wait for the records after it (SendVote).
+bool is_promise(const Record& record);
+
+// How many decided blocks a replica looks back on when it starts (Start::steps).
+BlockNumber history_needed(ConsensusKind kind);
+
+}  // namespace hanse::ordering

@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "scheduling/ordering/replica.hpp"
+
+#include <fmt/format.h>
+
+#include "base/hex.hpp"
+
+namespace hanse::ordering {
+
+Replica::Replica(const Start& start, Limits limits)
+    : config_(start.config),
+      group_{config_.suite, config_.chain_id, config_.group_id},
+      limits_(limits),
+      self_(start.self),
+      sealers_(config_),
+      self_index_(sealers_.index_of(self_)),
+      decided_(start.head),
+      begun_ms_(start.records.empty() ? start.begun_ms : 0),
+      next_position_(start.next_position) {}
+
+Condition Replica::condition() const {
+  if (is_halted()) return Condition::halted;
+  if (question()) return Condition::votes_lost;
+  return fault_.value_or(self_index_ ? Condition::voting : Condition::observing);
+}
+
+Hash Replica::hash_of(const ProposalHead& head) const {
+  return proposal_hash(group_.suite, group_.chain_id, group_.group_id, head);
+}
+
+const Proposal* Replica::find(const Hash& proposal) const {
+  auto it = known_.find(proposal);
+  return it == known_.end() ? nullptr : &it->second.proposal;
+}
+
+const ExecutionSummary* Replica::executed(const Hash& proposal) const {
+  auto it = known_.find(proposal);
+  return it == known_.end() || !it->second.executed ? nullptr : &*it->second.executed;
+}
+
+std::vector<Hash> Replica::undecided_ancestors(const Hash& parent) const {
+  std::vector<Hash> out;
+  for (Hash at = parent; at != decided_.proposal;) {
+    const Proposal* proposal = find(at);
+    if (!proposal || proposal->head.number <= decided_.number) break;
+    out.push_back(at);
+    at = proposal->head.parent;
+  }
+  return out;
+}
+
+TimeMs Replica::parent_time(const ProposalHead& head) const {
+  if (head.parent == decided_.proposal) return decided_.time_ms;
+  const Proposal* parent = find(head.parent);
+  return parent ? parent->head.time_ms : 0;
+}
+
+void Replica::propose(Bytes payload, Effects& effects, TimeMs after_parent_ms) {
+  const auto number = may_propose();
+  CHECK(number);
+  Proposal proposal;
+  proposal.head = {epoch(), *number, *tip(), now_, *self_index_, view(), payload_hash_of(group_.suite, payload)};
+  proposal.head.time_ms = std::max(now_ - overshoot_ms_, parent_time(proposal.head) + after_parent_ms);
+  proposal.payload = std::move(payload);
+  const Hash hash = hash_of(proposal.head);
+  const Known& known = known_[hash] = Known{std::move(proposal), true};
+  on_proposed(hash, known.proposal, effects);
+}
+
+bool Replica::is_sound(const Proposal& proposal, const Certificate& certificate) const {
+  const ProposalHead& head = proposal.head;
+  return takes_certified(certificate) && head.epoch == certificate.epoch && head.number == certificate.number &&
+         hash_of(head) == certificate.proposal &&
+         payload_hash_of(group_.suite, proposal.payload) == head.payload_hash &&
+         (PLANTED(sync_unchecked) || sealers_.weight_of(certificate.signatures) >= sealers_.quorum());
+}
+
+bool Replica::run(const Hash& proposal, const Hash& parent, Effects& effects) {
+  const auto found = known_.find(proposal);
+  if (found == known_.end() || !found->second.considered || found->second.proposal.head.parent != parent) return false;
+  Known& known = found->second;
+  if (known.executed) return !known.executed->next_config || PLANTED(epoch_end_ignored);
+  if (!std::exchange(known.executing, true)) {
+    known.executing_since = now_;
+    effects.push_back(Execute{known.proposal});
+  }
+  return false;
+}
+
+bool Replica::check_header(const Certificate& certificate, const Hash& computed, Effects& effects) {
+  if (computed == certificate.header) return true;
+  halt(fmt::format("block {} gave header {} here, but a quorum of epoch {} view {} signed {}", certificate.number,
+                   to_hex0x(computed), certificate.epoch, certificate.view, to_hex0x(certificate.header)),
+       effects);
+  return false;
+}
+
+bool Replica::check_header(BlockNumber number, const Hash& voted, const Hash& computed, Effects& effects) {
+  if (computed == voted) return true;
+  halt(fmt::format("block {} was executed again with another result: header {} voted before, {} now", number,
+                   to_hex0x(voted), to_hex0x(computed)),
+       effects);
+  return false;
+}
+
+void Replica::begin_epoch(const GroupConfig& next, Effects& effects) {
+  CHECK(next.epoch == config_.epoch + 1);
+  effects.push_back(Note{
+      fmt::format("epoch {} begins above block {}: {} sealers", next.epoch, decided_.number, next.sealers.size())});
+  config_ = next;
+  if (!PLANTED(old_weights)) sealers_ = SealerSet(config_);
+  self_index_ = sealers_.index_of(self_);
+}
+
+std::map<Hash, Replica::Known>::iterator Replica::forget(std::map<Hash, Known>::iterator known, Effects& effects) {
+  effects.push_back(Forget{known->first});
+  if (known->second.executing || known->second.executed) effects.push_back(Discard{known->first});
+  return known_.erase(known);
+}
+
+bool Replica::is_dispensable() const {
+  return self_index_ && sealers_.total() - sealers_.weight(*self_index_) >= sealers_.quorum();
+}
+
+// Blocks have the time of others. Whoever takes a new group's first block for an old one is silent with no need.
+bool Replica::is_older_than_ledger(const ProposalHead& head) const {
+  return begun_ms_ != 0 && head.time_ms < begun_ms_ - clock_ahead_ms_;
+}
+
+std::uint64_t Replica::record_votes_lost(BlockNumber shown_by, Effects& effects) {
+  const auto question = static_cast<std::uint64_t>(std::max<TimeMs>(now_, 1));  // nobody was asked that before
+  begun_ms_ = 0;
+  persist(VotesLostRecord{question}, effects);
+  effects.push_back(
+      Note{fmt::format("is silent: this node may have voted for block {}, and its store does not know it; the disk was "
+                       "lost, or an older copy was put back",
+                       shown_by)});
+  return question;
+}
+
+void Replica::persist(Record record, Effects& effects) {
+  effects.push_back(Persist{next_position_++, std::move(record)});
+}
+
+void Replica::halt(std::string reason, Effects& effects) {
+  fault_ = Condition::halted;
+  effects.push_back(Halt{std::move(reason)});
+}
+
+void Replica::halt_for_older_ledger(Effects& effects) {
+  halt(
+      "the consensus log holds votes of a later epoch than the ledger: the ledger was replaced by an older copy; this "
+      "key must not vote again, let a configuration change admit a new one",
+      effects);
+}
+
+}  // namespace hanse::ordering
