@@ -63,6 +63,8 @@ int main(int argc, char** argv) {
   options.setup.consensus = plant.starts_with("raft_") ? ConsensusKind::raft : *consensus_named(consensus);
   if (byzantine_only && options.setup.consensus == ConsensusKind::raft)
     return app.exit(CLI::ValidationError("--byzantine-only", "Raft tolerates no sealer that misbehaves"));
+  if (lost_quorum && options.setup.consensus == ConsensusKind::raft)
+    return app.exit(CLI::ValidationError("--lost-quorum", "under Raft, --whole has these runs"));
   if (byzantine_only) options.setup.mood = sim::Mood::byzantine;
   if (lost_quorum) options.setup.mood = sim::Mood::lost_quorum;
   if (plants) return list_plants(output == "json");

@@ -76,11 +76,20 @@ GroupConfig config_of(const KeyRing& keys, const std::vector<Weight>& weights, G
   return config;
 }
 
+// To the cores a rotation is an epoch in which a member that followed by sync has the seat of a sealer. Who that is,
+// execution decides, which runs in whole chains.
+void rotate_seat(Prng& prng, std::vector<Weight>& weights) {
+  std::vector<std::size_t> working, waiting;
+  for (std::size_t node = 0; node < weights.size(); ++node) (weights[node] > 0 ? working : waiting).push_back(node);
+  const std::size_t leaves = working[prng.below(working.size())];
+  std::swap(weights[leaves], weights[waiting[prng.below(waiting.size())]]);
+}
+
 void draw_configs(Prng& prng, Plan& plan, std::vector<Weight> weights, int changes) {
   const KeyRing keys(plan.seed, plan.nodes.size());
   GroupConfig config;
   config.group_id = "sim";
-  choose_consensus(config.features, plan.consensus);
+  if (plan.consensus == ConsensusKind::raft) choose_consensus(config.features, plan.consensus);
   config.tx_count_limit = static_cast<std::uint32_t>(prng.between(1, 6));
   config.block_gas_limit = prng.chance(1, 2) ? 1'000'000 : prng.between(150, 600);
   config.tx_gas_limit = config.block_gas_limit;
@@ -95,6 +104,8 @@ void draw_configs(Prng& prng, Plan& plan, std::vector<Weight> weights, int chang
     if (std::exchange(replaces, false)) {
       const auto loser = std::ranges::find_if(plan.nodes, &NodePlan::loses_disk) - plan.nodes.begin();
       std::swap(next[static_cast<std::size_t>(loser)], next.back());
+    } else if (plan.consensus == ConsensusKind::rpbft) {
+      rotate_seat(prng, next);
     } else if (prng.chance(1, 6)) {
       config.leader_period = static_cast<std::uint32_t>(prng.between(1, 3));
     } else {
@@ -179,13 +190,20 @@ void draw_machines(Prng& prng, Plan& plan) {
   }
 }
 
+// Returns how many rotations to plan.
+int add_candidates(Prng& prng, std::vector<Weight>& weights) {
+  weights.resize(std::min<std::size_t>(weights.size() + prng.between(1, 3), kObserved), 0);
+  return static_cast<int>(prng.between(3, 10));
+}
+
 void draw_everything(Prng& prng, Plan& plan, std::vector<Weight>& weights, bool loses_quorum) {
-  const int changes = prng.chance(1, 2) ? static_cast<int>(prng.between(1, 4)) : 0;
+  int changes = prng.chance(1, 2) ? static_cast<int>(prng.between(1, 4)) : 0;
   if (prng.chance(1, 3))
     for (Weight& weight : weights) weight = prng.between(1, 3);
   if (changes > 0 && prng.chance(1, 2)) weights.push_back(0);  // an observer that may become a sealer
   if (Prng(plan.seed).chance(1, 24))
     weights.resize(std::max(weights.size(), kObserved), 0);  // some take blocks from observers
+  if (plan.consensus == ConsensusKind::rpbft) changes = add_candidates(prng, weights);
   plan.nodes.resize(weights.size());
   if (loses_quorum) draw_lost_quorum(prng, plan, weights);
   else if (changes > 0 ? prng.chance(1, 4) : prng.chance(1, 12)) draw_lost_disk(prng, plan, weights);
@@ -202,15 +220,17 @@ void draw_everything(Prng& prng, Plan& plan, std::vector<Weight>& weights, bool 
 
 // Whom the weights allow misbehaves; the rest of the world is at its best, so that a seed is done soon.
 void draw_misbehaviour(Prng& prng, Plan& plan, std::vector<Weight>& weights) {
+  const bool tolerates_two = weights.size() >= 7;
+  const int rotations = plan.consensus == ConsensusKind::rpbft ? add_candidates(prng, weights) : 0;
   plan.nodes.resize(weights.size());
-  if (weights.size() >= 7 && prng.chance(1, 2)) plan.nodes.front().loses_disk = plan.nodes.front().comes_back = true;
+  if (tolerates_two && prng.chance(1, 2)) plan.nodes.front().loses_disk = plan.nodes.front().comes_back = true;
   while (std::ranges::none_of(plan.nodes, &NodePlan::byzantine)) draw_byzantine(prng, plan, weights, 3);
   for (NodePlan& node : plan.nodes)
     if (node.byzantine) {
       node.twin = prng.chance(1, 2);
       if (!node.twin || prng.chance(1, 2)) node.traits |= 1u << static_cast<int>(Trait::mutates);
     }
-  draw_configs(prng, plan, weights, prng.chance(1, 4) ? 1 : 0);
+  draw_configs(prng, plan, weights, rotations + (prng.chance(1, 4) ? 1 : 0));
   plan.network.delay_max = 5'000;
   if (prng.chance(1, 4)) plan.network = draw_network(prng);
   plan.faults.end = static_cast<TimeUs>(prng.between(150, 500)) * 1'000;
@@ -251,6 +271,7 @@ Plan draw_plan(std::uint64_t seed, const Setup& setup) {
   if (consensus == ConsensusKind::raft && prng.chance(1, 2)) unsettle_leaders(prng, plan);
   plan.load.interval = plan.faults.end / plan.load.transactions;
   if (plan.configs.size() > 1) plan.load.reconfigure_every = static_cast<int>(prng.between(3, 12));
+  if (consensus == ConsensusKind::rpbft) plan.load.reconfigure_every /= 3;
   if (prng.chance(1, 2)) plan.load.invalid_percent = 10;
   if (prng.chance(1, 2)) plan.load.repeat_percent = static_cast<int>(prng.between(5, 40));
   if (prng.chance(1, 6)) plan.execute_gas = static_cast<TimeUs>(prng.between(500, 5'000));

@@ -14,8 +14,8 @@ namespace {
 constexpr View kStep = 4;  // the checkers know how many views can have failed
 constexpr TimeUs kLookAgain = 4'000'000;
 
-std::optional<pbft::LostLog> lost_log(const World& world, const Host& host) {
-  std::optional<pbft::LostLog> lost;
+std::optional<ordering::LostLog> lost_log(const World& world, const Host& host) {
+  std::optional<ordering::LostLog> lost;
   for (const LogEntry& entry : host.disk().log()) {
     if (const auto* record = std::get_if<group::VotesLostRecord>(&entry.record))
       lost = {world.keys().id(host.node()), record->question};
@@ -28,8 +28,8 @@ bool is_first_of_its_key(const World& world, const Host& host) {
   return host.instance() == 0 || world.hosts()[host.instance() - 1]->node() != host.node();
 }
 
-void put_transactions(const Host& host, pbft::Statement& statement) {
-  for (pbft::StatedClaim& claim : statement.claims)
+void put_transactions(const Host& host, ordering::Statement& statement) {
+  for (ordering::StatedClaim& claim : statement.claims)
     for (const LogEntry& entry : host.disk().log())
       if (const auto* prepared = std::get_if<pbft::PreparedRecord>(&entry.record);
           prepared && prepared->prepared == claim.record.prepared && claim.transactions.empty())
@@ -52,7 +52,7 @@ void QuorumRecovery::begin() {
 }
 
 bool QuorumRecovery::is_named(NodeNumber node) const {
-  return std::ranges::find(lost_, world_.keys().id(node), &pbft::LostLog::node) != lost_.end();
+  return std::ranges::find(lost_, world_.keys().id(node), &ordering::LostLog::node) != lost_.end();
 }
 
 void QuorumRecovery::ask_all() {
@@ -78,12 +78,12 @@ void QuorumRecovery::on(const StatementDue& due) {
   stop(due.instance);
   Host& host = *world_.hosts()[due.instance];
   const auto start = group::replica_start(host.restored());
-  auto promise = pbft::promise_of(start, lost_, view_, kStep);
-  if (!promise && view_) promise = pbft::promise_of(start, lost_, {}, kStep);  // it has got further than that
+  auto promise = ordering::promise_of(start, lost_, view_, kStep);
+  if (!promise && view_) promise = ordering::promise_of(start, lost_, {}, kStep);  // it has got further than that
   if (promise) {
-    host.stopped_disk().write(promise->record);
-    if (host.honest()) world_.checkers().on_stated(host, promise->record.epoch, promise->record.view);
-    if (world_.tracing()) world_.trace(fmt::format("n{} states: view {}", host.node(), promise->record.view));
+    host.stopped_disk().write(*promise->record);
+    if (host.honest()) world_.checkers().on_stated(host, promise->record->epoch, promise->record->view);
+    if (world_.tracing()) world_.trace(fmt::format("n{} states: view {}", host.node(), promise->record->view));
   }
   if (promise && prng_.chance(1, 6))  // the file is lost, or its machine stops before it is written
     return world_.fault_after(static_cast<TimeUs>(prng_.between(1, 100'000)), due);
@@ -91,7 +91,7 @@ void QuorumRecovery::on(const StatementDue& due) {
   note(due.instance, std::move(promise));
 }
 
-void QuorumRecovery::note(std::size_t instance, Result<pbft::Promise> promise) {
+void QuorumRecovery::note(std::size_t instance, Result<ordering::Promise> promise) {
   const Host& host = *world_.hosts()[instance];
   if (promise) {
     put_transactions(host, promise->statement);
@@ -102,13 +102,13 @@ void QuorumRecovery::note(std::size_t instance, Result<pbft::Promise> promise) {
 }
 
 void QuorumRecovery::hand_out() {
-  std::vector<pbft::Statement> all;
+  std::vector<ordering::Statement> all;
   all.reserve(statements_.size());
   for (const auto& [instance, statement] : statements_) all.push_back(statement);
   const bool somebody_waits = !all.empty() && !all.front().lost.empty();  // a sealer, that is
-  const auto recovery = pbft::recovery_of(all, somebody_waits ? all.front().lost.front() : pbft::LostLog());
+  const auto recovery = ordering::recovery_of(all, somebody_waits ? all.front().lost.front() : ordering::LostLog());
   if (!recovery && world_.tracing()) world_.trace("the statements do not fit: " + recovery.error().text);
-  const auto [lowest, highest] = std::ranges::minmax_element(all, {}, &pbft::Statement::view);
+  const auto [lowest, highest] = std::ranges::minmax_element(all, {}, &ordering::Statement::view);
   if (!recovery && !all.empty() && lowest->view != highest->view) {
     view_ = highest->view;
     return ask_all();
@@ -130,16 +130,16 @@ void QuorumRecovery::on(const RecoveryDue& due) {
   Host& host = *world_.hosts()[due.instance];
   const auto lost = lost_log(world_, host);
   if (!lost) return;  // it votes again: the others were a quorum without it
-  std::vector<pbft::Statement> all;
+  std::vector<ordering::Statement> all;
   std::set<NodeNumber> by;
   for (const auto& [instance, statement] : statements_) {
     all.push_back(statement);
     by.insert(world_.hosts()[instance]->node());
   }
   if (std::ranges::find(all.front().lost, *lost) == all.front().lost.end()) return;  // no sealer
-  auto recovery = pbft::recovery_of(all, *lost);
+  auto recovery = ordering::recovery_of(all, *lost);
   if (!recovery) return world_.checkers().violate("recovery", "n{}: {}", host.node(), recovery.error().text);
-  for (pbft::StatedClaim& claim : recovery->claims) {
+  for (ordering::StatedClaim& claim : recovery->claims) {
     std::vector<ModelTransaction> bodies;
     bodies.reserve(claim.transactions.size());
     for (const EncodedTransaction& tx : claim.transactions) bodies.push_back(*decode(tx));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The people of a group that lost more disks than it tolerates (scheduling/ordering/pbft/quorum_recovery.hpp). Each
+// The people of a group that lost more disks than it tolerates (scheduling/ordering/quorum_recovery.hpp). Each
 // stops his node and has its statement made, some of them twice; some start it again too early. Where the statements do
 // not fit together, they make new ones. Then the nodes start, and those whose disks were lost get the statements, one
 // after the other, while the group goes on as soon as it can.
@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "base/prng.hpp"
-#include "scheduling/ordering/pbft/quorum_recovery.hpp"
+#include "scheduling/ordering/quorum_recovery.hpp"
 
 namespace hanse::sim {
 
@@ -42,13 +42,13 @@ class QuorumRecovery {
   bool is_named(std::uint32_t node) const;  // as one that makes no statement
   void stop(std::size_t instance);
   void start_soon(std::size_t instance);
-  void note(std::size_t instance, Result<pbft::Promise> promise);
+  void note(std::size_t instance, Result<ordering::Promise> promise);
   void hand_out();
 
   World& world_;
   Prng& prng_;
-  std::vector<pbft::LostLog> lost_;
-  std::map<std::size_t, pbft::Statement> statements_;  // by instance
+  std::vector<ordering::LostLog> lost_;
+  std::map<std::size_t, ordering::Statement> statements_;  // by instance
   std::size_t awaited_ = 0, tries_ = 0;
   std::optional<View> view_;  // that all have agreed upon; none: each finds it
 };

@@ -20,7 +20,7 @@ void LostDisks::go_on() {
     if (const auto silent = open(node)->lost_log()) lost_.push_back(*silent);
   for (const NodeNumber node : choose()) begin_again(node);
   const GroupConfig& config = world_.genesis().config;
-  if (pbft::loss_of(config, lost_) == pbft::Loss::recoverable) {
+  if (ordering::loss_of(config, lost_) == ordering::Loss::recoverable) {
     Statements all = ask_others(std::nullopt);
     if (world_.violations().first()) return;
     const View highest = std::ranges::max(all, {}, [](const auto& one) { return one.statement.view; }).statement.view;
@@ -40,18 +40,18 @@ void LostDisks::go_on() {
 }
 
 bool LostDisks::is_lost(NodeNumber node) const {
-  return std::ranges::find(lost_, world_.keys()[node].public_key, &pbft::LostLog::node) != lost_.end();
+  return std::ranges::find(lost_, world_.keys()[node].public_key, &ordering::LostLog::node) != lost_.end();
 }
 
 // Fewer than a quorum: else decided blocks would be gone.
 std::vector<NodeNumber> LostDisks::choose() {
   std::vector<NodeNumber> chosen;
-  std::vector<pbft::LostLog> lost = lost_;
+  std::vector<ordering::LostLog> lost = lost_;
   for (std::size_t tries = world_.nodes().size(); tries > 0; --tries) {
     const NodeNumber node = world_.prng().below(world_.nodes().size());
     if (is_lost(node) || std::ranges::find(chosen, node) != chosen.end()) continue;
     lost.push_back({world_.keys()[node].public_key, 0});
-    if (pbft::loss_of(world_.genesis().config, lost) == pbft::Loss::of_blocks) lost.pop_back();
+    if (ordering::loss_of(world_.genesis().config, lost) == ordering::Loss::of_blocks) lost.pop_back();
     else chosen.push_back(node);
   }
   return chosen;

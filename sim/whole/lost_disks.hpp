@@ -28,7 +28,7 @@ class LostDisks {
   bool is_lost(NodeNumber node) const;
 
   World& world_;
-  std::vector<pbft::LostLog> lost_;
+  std::vector<ordering::LostLog> lost_;
 };
 
 }  // namespace hanse::whole

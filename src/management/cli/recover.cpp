@@ -75,7 +75,7 @@ Result<Answer> collect(const Options& options) {
   if (!made) return pass(made);
   if (const auto written = write_small_file(options.to, as_text(tars::encode(*made)), kPublicMode); !written)
     return pass(written);
-  const pbft::Statement& statement = made->statement;
+  const ordering::Statement& statement = made->statement;
   const std::string digest = node::short_digest({&*made, 1});
   JsonWriter json;
   json.begin_object().key("file").text(options.to).key("block_number").number(statement.decided);
@@ -129,7 +129,7 @@ Result<Answer> apply(const Options& options) {
 struct Member {
   const node::NodeConfig* config = nullptr;
   node::GroupFolder group;
-  std::optional<pbft::LostLog> lost;
+  std::optional<ordering::LostLog> lost;
 };
 struct GroupOfChain {
   std::vector<Member> lost, others;

@@ -32,14 +32,14 @@ Result<std::unique_ptr<StoppedGroup>> open(const NodeConfig& config, const Group
 }
 
 // The mark names its node by the first digits.
-Result<pbft::LostLog> parse_lost(const GroupConfig& config, std::string_view text) {
+Result<ordering::LostLog> parse_lost(const GroupConfig& config, std::string_view text) {
   const std::string_view node = text.substr(0, std::min(text.find('-'), text.size()));
   const auto named = [&](const Sealer& sealer) { return digits(sealer.node) == node; };
   const auto sealer = std::ranges::find_if(config.sealers, named);
   if (sealer == config.sealers.end())
     return fail(Code::bad_config, "{} names no sealer of group {}: `hanse recover lost` says how such a node is named",
                 text, config.group_id);
-  pbft::LostLog lost{sealer->node, 0};
+  ordering::LostLog lost{sealer->node, 0};
   if (node.size() == text.size()) return lost;
   const auto question = fixed_from_hex<8>(text.substr(node.size() + 1));
   if (!question) return fail(Code::bad_config, "{} is not whole: copy all that `hanse recover lost` printed", text);
@@ -47,26 +47,26 @@ Result<pbft::LostLog> parse_lost(const GroupConfig& config, std::string_view tex
   return lost;
 }
 
-Result<std::vector<pbft::LostLog>> parse_lost(const GroupConfig& config, const StatementRequest& request) {
-  std::vector<pbft::LostLog> lost;
+Result<std::vector<ordering::LostLog>> parse_lost(const GroupConfig& config, const StatementRequest& request) {
+  std::vector<ordering::LostLog> lost;
   for (const std::string& text : request.lost) {
     if (std::ranges::any_of(config.observers, [&](const NodeId& node) { return text.starts_with(digits(node)); }))
       continue;
     const auto one = parse_lost(config, text);
     if (!one) return pass(one);
-    if (std::ranges::find(lost, one->node, &pbft::LostLog::node) != lost.end())
+    if (std::ranges::find(lost, one->node, &ordering::LostLog::node) != lost.end())
       return fail(Code::bad_config, "{} is named twice", digits(one->node));
     lost.push_back(*one);
   }
-  switch (pbft::loss_of(config, lost)) {
-    case pbft::Loss::tolerated:
+  switch (ordering::loss_of(config, lost)) {
+    case ordering::Loss::tolerated:
       return fail(
           Code::bad_config,
           "the other sealers are a quorum without those that lost their logs: start all nodes, and these vote again "
           "by themselves");
-    case pbft::Loss::recoverable:
+    case ordering::Loss::recoverable:
       return lost;
-    case pbft::Loss::of_blocks:
+    case ordering::Loss::of_blocks:
       if (request.loses_blocks) return lost;
   }
   return fail(
@@ -78,11 +78,11 @@ Result<std::vector<pbft::LostLog>> parse_lost(const GroupConfig& config, const S
 
 }  // namespace
 
-std::string to_text(const pbft::LostLog& lost) {
+std::string to_text(const ordering::LostLog& lost) {
   return lost.question == 0 ? digits(lost.node) : fmt::format("{}-{:016x}", digits(lost.node), lost.question);
 }
 
-Result<std::optional<pbft::LostLog>> find_lost_log(const NodeConfig& config, const GroupFolder& group) {
+Result<std::optional<ordering::LostLog>> find_lost_log(const NodeConfig& config, const GroupFolder& group) {
   const auto own = identify(config, group);
   if (!own) return pass(own);
   const StorePlace place{group.data_folder, own->genesis, own->key.public_key};
@@ -96,7 +96,7 @@ Result<std::optional<pbft::LostLog>> find_lost_log(const NodeConfig& config, con
   if (!*is_new) return std::nullopt;
   const auto question = note_votes_lost((*stopped)->ledger());
   if (!question) return pass(question);
-  return pbft::LostLog{own->key.public_key, *question};
+  return ordering::LostLog{own->key.public_key, *question};
 }
 
 Result<SignedStatement> make_statement(const NodeConfig& config, const GroupFolder& group,

@@ -11,10 +11,10 @@ namespace hanse::node {
 
 // The log of this node as the others have to name it; none: the node knows what it voted for. Where there is no store,
 // one is begun that fetches all blocks.
-Result<std::optional<pbft::LostLog>> find_lost_log(const NodeConfig& config, const GroupFolder& group);
+Result<std::optional<ordering::LostLog>> find_lost_log(const NodeConfig& config, const GroupFolder& group);
 
 // "0a1b2c3d4e5f6071-8899aabbccddeeff"; the first half alone names a sealer that is away for good.
-std::string to_text(const pbft::LostLog& lost);
+std::string to_text(const ordering::LostLog& lost);
 
 struct StatementRequest {
   std::vector<std::string> lost;  // as to_text() writes them; nobody waits for observers

@@ -113,11 +113,11 @@ TEST_F(QuorumRecovery, WhoLostItsLogGetsWhatOneOfTheOthersHasCommittedTo) {
     const auto restored = this->restored(i, bodies);
     ASSERT_EQ(restored.records.size(), 2u);
     EXPECT_EQ(std::get<pbft::PreparedRecord>(restored.records[0]).proposal.payload, to_bytes(tx.identity));
-    EXPECT_EQ(std::get<ordering::VotesLostRecord>(restored.records[1]).recovery->view, pbft::kViewStep);
+    EXPECT_EQ(std::get<ordering::VotesLostRecord>(restored.records[1]).recovery->view, ordering::kViewStep);
     EXPECT_TRUE(bodies.find(tx.identity));
   }
   BodyStore bodies(0);
-  EXPECT_EQ(std::get<pbft::ViewRecord>(restored(0, bodies).records.back()).view, pbft::kViewStep) << "a promise";
+  EXPECT_EQ(std::get<pbft::ViewRecord>(restored(0, bodies).records.back()).view, ordering::kViewStep) << "a promise";
   EXPECT_EQ(short_digest(all), short_digest(std::vector{all[1], all[0]}));
   EXPECT_NE(short_digest(all), short_digest(std::span(all).first(1)));
 }
@@ -131,15 +131,15 @@ TEST_F(QuorumRecovery, RefusesAStatementThatWasChangedOrForged) {
     if (signed_again) copy[1].signature = sign(keys[1], statement_digest(copy[1].statement));
     return refusal(take_statements(configs[2], group(2), copy));
   };
-  const auto forget = [](pbft::Statement& one) { one.claims.clear(); };
+  const auto forget = [](ordering::Statement& one) { one.claims.clear(); };
   EXPECT_NE(changed(forget, false).find("the statement of node1 was changed"), std::string::npos);
-  const auto invent = [](pbft::Statement& one) { one.claims[0].record.prepared.signatures[0].signature[5] ^= 1; };
+  const auto invent = [](ordering::Statement& one) { one.claims[0].record.prepared.signatures[0].signature[5] ^= 1; };
   EXPECT_NE(changed(invent, true).find("votes that nobody cast"), std::string::npos);
-  const auto lose = [](pbft::Statement& one) { one.claims[0].transactions.clear(); };
+  const auto lose = [](ordering::Statement& one) { one.claims[0].transactions.clear(); };
   EXPECT_NE(changed(lose, true).find("lacks transactions of block 1"), std::string::npos);
-  const auto other = [](pbft::Statement& one) { one.config.chain_id = "chain9"; };
+  const auto other = [](ordering::Statement& one) { one.config.chain_id = "chain9"; };
   EXPECT_NE(changed(other, true).find("of chain chain9"), std::string::npos);
-  const auto nobody = [](pbft::Statement& one) { one.config.sealers.clear(); };
+  const auto nobody = [](ordering::Statement& one) { one.config.sealers.clear(); };
   EXPECT_NE(changed(nobody, true), "it was taken");
   EXPECT_NE(refusal(take_statements(configs[0], group(0), all)).find("knows what it voted for"), std::string::npos);
   EXPECT_FALSE(parse_statement({}));

@@ -13,7 +13,7 @@
 namespace hanse::node {
 namespace {
 
-Result<void> check_proofs(const pbft::Statement& statement) {
+Result<void> check_proofs(const ordering::Statement& statement) {
   for (const ordering::SignatureCheck& check : signatures_of(statement))
     if (!verify(statement.config.suite, check.signer, check.digest, check.signature))
       return fail(Code::bad_signature,
@@ -22,7 +22,7 @@ Result<void> check_proofs(const pbft::Statement& statement) {
   return {};
 }
 
-Result<std::vector<Transaction>> transactions_of(const pbft::StatedClaim& claim, Suite suite) {
+Result<std::vector<Transaction>> transactions_of(const ordering::StatedClaim& claim, Suite suite) {
   std::vector<Transaction> out;
   for (const EncodedTransaction& encoded : claim.transactions) {
     auto tx = decode_transaction(suite, encoded.kind, encoded.bytes);
@@ -45,13 +45,8 @@ Result<std::unique_ptr<StoppedGroup>> StoppedGroup::open(std::unique_ptr<ledger:
   return out;
 }
 
-std::optional<pbft::LostLog> StoppedGroup::lost_log() const {
-  std::optional<pbft::LostLog> lost;
-  for (const group::Record& record : restored_.records) {
-    if (const auto* one = std::get_if<group::VotesLostRecord>(&record)) lost = {key_.public_key, one->question};
-    if (std::holds_alternative<pbft::ViewRecord>(record)) lost.reset();
-  }
-  return lost;
+std::optional<ordering::LostLog> StoppedGroup::lost_log() const {
+  return ordering::lost_log_in(key_.public_key, restored_.records);
 }
 
 Result<bool> StoppedGroup::is_new_to_its_group() const {
@@ -68,14 +63,15 @@ Result<void> StoppedGroup::write(kv::WriteBatch batch, const ordering::Record& r
   return ledger_->write(batch, true);
 }
 
-Result<SignedStatement> StoppedGroup::make_statement(std::string name, std::vector<pbft::LostLog> lost,
+Result<SignedStatement> StoppedGroup::make_statement(std::string name, std::vector<ordering::LostLog> lost,
                                                      std::optional<View> view, View step) {
-  auto promise = pbft::promise_of(group::replica_start(restored_), std::move(lost), view, step);
+  auto promise = ordering::promise_of(group::replica_start(restored_), std::move(lost), view, step);
   if (!promise) return pass(promise);
-  if (const auto written = write({}, promise->record); !written) return pass(written);
-  pbft::Statement& statement = promise->statement;
+  if (promise->record)
+    if (const auto written = write({}, *promise->record); !written) return pass(written);
+  ordering::Statement& statement = promise->statement;
   statement.name = std::move(name);
-  for (pbft::StatedClaim& claim : statement.claims)
+  for (ordering::StatedClaim& claim : statement.claims)
     for (const Body& body : bodies_.find_all(ledger::split_hashes(claim.record.proposal.payload)))
       claim.transactions.push_back({body->kind, body->encoded, {}});
   Bytes signature = sign(key_, statement_digest(statement));
@@ -83,7 +79,7 @@ Result<SignedStatement> StoppedGroup::make_statement(std::string name, std::vect
 }
 
 Result<void> StoppedGroup::check_signature(const SignedStatement& one) const {
-  const pbft::Statement& statement = one.statement;
+  const ordering::Statement& statement = one.statement;
   const GroupConfig &theirs = statement.config, &own = restored_.config;
   if (theirs.chain_id != own.chain_id || theirs.group_id != own.group_id || theirs.suite != own.suite)
     return fail(
@@ -95,7 +91,7 @@ Result<void> StoppedGroup::check_signature(const SignedStatement& one) const {
 }
 
 // As a vote of this node would stand there.
-Result<void> StoppedGroup::add_claim(kv::WriteBatch& batch, pbft::StatedClaim claim) {
+Result<void> StoppedGroup::add_claim(kv::WriteBatch& batch, ordering::StatedClaim claim) {
   const auto transactions = transactions_of(claim, restored_.config.suite);
   if (!transactions) return pass(transactions);
   std::vector<const Transaction*> plain;
@@ -111,18 +107,18 @@ Result<void> StoppedGroup::add_claim(kv::WriteBatch& batch, pbft::StatedClaim cl
 Result<ordering::RecoveryPoint> StoppedGroup::take_statements(std::span<const SignedStatement> statements) {
   const auto lost = lost_log();
   if (!lost) return fail(Code::bad_config, "this node knows what it voted for: it needs no statement of others");
-  std::vector<pbft::Statement> plain;
+  std::vector<ordering::Statement> plain;
   for (const SignedStatement& one : statements) {
     if (const auto good = check_signature(one); !good) return pass(good);
     if (const auto sound = check_config(one.statement.config); !sound) return pass(sound);
     plain.push_back(one.statement);
   }
-  auto recovery = pbft::recovery_of(plain, *lost);
+  auto recovery = ordering::recovery_of(plain, *lost);
   if (!recovery) return pass(recovery);
-  for (const pbft::Statement& statement : plain)
+  for (const ordering::Statement& statement : plain)
     if (const auto good = check_proofs(statement); !good) return pass(good);
   kv::WriteBatch batch;
-  for (pbft::StatedClaim& claim : recovery->claims) {
+  for (ordering::StatedClaim& claim : recovery->claims) {
     if (claim.record.prepared.number <= restored_.head.number) continue;
     if (const auto added = add_claim(batch, std::move(claim)); !added) return pass(added);
   }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Half of a group loses its disks: nobody can answer them, until the others state what they know.
-#include "scheduling/ordering/pbft/quorum_recovery.hpp"
+#include "scheduling/ordering/quorum_recovery.hpp"
 
 #include <gtest/gtest.h>
 
@@ -19,22 +19,22 @@ void write(Cluster::Node& node, Record record) {
   node.restored.records.push_back(std::move(record));
 }
 
-std::vector<pbft::Statement> make_statements(Cluster& cluster) {
-  std::vector<pbft::LostLog> lost;
+std::vector<ordering::Statement> make_statements(Cluster& cluster) {
+  std::vector<ordering::LostLog> lost;
   for (const std::size_t i : kLost) lost.push_back({node_id(i), 77});
-  std::vector<pbft::Statement> out;
+  std::vector<ordering::Statement> out;
   for (const std::size_t i : kOthers) {
-    auto promise = pbft::promise_of(replica_start(cluster[i].restored), lost, std::nullopt);
+    auto promise = ordering::promise_of(replica_start(cluster[i].restored), lost, std::nullopt);
     EXPECT_TRUE(promise) << promise.error().text;
-    write(cluster[i], promise->record);
+    write(cluster[i], *promise->record);
     cluster.boot(i);
     out.push_back(std::move(promise->statement));
   }
   return out;
 }
 
-void take(Cluster& cluster, std::size_t i, const std::vector<pbft::Statement>& statements) {
-  auto recovery = pbft::recovery_of(statements, {node_id(i), 77});
+void take(Cluster& cluster, std::size_t i, const std::vector<ordering::Statement>& statements) {
+  auto recovery = ordering::recovery_of(statements, {node_id(i), 77});
   ASSERT_TRUE(recovery) << recovery.error().text;
   for (auto& claim : recovery->claims) write(cluster[i], std::move(claim.record));
   write(cluster[i], VotesLostRecord{77, recovery->point});
@@ -55,7 +55,7 @@ TEST(QuorumRecovery, AGroupGoesOnAfterHalfOfItLostItsDisks) {
 
   const auto statements = make_statements(cluster);
   cluster.tick(3'000);
-  EXPECT_EQ(cluster[0].core->status().view, pbft::kViewStep);
+  EXPECT_EQ(cluster[0].core->status().view, ordering::kViewStep);
   for (const std::size_t i : kLost) take(cluster, i, statements);
   cluster.submit(0, {transfer(4)});
   cluster.tick(20'000);

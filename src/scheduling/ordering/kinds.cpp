@@ -67,6 +67,15 @@ std::optional<BlockNumber> number_of(const Record& record) {
   return std::nullopt;
 }
 
+std::pair<Epoch, View> epoch_and_view(const Record& record) {
+  if (const auto* bound = std::get_if<pbft::VoteBound>(&record)) return {bound->epoch, bound->view};
+  if (const auto* prepared = std::get_if<pbft::PreparedRecord>(&record))
+    return {prepared->prepared.epoch, prepared->prepared.view};
+  if (const auto* view = std::get_if<pbft::ViewRecord>(&record)) return {view->epoch, view->view};
+  if (const auto* term = std::get_if<raft::TermRecord>(&record)) return {term->epoch, term->term};
+  return {};
+}
+
 bool is_promise(const Record& record) {
   return std::holds_alternative<pbft::VoteBound>(record) || std::holds_alternative<raft::TermRecord>(record);
 }

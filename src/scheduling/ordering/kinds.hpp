@@ -41,8 +41,10 @@ struct RecoveryPoint {  // where a replica without its log may vote again (quoru
   BlockNumber decided = 0;  // it has to decide this number first
   BlockNumber claimed = 0;  // no higher one can have been decided
   View view = 0;            // nobody votes in a lower one
+  std::optional<NodeIndex> successor = {};  // under Raft, the sealer to elect
   static void fields(auto& self, auto&& field) {
     field(1, self.epoch), field(2, self.decided), field(3, self.claimed), field(4, self.view);
+    field(5, self.successor);
   }
 };
 // The host writes it into a new log when the old one was lost; the record with which the replica votes again
@@ -58,6 +60,7 @@ using Record = std::variant<pbft::VoteBound, pbft::PreparedRecord, pbft::ViewRec
 
 // The block that makes a record superfluous once it is durable in the ledger. None: the next such record does.
 std::optional<BlockNumber> number_of(const Record& record);
+std::pair<Epoch, View> epoch_and_view(const Record& record);  // that its replica had reached at least
 // The executed proposal in a record, if any. The host stores its bodies with it.
 const Proposal* proposal_in(const Record& record);
 Proposal* proposal_in(Record& record);

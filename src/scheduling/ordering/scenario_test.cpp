@@ -13,13 +13,17 @@
 
 #include "base/hex.hpp"
 #include "base/source_dir.hpp"
-#include "scheduling/ordering/pbft/pbft.hpp"
+#include "scheduling/ordering/pbft/new_view.hpp"
+#include "scheduling/ordering/replica.hpp"
 
 namespace hanse::ordering {
 namespace {
 
+using pbft::ClaimList, pbft::NewView, pbft::Prepare, pbft::PrePrepare, pbft::ViewChange;
+
 const GroupName kGroup{Suite::standard, "chain0", "group0"};
 Hash named(std::string_view text) { return keccak256(as_bytes(text)); }
+const Head kGenesis{0, named("genesis"), named("genesis"), 1, {}};
 NodeId node_id(NodeIndex index) {
   NodeId id;
   id.bytes[0] = static_cast<std::uint8_t>(index + 1);
@@ -38,10 +42,9 @@ struct Pending {
   Message message;
 };
 
-std::string kind_of(const Message& message) {
-  static const char* const kNames[] = {"pre_prepare", "prepare", "commit", "view_change", "new_view"};
-  return kNames[message.index()];
-}
+constexpr std::string_view kKinds[] = {"pre_prepare",  "prepare",    "commit", "view_change", "new_view",
+                                       "vote_request", "vote_reply", "append", "append_reply"};
+std::string_view kind_of(const Message& message) { return kKinds[message.index()]; }
 
 class World {
  public:
@@ -49,7 +52,7 @@ class World {
 
  private:
   struct Node {
-    std::unique_ptr<Pbft> core;
+    std::unique_ptr<Replica> core;
     std::vector<Record> records;
     Start start;
     std::map<BlockNumber, Decide> decided;
@@ -59,6 +62,11 @@ class World {
   using Words = std::vector<std::string>;
 
   void add_nodes(std::size_t count);
+  Result<void> run_network_line(const Words& words);
+  void campaign(NodeIndex node, std::vector<NodeIndex> voters);
+  void answer_questions();
+  void tick(NodeIndex node);
+  void deliver_all();
   void carry_out(NodeIndex node, Effects effects);
   void answer(NodeIndex node, Effect& effect);
   void send(NodeIndex from, std::optional<NodeIndex> to, const Message& message);
@@ -82,7 +90,8 @@ class World {
   std::map<NodeIndex, std::map<View, ViewChange>> view_changes_;   // sent, for forged NewViews
   std::map<std::string, Hash> proposals_;                          // by name
   std::map<Hash, Proposal> bodies_;
-  std::set<Hash> ends_epoch_;                                      // payload hashes
+  std::map<Hash, std::vector<NodeIndex>> ends_epoch_;  // by payload hash: who leaves
+  std::set<std::pair<NodeIndex, NodeIndex>> cut_;
   GroupConfig config_;
   TimeMs now_ = 1'000;
 };
@@ -91,8 +100,8 @@ void World::add_nodes(std::size_t count) {
   for (NodeIndex i = 0; i < count; ++i) config_.sealers.push_back({node_id(i), 1});
   nodes_.resize(count);
   for (NodeIndex i = 0; i < count; ++i) {
-    nodes_[i].start = {config_, node_id(i), {0, named("genesis"), named("genesis"), 1, {}}, {}, {}, 1};
-    nodes_[i].core = std::make_unique<Pbft>(nodes_[i].start, Limits{});
+    nodes_[i].start = {config_, node_id(i), kGenesis, {}, {}, 1};
+    nodes_[i].core = make_replica(nodes_[i].start, Limits{});
     Effects effects;
     nodes_[i].core->start(effects);
     nodes_[i].core->on_tick(now_, {}, 0, false, effects);
@@ -112,6 +121,8 @@ ExecutionSummary World::execute(const Proposal& proposal) {
   if (ends_epoch_.contains(proposal.head.payload_hash)) {
     out.next_config = config_;
     out.next_config->epoch = proposal.head.epoch + 1;
+    for (const NodeIndex node : ends_epoch_[proposal.head.payload_hash])
+      std::erase(out.next_config->sealers, Sealer{node_id(node)});
   }
   return out;
 }
@@ -168,14 +179,15 @@ void World::send(NodeIndex from, std::optional<NodeIndex> to, const Message& mes
     bodies_[hash] = one->proposal;
   }
   for (NodeIndex i = 0; i < nodes_.size(); ++i)
-    if (i != from && (!to || *to == i)) pending_.push_back({from, i, message});
+    if (i != from && (!to || *to == i) && !cut_.contains({from, i})) pending_.push_back({from, i, message});
   if (!to || *to == from) hand({from, from, message});
 }
 
 void World::hand(const Pending& one) {
   if (!nodes_[one.to].core) return;
   Effects effects;
-  nodes_[one.to].core->on_vote(node_id(one.from), one.message, sign(one.from, digest_of(kGroup, one.message)), effects);
+  const Bytes signature = is_signed(one.message) ? sign(one.from, digest_of(kGroup, one.message)) : Bytes();
+  nodes_[one.to].core->on_vote(node_id(one.from), one.message, signature, effects);
   carry_out(one.to, std::move(effects));
 }
 
@@ -201,8 +213,7 @@ std::optional<std::vector<NodeIndex>> World::after(const Words& words, const std
 }
 
 bool World::matches(const Words& words, const Pending& one) const {
-  static const std::set<std::string> kKinds{"pre_prepare", "prepare", "commit", "view_change", "new_view"};
-  if (words.size() > 1 && kKinds.contains(words[1]) && words[1] != kind_of(one.message)) return false;
+  if (words.size() > 1 && std::ranges::count(kKinds, words[1]) > 0 && words[1] != kind_of(one.message)) return false;
   auto among = [](const auto& nodes, NodeIndex node) {
     return !nodes || std::ranges::find(*nodes, node) != nodes->end();
   };
@@ -211,7 +222,8 @@ bool World::matches(const Words& words, const Pending& one) const {
 
 std::vector<Pending> World::take(const Words& words) {
   std::vector<Pending> taken, left;
-  for (auto& one : pending_) (matches(words, one) ? taken : left).push_back(std::move(one));
+  for (auto& one : pending_)
+    (matches(words, one) && (taken.empty() || words.back() != "first") ? taken : left).push_back(std::move(one));
   pending_ = std::move(left);
   return taken;
 }
@@ -249,16 +261,16 @@ Result<void> World::forge(const Words& words) {
   const BlockNumber number = std::stoll(option(words, "block", "0"));
   const Hash proposal = proposals_[option(words, "name")];
   std::optional<Message> message;
-  if (words[1] == "pre_prepare") {
+  if (words[1] == "pre_prepare" || words[1] == "append") {
     const auto one = proposal_of(words, from, view);
     const Hash hash = execute(one).proposal;
     proposals_[option(words, "name")] = hash;
     bodies_[hash] = one;
-    message = PrePrepare{view, one};
+    message = words[1] == "append" ? Message(raft::AppendEntry{0, view, 0, one}) : PrePrepare{view, one};
   } else if (words[1] == "prepare") {
     message = Prepare{0, view, number, proposal};
   } else if (words[1] == "commit") {
-    message = Commit{0, view, number, proposal, named("header of " + to_hex(proposal))};
+    message = Commit{0, view, number, proposal, named(option(words, "header", "header of " + to_hex(proposal)))};
   } else if (words[1] == "view_change") {
     message = ViewChange{{0, view, 0, named("genesis"), {}}, {}, {}};
   } else if (words[1] == "new_view") {
@@ -281,6 +293,9 @@ bool World::holds(const Words& words, NodeIndex node, bool negated) const {
   if (what == "view") return one.core->in_view() && one.core->view() == std::stoull(words[2]);
   if (what == "asks") return !one.core->in_view() && one.core->view() == std::stoull(words[2]);
   if (what == "epoch") return one.core->epoch() == std::stoull(words[2]);
+  if (what == "leader") return one.core->may_propose().has_value();
+  if (what == "voting") return one.core->condition() == Condition::voting;
+  if (what == "misconduct") return !one.core->misconduct().empty();
   if (what == "undecided") return !one.decided.contains(number);
   if (what == "decided") return is(one.decided, [](const Decide& d) { return d.summary.proposal; });
   if (what == "prepared") return is(one.prepared, [](const Hash& h) { return h; });
@@ -298,28 +313,41 @@ Result<void> World::expect(const Words& words) {
   return {};
 }
 
-Result<void> World::run_line(const std::string& line) {
-  std::stringstream in(line);
-  Words words;
-  for (std::string word; in >> word && word[0] != '#';) words.push_back(word);
-  if (words.empty()) return {};
+void World::tick(NodeIndex node) {
+  Effects effects;
+  if (nodes_[node].core) nodes_[node].core->on_tick(now_, 1, 0, false, effects);
+  carry_out(node, std::move(effects));
+}
+
+void World::deliver_all() {
+  for (int i = 0; i < 10'000 && !pending_.empty(); ++i)
+    for (const auto& one : std::exchange(pending_, {})) hand(one);
+}
+
+void World::answer_questions() {
+  for (const Node& asker : nodes_)
+    for (const Node& other : nodes_)
+      if (asker.core && other.core && asker.core->question() && !other.core->question())
+        asker.core->on_standing(other.start.self, *asker.core->question(), other.core->epoch(), 0, other.core->view());
+}
+
+void World::campaign(NodeIndex node, std::vector<NodeIndex> voters) {
+  for (const Node& one : nodes_)
+    for (NodeIndex peer = 0; one.core && peer < nodes_.size(); ++peer) one.core->on_peer_gone(node_id(peer));
+  const auto asks = [](const Pending& one) { return kind_of(one.message) == "vote_request"; };
+  std::erase_if(pending_, asks);
+  for (int i = 0; i < 1'000 && std::ranges::none_of(pending_, asks); ++i) now_ += 10, tick(node);
+  if (voters.empty()) return;
+  voters.push_back(node);
+  for (int i = 0; i < 4; ++i)
+    for (const Pending& one : take({"deliver", i % 2 == 0 ? "vote_request" : "vote_reply"}))
+      if (std::ranges::count(voters, one.to) > 0) hand(one);
+}
+
+Result<void> World::run_network_line(const Words& words) {
   const std::string& verb = words[0];
-  if (verb == "nodes") {
-    add_nodes(std::stoul(words[1]));
-  } else if (verb == "byzantine") {
-    nodes_[list(words[1])[0]].core.reset();
-  } else if (verb == "ends_epoch") {
-    ends_epoch_.insert(payload_hash_of(kGroup.suite, to_bytes(named(words[1]))));
-  } else if (verb == "propose") {
-    const NodeIndex node = list(words[1])[0];
-    if (!nodes_[node].core->may_propose()) return fail(Code::bad_request, "node {} may not propose", node);
-    Effects effects;
-    nodes_[node].core->propose(to_bytes(named(words[2])), effects);
-    proposals_[words[2]] = *nodes_[node].core->tip();
-    carry_out(node, std::move(effects));
-  } else if (verb == "deliver" && words.size() == 1) {
-    for (int i = 0; i < 10'000 && !pending_.empty(); ++i)
-      for (const auto& one : std::exchange(pending_, {})) hand(one);
+  if (verb == "deliver" && words.size() == 1) {
+    deliver_all();
   } else if (verb == "deliver") {
     for (const auto& one : take(words)) hand(one);
   } else if (verb == "drop") {
@@ -329,12 +357,53 @@ Result<void> World::run_line(const std::string& line) {
   } else if (verb == "tick") {
     now_ += std::stoll(words[1]);
     const auto only = after(words, "on");
-    for (NodeIndex i = 0; i < nodes_.size(); ++i) {
-      if (!nodes_[i].core || (only && std::ranges::find(*only, i) == only->end())) continue;
-      Effects effects;
-      nodes_[i].core->on_tick(now_, 1, 0, false, effects);
-      carry_out(i, std::move(effects));
+    for (NodeIndex i = 0; i < nodes_.size(); ++i)
+      if (!only || std::ranges::count(*only, i) > 0) tick(i);
+  } else if (verb == "run") {
+    for (const TimeMs end = now_ + std::stoll(words[1]); now_ < end; now_ += 10) {
+      for (NodeIndex i = 0; i < nodes_.size(); ++i) tick(i);
+      deliver_all();
+      answer_questions();
     }
+  } else if (verb == "campaign") {
+    campaign(list(words[1])[0], after(words, "with").value_or(list("")));
+  } else if (verb == "cut" || verb == "mute") {
+    for (const NodeIndex from : list(words[1]))
+      for (const NodeIndex to : list(words[2])) {
+        cut_.emplace(from, to);
+        if (verb == "cut") cut_.emplace(to, from);
+      }
+  } else if (verb == "heal") {
+    cut_.clear();
+  } else {
+    return fail(Code::bad_request, "unknown word");
+  }
+  return {};
+}
+
+Result<void> World::run_line(const std::string& line) {
+  std::stringstream in(line);
+  Words words;
+  for (std::string word; in >> word && word[0] != '#';) words.push_back(word);
+  if (words.empty()) return {};
+  const std::string& verb = words[0];
+  if (verb == "nodes") {
+    if (words.size() > 2) choose_consensus(config_.features, consensus_named(words[2]).value());
+    add_nodes(std::stoul(words[1]));
+  } else if (verb == "byzantine") {
+    nodes_[list(words[1])[0]].core.reset();
+  } else if (verb == "ends_epoch") {
+    ends_epoch_[payload_hash_of(kGroup.suite, to_bytes(named(words[1])))] = after(words, "without").value_or(list(""));
+  } else if (verb == "propose") {
+    const NodeIndex node = list(words[1])[0];
+    if (!nodes_[node].core->may_propose()) return fail(Code::bad_request, "node {} may not propose", node);
+    Effects effects;
+    nodes_[node].core->propose(to_bytes(named(words[2])), effects);
+    proposals_[words[2]] = *nodes_[node].core->tip();
+    carry_out(node, std::move(effects));
+  } else if (verb == "lose_disk") {
+    const NodeIndex node = list(words[1])[0];
+    nodes_[node] = {.records = {VotesLostRecord{7}}, .start = {config_, node_id(node), kGenesis}};
   } else if (verb == "crash") {
     nodes_[list(words[1])[0]].core.reset();
   } else if (verb == "stop") {
@@ -347,7 +416,7 @@ Result<void> World::run_line(const std::string& line) {
     const NodeIndex node = list(words[1])[0];
     auto& one = nodes_[node];
     one.start.records = one.records;
-    one.core = std::make_unique<Pbft>(one.start, Limits{});
+    one.core = make_replica(one.start, Limits{});
     Effects effects;
     one.core->start(effects);
     one.core->on_tick(now_, {}, 0, false, effects);
@@ -355,7 +424,7 @@ Result<void> World::run_line(const std::string& line) {
   } else if (verb == "expect") {
     return expect(words);
   } else {
-    return fail(Code::bad_request, "unknown word");
+    return run_network_line(words);
   }
   return {};
 }
@@ -386,8 +455,10 @@ TEST_P(Scenario, Holds) {
 
 std::vector<std::filesystem::path> scenario_files() {
   std::vector<std::filesystem::path> files;
-  const std::filesystem::path folder = std::string(kSourceDir) + "/src/scheduling/ordering/pbft/scenarios";
-  for (const auto& entry : std::filesystem::directory_iterator(folder)) files.push_back(entry.path());
+  for (const char* kind : {"pbft", "raft"})
+    for (const auto& entry :
+         std::filesystem::directory_iterator(fmt::format("{}/src/scheduling/ordering/{}/scenarios", kSourceDir, kind)))
+      files.push_back(entry.path());
   std::ranges::sort(files);
   return files;
 }

@@ -9,14 +9,6 @@
 
 namespace hanse::ordering::pbft {
 
-std::pair<Epoch, View> epoch_and_view(const Record& record) {
-  if (const auto* bound = std::get_if<VoteBound>(&record)) return {bound->epoch, bound->view};
-  if (const auto* prepared = std::get_if<PreparedRecord>(&record))
-    return {prepared->prepared.epoch, prepared->prepared.view};
-  if (const auto* view = std::get_if<ViewRecord>(&record)) return {view->epoch, view->view};
-  return {};
-}
-
 bool well_formed(const ClaimList& list, std::size_t window_max) {
   if (list.view == 0 || list.decided < 0 || list.claims.size() > window_max) return false;
   BlockNumber last = list.decided;

@@ -24,8 +24,6 @@ struct ViewPlan {
   BlockNumber first_fresh() const { return decided + static_cast<BlockNumber>(reproposals.size()) + 1; }
 };
 
-std::pair<Epoch, View> epoch_and_view(const Record& record);
-
 // Shape of a claim list: rising numbers directly above `decided`, bounded, views below the one asked for.
 bool well_formed(const ClaimList& list, std::size_t window_max);
 // Shape of one proof for a claim: head, certificate and claim agree, weight of a quorum. Signatures are not checked.

@@ -37,12 +37,12 @@ void Raft::enter_term(Term term, std::optional<NodeIndex> voted_for, Effects& ef
 
 // A replica that lost its log records nothing, which would supersede the record of that loss.
 void Raft::persist_term(Effects& effects) {
-  if (votes()) persist(TermRecord{epoch(), term_, voted_for_, log_term_}, effects);
+  if (votes()) persist(TermRecord{epoch(), term_, voted_for_, log_term_, successor_}, effects);
 }
 
 // A request of an earlier term is refused aloud: its sender may have the only log that can win, once it knows the term.
 void Raft::on(const VoteRequest& request, NodeIndex from, Effects& effects) {
-  if (!votes()) return;
+  if (!votes() || successor_.value_or(from) != from) return;
   const bool is_free = request.is_pre_vote ? !hears_leader() : is_free_to_vote(voted_for_, from);
   const bool is_granted = request.term == term_ && is_free && is_up_to_date(request.log, log_end());
   if (request.is_pre_vote && !is_free) PROBE(raft_leader_kept);
@@ -129,7 +129,7 @@ void Raft::on_tick(TimeMs now, std::optional<TimeMs>, std::uint64_t, bool, Effec
     leader_.reset();
     election_at_ = awake_ms_ + election_timeout() + stagger();
   }
-  if (votes() && !is_leader() && awake_ms_ >= election_at_) ask_for_pre_votes(effects);
+  if (votes() && !is_leader() && !successor_ && awake_ms_ >= election_at_) ask_for_pre_votes(effects);
   if (awake_ms_ >= broadcast_at_) broadcast_role(effects);
   advance(effects);
 }

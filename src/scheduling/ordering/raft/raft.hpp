@@ -39,6 +39,7 @@ class Raft final : public Replica {
   bool has_fixed_leader() const override { return true; }
   std::string misconduct() const override { return misconduct_; }
   bool undecided_in_flight() const override { return received() > decided_.number; }
+  LogEnd log_end() const;
 
  private:
   enum class Stage : std::uint8_t { received, stored, committed };
@@ -64,8 +65,9 @@ class Raft final : public Replica {
     TimeMs heard_at = 0;
     TimeMs resend_at = 0, answer_at = 0;  // not before
   };
-  struct LostLog {
+  struct LostVotes {
     std::uint64_t question = 0;
+    std::optional<RecoveryPoint> recovery;
     std::map<NodeIndex, Term> answers;
   };
 
@@ -113,20 +115,21 @@ class Raft final : public Replica {
   Slot* slot_of(BlockNumber number);
   const Entry* entry_at(BlockNumber number) const;
   BlockNumber received() const;
-  LogEnd log_end() const;
 
   // restore.cpp: a restart, and a lost log
   void restore_log(const std::vector<Record>& records);
   void note_earlier_life(const ProposalHead& head, const Certificate& certificate, Effects& effects);
   std::optional<Term> term_min() const;
+  void recover_if(Effects& effects);
   void vote_again_if(Effects& effects);
 
   // Durable:
   Term term_ = 0;
   std::optional<NodeIndex> voted_for_;
+  std::optional<NodeIndex> successor_;  // as in TermRecord
   Term log_term_ = 0;
   std::map<BlockNumber, Logged> log_;  // a chain on top of what is decided
-  std::optional<LostLog> lost_;
+  std::optional<LostVotes> lost_;
 
   // Of this term:
   std::optional<Leader> leader_;

@@ -114,6 +114,7 @@ void Raft::on(const Commit& vote, NodeIndex from, const Bytes& signature, Effect
 
 void Raft::advance(Effects& effects) {
   for (bool has_decided = true; has_decided && !is_halted(); has_decided = decide_next(effects)) {
+    recover_if(effects);
     vote_again_if(effects);
     execute_ready(effects);
     if (votes() && leader_) commit_entries(store_entries(effects), effects);
@@ -157,7 +158,7 @@ void Raft::commit_entries(BlockNumber stored, Effects& effects) {
   if (log_term_ != term_ && may_adopt_log(stored, leader_->inherited)) {
     if (log_end().number > stored) PROBE(raft_log_cut);
     log_term_ = term_;
-    log_.clear();
+    log_.clear(), successor_.reset();
     persist_term(effects);
     forget_unreferenced(effects);
   }
@@ -200,7 +201,7 @@ void Raft::switch_epoch(const ProposalHead& last, const GroupConfig& next, Effec
   begin_epoch(next, effects);
   for (const auto& [token, pending] : std::exchange(verifying_, {}))
     effects.push_back(RefuseCertified{pending.second.number});
-  slots_.clear(), log_.clear(), peers_.clear(), misconduct_.clear();
+  slots_.clear(), log_.clear(), peers_.clear(), misconduct_.clear(), successor_.reset();
   log_term_ = 0, last_proposer_ = 0;
   if (lost_) lost_->answers.clear();
   enter_term(0, std::nullopt, effects);

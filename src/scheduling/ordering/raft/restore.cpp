@@ -12,12 +12,13 @@ namespace hanse::ordering::raft {
 
 Raft::Raft(const Start& start, Limits limits) : Replica(start, limits) {
   for (const Record& record : start.records) {
-    if (const auto* lost = std::get_if<VotesLostRecord>(&record)) lost_ = LostLog{lost->question};
+    if (const auto* lost = std::get_if<VotesLostRecord>(&record)) lost_ = LostVotes{lost->question, lost->recovery};
     const auto* state = std::get_if<TermRecord>(&record);
     if (!state) continue;
     lost_.reset();
     if (state->epoch > epoch()) fault_ = Condition::halted;  // start() says why
-    if (state->epoch == epoch()) term_ = state->term, voted_for_ = state->voted_for, log_term_ = state->log_term;
+    if (state->epoch != epoch()) continue;
+    term_ = state->term, voted_for_ = state->voted_for, log_term_ = state->log_term, successor_ = state->successor;
   }
   if (PLANTED(raft_vote_forgotten)) voted_for_.reset();
   if (!lost_) restore_log(start.records);
@@ -50,7 +51,7 @@ void Raft::note_earlier_life(const ProposalHead& head, const Certificate& certif
   if (lost_ || !is_dispensable()) return;
   const bool has_signed = std::ranges::count(certificate.signatures, *self_index_, &IndexedSignature::node) > 0;
   if (!(has_signed && !log_.contains(head.number)) && !is_older_than_ledger(head)) return;
-  lost_ = LostLog{record_votes_lost(head.number, effects)};
+  lost_ = LostVotes{record_votes_lost(head.number, effects)};
   log_.clear();
   log_term_ = 0;
   enter_term(term_, std::nullopt, effects);
@@ -74,12 +75,26 @@ std::optional<Term> Raft::term_min() const {
   return sum > sealers_.faulty_max() ? std::optional(highest + 1) : std::nullopt;
 }
 
+// The group lost more logs than it tolerates, and people have found the best one that is left (quorum_recovery.hpp).
+void Raft::recover_if(Effects& effects) {
+  if (!lost_ || !lost_->recovery) return;
+  const RecoveryPoint point = *lost_->recovery;
+  if (epoch() != point.epoch || decided_.number < point.decided) return;
+  lost_.reset();
+  successor_ = point.successor;
+  log_term_ = 0;
+  enter_term(std::max(term_, point.view), std::nullopt, effects);
+  effects.push_back(Note{
+      fmt::format("votes again from term {} of epoch {} on, by the statements of the other sealers", term_, epoch())});
+}
+
 // Its vote in this term may be spent, and is recorded as one for itself.
 void Raft::vote_again_if(Effects& effects) {
   const auto term = term_min();
   if (!term || !leader_ || !may_vote_again(term_, *term, decided_.number, leader_->inherited)) return;
   lost_.reset();
   voted_for_ = self_index_;
+  successor_.reset();
   log_term_ = term_;
   persist_term(effects);
   effects.push_back(Note{fmt::format(

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "scheduling/ordering/pbft/quorum_recovery.hpp"
+#include "scheduling/ordering/quorum_recovery.hpp"
 
 #include <algorithm>
 #include <map>
@@ -9,9 +9,13 @@
 #include "base/plant.hpp"
 #include "base/text_encoding.hpp"
 #include "protocol/bound_hash.hpp"
+#include "scheduling/ordering/pbft/new_view.hpp"
+#include "scheduling/ordering/raft/raft.hpp"
 
-namespace hanse::ordering::pbft {
+namespace hanse::ordering {
 namespace {
+
+using pbft::PreparedRecord, pbft::proves, pbft::ViewRecord;
 
 std::string digits(const NodeId& node) { return to_hex(node).substr(0, 16); }
 std::string name_of(const Statement& one) { return fmt::format("{} ({})", printable(one.name), digits(one.node)); }
@@ -57,10 +61,8 @@ Views views_in(const Start& start) {
 }
 
 Result<void> check_may_state(const Start& start, std::span<const LostLog> lost) {
-  bool silent = false;
+  const bool silent = lost_log_in(start.self, start.records).has_value();
   for (const Record& record : start.records) {
-    if (std::holds_alternative<VotesLostRecord>(record)) silent = true;
-    if (std::holds_alternative<ViewRecord>(record)) silent = false;
     if (epoch_and_view(record).first > start.config.epoch)
       return fail(Code::bad_config,
                   "the consensus log holds votes of a later epoch than the ledger: this node has to be "
@@ -75,6 +77,15 @@ Result<void> check_may_state(const Start& start, std::span<const LostLog> lost) 
 }
 
 }  // namespace
+
+std::optional<LostLog> lost_log_in(const NodeId& self, std::span<const Record> records) {
+  std::optional<LostLog> lost;
+  for (const Record& record : records) {
+    if (const auto* one = std::get_if<VotesLostRecord>(&record)) lost = {self, one->question};
+    else if (!number_of(record)) lost.reset();
+  }
+  return lost;
+}
 
 Hash statement_digest(const Statement& statement) {
   const GroupConfig& config = statement.config;
@@ -111,8 +122,9 @@ Result<Promise> promise_of(const Start& start, std::vector<LostLog> lost, std::o
                    .view = chosen,
                    .lost = std::move(lost),
                    .claims = claims_in(start)};
-  out.record = {start.config.epoch, chosen, std::nullopt, views.reached, {}};
-  if (views.last) out.record.earlier_life = views.last->earlier_life;
+  if (consensus_of(start.config) == ConsensusKind::raft) out.statement.log = raft::Raft(start, {}).log_end();
+  else
+    out.record = {start.config.epoch, chosen, {}, views.reached, views.last ? views.last->earlier_life : std::nullopt};
   return out;
 }
 
@@ -181,6 +193,12 @@ Result<void> check_agrees(const Statement& one, const Statement& furthest) {
                 name_of(one), one.view, name_of(furthest), furthest.view, name_of(one), furthest.view);
   if (one.decided == furthest.decided && one.header != furthest.header)
     return fail(Code::bad_config, "{} and {} have different blocks {}", name_of(one), name_of(furthest), one.decided);
+  // A block that a lost majority decided alone need not be in the most up-to-date log that is left.
+  if (one.log && one.decided != furthest.decided && loss_of(one.config, one.lost) == Loss::of_blocks)
+    return fail(Code::bad_config,
+                "{} is at block {}, and {} at block {}: start these nodes until they are at the same block, and have "
+                "all statements made again",
+                name_of(one), one.decided, name_of(furthest), furthest.decided);
   return {};
 }
 
@@ -259,6 +277,8 @@ Result<Recovery> recovery_of(std::span<const Statement> statements, const LostLo
   }
   Recovery out{{furthest.config.epoch, decided, highest.empty() ? decided : highest.rbegin()->first, furthest.view},
                {}};
+  const auto by_log = [](const Statement& one) { return std::tie(one.log, one.node); };
+  if (furthest.log) out.point.successor = sealers.index_of(std::ranges::max_element(statements, {}, by_log)->node);
   for (const auto& [number, claim] : highest) {
     out.claims.push_back(*claim);
     out.claims.back().record.header = {};  // `self` has voted for no result
@@ -266,4 +286,4 @@ Result<Recovery> recovery_of(std::span<const Statement> statements, const LostLo
   return out;
 }
 
-}  // namespace hanse::ordering::pbft
+}  // namespace hanse::ordering

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "scheduling/ordering/pbft/quorum_recovery.hpp"
+#include "scheduling/ordering/quorum_recovery.hpp"
 
 #include <gtest/gtest.h>
 
@@ -61,21 +61,21 @@ TEST(QuorumRecovery, AllComeToTheSameViewAboveWhatOthersMayHaveAskedFor) {
   EXPECT_EQ(statement(0, {ViewRecord{0, 1'023, {}}}).view, 2'048u);
   Start later = stopped(0, {ViewRecord{0, 5'000, {}}});
   later.config.epoch = 1;
-  EXPECT_EQ(promise_of(later, kLost, std::nullopt)->record.view, 1'024u) << "views of earlier epochs do not count";
+  EXPECT_EQ(promise_of(later, kLost, std::nullopt)->record->view, 1'024u) << "views of earlier epochs do not count";
 }
 
 TEST(QuorumRecovery, AStatementMadeAgainSaysTheSame) {
   std::vector<Record> records{ViewRecord{0, 3, {}}, prepared(11, 3, 7)};
   const auto first = *promise_of(stopped(0, records), kLost, std::nullopt);
   records.erase(records.begin());
-  records.push_back(first.record);
+  records.push_back(*first.record);
   records.push_back(VoteBound{0, 1'024, 10});  // it ran for a while, and was stopped in good order
   const auto again = *promise_of(stopped(0, records), kLost, std::nullopt);
   EXPECT_EQ(statement_digest(again.statement), statement_digest(first.statement));
   EXPECT_FALSE(promise_of(stopped(0, records), kLost, 1'023)) << "a promise is kept";
-  EXPECT_EQ(promise_of(stopped(0, records), kLost, 2'048)->record.view, 2'048u);
+  EXPECT_EQ(promise_of(stopped(0, records), kLost, 2'048)->record->view, 2'048u);
   records.push_back(ViewRecord{0, 1'024, NewView{}});  // the group went on
-  EXPECT_EQ(promise_of(stopped(0, records), kLost, std::nullopt)->record.view, 2'048u);
+  EXPECT_EQ(promise_of(stopped(0, records), kLost, std::nullopt)->record->view, 2'048u);
 }
 
 TEST(QuorumRecovery, OfEachNumberTheClaimOfTheHighestViewIsTaken) {

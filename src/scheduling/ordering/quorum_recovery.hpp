@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The way back of a group in which sealers of weight > f lost their consensus logs. They are silent and wait for
-// answers of a quorum without them (lost_votes.hpp), which there is not. So people carry what the other sealers know:
+// answers of a quorum without them, which there is not. So people carry what the other sealers know:
 // each of these makes a statement, and promises in its log to vote in no view below the one that it names; whoever has
 // the statements of all of them knows all that may have been decided. docs/CONSENSUS.md, "More lost disks than the
 // group tolerates", proves that this is enough.
+//
+// Under Raft the statements only show whose log is the most up to date, and those that lost theirs elect that sealer.
 //
 // Pure functions. Signatures are checked by the caller: signatures_of() names those inside a statement.
 #pragma once
@@ -13,9 +15,9 @@
 #include <string>
 
 #include "protocol/transaction.hpp"
-#include "scheduling/ordering/pbft/pbft.hpp"
+#include "scheduling/ordering/replica.hpp"
 
-namespace hanse::ordering::pbft {
+namespace hanse::ordering {
 
 struct LostLog {  // whose: a sealer that makes no statement
   NodeId node;
@@ -24,8 +26,11 @@ struct LostLog {  // whose: a sealer that makes no statement
   static void fields(auto& self, auto&& field) { field(1, self.node), field(2, self.question); }
 };
 
+// Set when these records say that their replica does not know what it voted for.
+std::optional<LostLog> lost_log_in(const NodeId& self, std::span<const Record> records);
+
 struct StatedClaim {
-  PreparedRecord record;
+  pbft::PreparedRecord record;
   std::vector<EncodedTransaction> transactions;  // in the order of the payload
   static void fields(auto& self, auto&& field) { field(1, self.record), field(2, self.transactions); }
 };
@@ -41,10 +46,11 @@ struct Statement {
   View view = 0;                           // it votes in no lower one any more
   std::vector<LostLog> lost;               // by node id
   std::vector<StatedClaim> claims;         // rising numbers above `decided`
+  std::optional<raft::LogEnd> log = {};    // under Raft, instead of claims
   static void fields(auto& self, auto&& field) {
     field(1, self.name), field(2, self.node), field(3, self.config), field(4, self.decided), field(5, self.header);
-    field(6, self.certificate), field(7, self.reached), field(8, self.view), field(9, self.lost),
-        field(10, self.claims);
+    field(6, self.certificate), field(7, self.reached), field(8, self.view), field(9, self.lost);
+    field(10, self.claims), field(11, self.log);
   }
 };
 Hash statement_digest(const Statement& statement);
@@ -60,7 +66,7 @@ constexpr View kViewStep = 1'024;
 
 struct Promise {
   Statement statement;  // without name and transactions
-  ViewRecord record;    // must be durable before anybody is given the statement
+  std::optional<pbft::ViewRecord> record;  // must be durable before anybody is given the statement
 };
 // Of a replica that does not run. `view`: the one that others named, where they had got further. Made again, it says
 // the same. Errors: bad_config (names the reason: it lost its own log, is no sealer, or cannot promise that view).
@@ -75,4 +81,4 @@ struct Recovery {
 // not fit, and what to do.
 Result<Recovery> recovery_of(std::span<const Statement> statements, const LostLog& self);
 
-}  // namespace hanse::ordering::pbft
+}  // namespace hanse::ordering
