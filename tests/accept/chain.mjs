@@ -70,14 +70,15 @@ function noteEnded(chain) {
 
 export class Chain {
   // `room`: for so many nodes that join later, whose ports follow. Without `funded` nobody has coins, and a committee governs.
-  // With `--form pro` every program that makes a chain gives each node two RPC services and two gateways.
-  static async make({ nodes = 4, room = 0, funded = true, args = [], form = option('form', 'air') } = {}) {
+  // With `--form pro` every program that makes a chain gives each node two RPC services and two gateways; `--consensus` is its kind.
+  static async make({ nodes = 4, room = 0, funded = true, args = [], form = option('form', 'air'), consensus = option('consensus', 'pbft') } = {}) {
     const chain = new Chain();
     chain.form = form;
     chain.dir = join(mkdtempSync(join(tmpdir(), 'hanse-')), 'chain');
     chain.count = nodes;
     const ports = from => freePorts(from, nodes + room);
     chain.ports = { p2p: await ports(25000), rpc: await ports(20500), web3: await ports(10100), console: await ports(15000) };
+    if (consensus !== 'pbft') args = [...args, '--consensus', consensus];
     if (form !== 'air') args = [...args, '--form', form, '--site-port', String(await freePorts(28500, 10 * (nodes + room)))];
     chain.run('chain', 'new', chain.dir, '--nodes', String(nodes), ...(funded ? ['--fund-test-accounts'] : []),
       ...Object.entries(chain.ports).flatMap(([name, port]) => [`--${name}-port`, String(port)]), ...args);
@@ -180,8 +181,9 @@ export function transfer(account, nonce, to, value = 1n) {
 
 // One that waits for each receipt before it sends the next transfer. `told`: the hashes of those that it has a receipt of.
 export class Client {
-  constructor(url, account, value = 1n) {
-    Object.assign(this, { url, account, value, nonce: 0, longest: 0, told: [] });
+  static async resume(url, account) { return new Client(url, account, 1n, Number(await rpc(url, 'eth_getTransactionCount', account.address, 'pending'))); }
+  constructor(url, account, value = 1n, nonce = 0) {
+    Object.assign(this, { url, account, value, nonce, longest: 0, told: [] });
     this.running = this.run();
   }
   async run() {
@@ -196,6 +198,10 @@ export class Client {
       this.told.push(hash);
       this.longest = Math.max(this.longest, now() - began);
     }
+  }
+  async checkAt(url) {
+    for (const hash of this.told) assert(await rpc(url, 'eth_getTransactionReceipt', hash), `${url} lacks ${hash}`);
+    assert(Number(await rpc(url, 'eth_getTransactionCount', this.account.address, 'latest')) === this.nonce, `${url} has another nonce than ${this.nonce}`);
   }
   end() { this.over = true; return this.running; }
 }

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The leader is killed, stopped (SIGSTOP), or cut off (its packets dropped): commits go on within 600 ms. The cut-off part needs
-// root and iptables and is left out, with a line, where they are not to be had.   --rounds 3
+// root and iptables and is left out, with a line, where they are not to be had.   --rounds 3 --nodes 4
 import { execFileSync } from 'node:child_process';
 const { accept, accounts, assert, now, option, rpc, sleep, transfer, until } = await import('./chain.mjs');
 
@@ -49,13 +49,14 @@ function canDrop() {
   try { execFileSync('iptables', ['-L', 'INPUT', '-n'], { stdio: 'ignore' }); return true; } catch { return false; }
 }
 
-await accept('failover', {}, async chain => {
+await accept('failover', { nodes: option('nodes', 4) }, async chain => {
   chain.start();
   const bound = option('gap-ms', 600);
   const results = { killed: [], stopped: [], 'cut off': [] };
+  await gapAround(chain, 0, () => {});                   // under Raft nobody leads before an election
   const leaderAndHealthy = () => {
     const leader = chain.status()[0].leader;
-    return [leader, (leader + 2) % 4];
+    return [leader, (leader + 2) % chain.count];
   };
   for (let round = 0; round < option('rounds', 3); round++) {
     let [leader, healthy] = leaderAndHealthy();

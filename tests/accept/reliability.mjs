@@ -5,6 +5,7 @@
 // message is changed, whole hosts, and every planted bug. Fails when an invariant broke, a planted bug was not caught, a
 // situation was not reached or a field was never changed. Its figures stand in docs/RELIABILITY.md.
 //   --seeds 950000 --from 1 --byzantine 100000 --lost 100000 --whole 50000
+//   --kind-seeds 200000 --kind-whole 7000      for Raft and for a rotating committee, each
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
@@ -47,6 +48,10 @@ seeds('everything', option('seeds', 950_000), '--all-probes');
 seeds('twins and changed fields', option('byzantine', 100_000), '--byzantine-only', '--all-probes');
 seeds('more disks lost than tolerated', option('lost', 100_000), '--lost-quorum');
 seeds('whole hosts', option('whole', 50_000), '--whole');
+for (const kind of ['raft', 'rpbft']) {
+  seeds(kind, option('kind-seeds', 200_000), '--consensus', kind, '--all-probes');
+  seeds(`whole hosts, ${kind}`, option('kind-whole', 7_000), '--whole', '--consensus', kind);
+}
 plants('planted in the cores and their host');
 plants('planted in whole hosts', '--whole');
 

@@ -55,6 +55,27 @@ std::string refusal(const std::vector<Statement>& statements, const LostLog& sel
   return recovery ? "taken" : recovery.error().text;
 }
 
+Statement under_raft(std::uint8_t self, raft::Term log_term, BlockNumber decided, const std::vector<LostLog>& lost) {
+  Start start = stopped(self, {raft::TermRecord{0, 9, {}, log_term}}, decided);
+  start.config = config_of(static_cast<std::uint8_t>(2 + lost.size()));
+  choose_consensus(start.config.features, ConsensusKind::raft);
+  return promise_of(start, lost, std::nullopt).value().statement;
+}
+
+TEST(QuorumRecovery, UnderRaftTheMostUpToDateLogIsElected) {
+  const auto successor = [](const std::vector<Statement>& all) {
+    return recovery_of(all, kLost[0]).value().point.successor;
+  };
+  EXPECT_EQ(successor({under_raft(0, 5, 10, kLost), under_raft(1, 4, 10, kLost)}), 0u);
+  EXPECT_EQ(successor({under_raft(0, 5, 10, kLost), under_raft(1, 5, 11, kLost)}), 1u);
+}
+
+TEST(QuorumRecovery, AfterTheLossOfARaftMajorityTheOthersMustBeLevel) {
+  const std::vector<LostLog> lost{kLost[0], kLost[1], {node(4), 79}};
+  EXPECT_TRUE(refusal({under_raft(0, 5, 10, lost), under_raft(1, 4, 11, lost)}).contains("at the same block"));
+  EXPECT_EQ(refusal({under_raft(0, 5, 11, lost), under_raft(1, 4, 11, lost)}), "taken");
+}
+
 TEST(QuorumRecovery, AllComeToTheSameViewAboveWhatOthersMayHaveAskedFor) {
   for (const View reached : {0, 1, 5, 1'022})
     EXPECT_EQ(statement(0, {ViewRecord{0, reached, {}}}).view, 1'024u) << reached;

@@ -128,7 +128,7 @@ void Raft::execute_ready(Effects& effects) {
   for (const auto& [number, slot] : slots_) {
     if (number != next++ || (!slot.certificate && !slot.entry)) return;
     const Hash& proposal = slot.certificate ? slot.certificate->proposal : slot.entry->proposal;
-    if (!run(proposal, parent, effects)) return;
+    if (!find(proposal) || find(proposal)->head.number != number || !run(proposal, parent, effects)) return;
     parent = proposal;
   }
 }
@@ -178,8 +178,9 @@ bool Raft::decide_next(Effects& effects) {
   const auto slot = slots_.find(number);
   if (slot == slots_.end() || !slot->second.certificate) return false;
   const ExecutionSummary* summary = executed(slot->second.certificate->proposal);
-  if (!summary || !check_header(*slot->second.certificate, summary->header, effects)) return false;
+  if (!summary || find(summary->proposal)->head.parent != decided_.proposal) return false;
   const Certificate certificate = *slot->second.certificate;
+  if (!check_header(certificate, summary->header, effects)) return false;
   if (certificate.view > term_) enter_term(certificate.view, std::nullopt, effects);
   const Known known = std::move(known_.extract(certificate.proposal).mapped());
   const ProposalHead& head = known.proposal.head;
