@@ -167,6 +167,10 @@ class TestNode {
     block.transactions = transactions_, block.transaction_hashes = block_.transaction_hashes;
     reply(std::move(block));
   }
+  void handle(const port::GetUsage& request, ReplyTo<port::GetUsage> reply) {  // a page is one block
+    reply(port::GetUsage::Reply{
+        request.first, {5, 6, 7, 8}, {{request.sender.value_or(Address()), {1, 2, 3, 4}}}, 9, 10, 11});
+  }
   void handle(port::Simulate request, ReplyTo<port::Simulate> reply) {
     simulated = request;
     if (simulation_refused) return reply(port::Simulate::Reply{{}, -38'010, "nonce too low"});

@@ -52,7 +52,7 @@ GroupHost::Impl::Impl(GroupHostConfig given, std::unique_ptr<ledger::Ledger> ope
       jobs(runtime.jobs()),
       client_jobs(runtime.client_jobs()),
       news_jobs(runtime.client_jobs()),
-      peers(self, *ledger, bodies, *jobs, this->log),
+      peers(self, *ledger, bodies, *jobs, metrics.peer_bytes_out, this->log),
       headers(config.key, *ledger, peers, *jobs, metrics.dropped_messages,
               [this](CheckedHeaders checked) { inbox.push_answer(std::move(checked)); }),
       monitor(self, *ledger, bodies, peers, runtime, metrics, this->log) {}
@@ -236,9 +236,11 @@ void GroupHost::stop() { impl_->stop(); }
 
 void GroupHost::on_message(const NodeId& from, Bytes message) {
   CHECK(impl_->incoming);
+  impl_->metrics.peer_bytes_in.add(message.size());
   impl_->incoming->push(from, std::move(message));
 }
 void GroupHost::on_peer(const NodeId& peer, bool connected) {
+  impl_->peers.set_connected(peer, connected);
   impl_->metrics.peers.add(connected ? 1 : -1);
   impl_->log.info("{} {}", to_hex(peer).substr(0, 16), connected ? "connected" : "disconnected");
   impl_->tell_core(group::PeerChanged{peer, connected});  // beyond the bound: a session was paid for by its handshake
@@ -310,6 +312,7 @@ std::shared_ptr<const ledger::LedgerView> GroupHost::view() const { return impl_
 TimeMs GroupHost::wall_ms() const { return impl_->runtime.wall_ms(); }
 const BodyStore& GroupHost::bodies() const { return impl_->bodies; }
 const GroupHostConfig& GroupHost::config() const { return impl_->config; }
+const GroupMetrics& GroupHost::metrics() const { return impl_->metrics; }
 Jobs& GroupHost::client_jobs() { return *impl_->client_jobs; }
 Jobs& GroupHost::news_jobs() { return *impl_->news_jobs; }
 ledger::Ledger& GroupHost::ledger() { return *impl_->ledger; }

@@ -26,6 +26,8 @@
 
 namespace hanse::node {
 
+struct GroupMetrics;
+
 struct GroupHostConfig {
   KeyPair key;                       // of the group's suite; its public key is this node's id in the group
   Genesis genesis;
@@ -80,6 +82,7 @@ class GroupHost {
   std::optional<Error> broken_store() const;   // see kv/kv_store.hpp
   Result<void> copy_store(const std::string& to) const;  // the same
   const GroupHostConfig& config() const;
+  const GroupMetrics& metrics() const;
   Jobs& news_jobs();                 // what a block brings for those who follow it: not behind anybody's long calls
   Jobs& client_jobs();               // calls, estimates, log queries: they end before the host does
 

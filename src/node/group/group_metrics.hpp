@@ -63,7 +63,11 @@ struct GroupMetrics {
                                          labels)),
         last_block_time(registry.gauge("hanse_last_block_timestamp_seconds", "The time of the last block.", labels)),
         clock_ahead(registry.gauge("hanse_clock_ahead_seconds", "This node's clock before those of the other members.",
-                                   labels)) {
+                                   labels)),
+        gas(registry.counter("hanse_gas_used_total", "Gas that the transactions in blocks used.", labels)),
+        peer_bytes_in(peer_bytes(registry, "in")),
+        peer_bytes_out(peer_bytes(registry, "out")),
+        store_bytes(registry.gauge("hanse_store_bytes", "Size of the files of the store.", labels)) {
     for (std::size_t i = 0; i < problems.size(); ++i)
       problems[i] = &registry.gauge("hanse_problem", "1 while the node finds this wrong (docs/OPERATIONS.md).",
                                     {labels.front(), {"problem", std::string(port::kProblemNames[i])}});
@@ -78,9 +82,15 @@ struct GroupMetrics {
   Counter &transactions, &failed_transactions, &blocks_in_parts, &refused_transactions, &dropped_messages, &view_changes;
   Histogram& block_seconds;
   Gauge &ready, &sealers_voting, &quorum_margin, &undecided_seconds, &last_block_time, &clock_ahead;
+  Counter &gas, &peer_bytes_in, &peer_bytes_out;
+  Gauge& store_bytes;
   std::array<Gauge*, port::kProblemNames.size()> problems;
 
  private:
+  Counter& peer_bytes(Registry& registry, std::string direction) {
+    return registry.counter("hanse_peer_bytes_total", "Bytes of the group's messages from and to other nodes.",
+                            {labels.front(), {"direction", std::move(direction)}});
+  }
   Gauge& memory_of(Registry& registry, std::string part) {
     return registry.gauge(kMemoryBytes, kMemoryBytesHelp, {labels.front(), {"part", std::move(part)}});
   }

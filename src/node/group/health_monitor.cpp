@@ -59,6 +59,7 @@ void HealthMonitor::note_damage() {
 void HealthMonitor::look_at_disk() {
   const auto room = ledger_.disk_room();
   if (!room) return;
+  metrics_.store_bytes.set(static_cast<double>(room->used_bytes));
   metrics_.disk_free_bytes.set(static_cast<double>(room->free_bytes));
   metrics_.disk_needed_bytes.set(static_cast<double>(room->needed_bytes));
   const std::lock_guard lock(mutex_);

@@ -16,19 +16,40 @@ constexpr std::size_t kFewBytes = 64u << 10;       // are encoded in less time t
 
 }  // namespace
 
+void Peers::set_connected(const NodeId& peer, bool connected) {
+  const std::lock_guard lock(connected_mutex_);
+  if (connected) connected_.insert(peer);
+  else connected_.erase(peer);
+}
+
+void Peers::send_to(std::span<const NodeId> peers, SharedBytes bytes) const {
+  std::unique_lock lock(connected_mutex_);
+  for (const NodeId& peer : peers)
+    if (connected_.contains(peer)) bytes_out_.add(bytes->size());
+  lock.unlock();
+  network_.send(peers, std::move(bytes));
+}
+
+void Peers::broadcast(SharedBytes bytes) const {
+  std::unique_lock lock(connected_mutex_);
+  bytes_out_.add(bytes->size() * connected_.size());
+  lock.unlock();
+  network_.broadcast(std::move(bytes));
+}
+
 void Peers::send_to_sealers(SharedBytes bytes) const {
   const auto config = ledger_.view()->shared_config();
   std::vector<NodeId> others;
   others.reserve(config->sealers.size());
   for (const Sealer& sealer : config->sealers)
     if (sealer.node != self_) others.push_back(sealer.node);
-  if (!others.empty()) network_.send(others, std::move(bytes));
+  if (!others.empty()) send_to(others, std::move(bytes));
 }
 
 void Peers::send_to_listeners(SharedBytes bytes) const {
   const auto config = ledger_.view()->shared_config();
   if (const auto listeners = sync::listeners_of(*config, self_); !listeners.empty())
-    network_.send(listeners, std::move(bytes));
+    send_to(listeners, std::move(bytes));
 }
 
 void Peers::gossip(std::span<const Hash> identities) const {

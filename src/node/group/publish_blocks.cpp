@@ -21,6 +21,7 @@ void GroupHost::Impl::published(std::span<const ExecutedPtr> blocks) {
     std::uint64_t failed = 0;
     for (const Receipt& receipt : block.receipts) failed += receipt.status != 0;
     metrics.transactions.add(block.receipts.size());
+    metrics.gas.add(block.header.gas_used);
     metrics.failed_transactions.add(failed);
     if (block.parts > 1) metrics.blocks_in_parts.add(1);
     metrics.block_seconds.observe(static_cast<double>(now - block.header.timestamp_ms) / 1000);

@@ -87,8 +87,8 @@ void put_nonces_in_order(std::vector<Transaction>& transactions) {
 
 }  // namespace
 
-Result<std::vector<Transaction>> transactions_that_ran(const LedgerView& view, const BlockHeader& header) {
-  std::vector<Transaction> out;
+Result<std::vector<ledger::StoredTransaction>> stored_that_ran(const LedgerView& view, const BlockHeader& header) {
+  std::vector<ledger::StoredTransaction> out;
   if (header.number == 0) return out;
   auto stored = view.transactions(header.number);
   if (!stored) return pass(stored);
@@ -97,9 +97,17 @@ Result<std::vector<Transaction>> transactions_that_ran(const LedgerView& view, c
   std::vector<bool> left_out(stored->size());
   for (const std::uint32_t place : extra->not_run)
     if (place < left_out.size()) left_out[place] = true;
-  for (std::size_t place = 0; place < stored->size(); ++place) {
-    if (left_out[place]) continue;
-    auto tx = decoded(view.config().suite, std::move((*stored)[place]));
+  for (std::size_t place = 0; place < stored->size(); ++place)
+    if (!left_out[place]) out.push_back(std::move((*stored)[place]));
+  return out;
+}
+
+Result<std::vector<Transaction>> transactions_that_ran(const LedgerView& view, const BlockHeader& header) {
+  auto stored = stored_that_ran(view, header);
+  if (!stored) return pass(stored);
+  std::vector<Transaction> out;
+  for (ledger::StoredTransaction& one : *stored) {
+    auto tx = decoded(view.config().suite, std::move(one));
     if (!tx) return pass(tx);
     out.push_back(std::move(*tx));
   }

@@ -20,6 +20,9 @@ Result<port::GetPool::Reply> pool_view(const BodyStore& bodies, const txpool::Wa
 port::BlockView pending_block(const ledger::LedgerView& view, const BodyStore& bodies, const txpool::Waiting& waiting,
                               TimeMs now_ms);
 
+// Without those that the block's gas left out: one for each receipt.
+Result<std::vector<ledger::StoredTransaction>> stored_that_ran(const ledger::LedgerView& view,
+                                                               const BlockHeader& header);
 Result<std::vector<Transaction>> transactions_that_ran(const ledger::LedgerView& view, const BlockHeader& header);
 
 class NodeService {
@@ -50,6 +53,7 @@ class NodeService {
   void handle(port::GetPool request, port::ReplyTo<port::GetPool> reply);
   void handle(port::Simulate request, port::ReplyTo<port::Simulate> reply);
   void handle(port::GetPendingBlock request, port::ReplyTo<port::GetPendingBlock> reply);
+  void handle(port::GetUsage request, port::ReplyTo<port::GetUsage> reply);
   void handle(port::GetProblems, port::ReplyTo<port::GetProblems> reply) {
     reply(host_.problems());
   }  // the health port

@@ -323,9 +323,41 @@ struct WaitTransactions {  // that the pool took; who asks rarely may miss some
   static void fields(auto& self, auto&& field) { field(1, self.after), field(2, self.timeout_ms); }
 };
 
+// What transactions used (docs/USAGE.md).
+struct Usage {
+  std::uint64_t transactions = 0, gas = 0, sent_bytes = 0, stored_bytes = 0;
+  bool operator==(const Usage&) const = default;
+  Usage& operator+=(const Usage& more) {
+    transactions += more.transactions;
+    gas += more.gas;
+    sent_bytes += more.sent_bytes;
+    stored_bytes += more.stored_bytes;
+    return *this;
+  }
+  static void fields(auto& self, auto&& field) {
+    field(1, self.transactions), field(2, self.gas), field(3, self.sent_bytes), field(4, self.stored_bytes);
+  }
+};
+struct GetUsage {  // one page of a range of blocks; not_found where the range is not decided yet
+  struct Reply {
+    BlockNumber last = 0;                            // of this page; the next one begins after it
+    Usage total;                                     // of all senders, also where one was asked for
+    std::vector<std::pair<Address, Usage>> senders;  // by address
+    // Of the node that answers, whatever the range: its traffic since the group started there, and its files.
+    std::uint64_t peer_bytes_in = 0, peer_bytes_out = 0, store_bytes = 0;
+    static void fields(auto& self, auto&& field) {
+      field(1, self.last), field(2, self.total), field(3, self.senders), field(4, self.peer_bytes_in);
+      field(5, self.peer_bytes_out), field(6, self.store_bytes);
+    }
+  };
+  BlockNumber first = 0, last = 0;
+  std::optional<Address> sender;  // none: all
+  static void fields(auto& self, auto&& field) { field(1, self.first), field(2, self.last), field(3, self.sender); }
+};
+
 using NodePort =
     std::tuple<SubmitTransaction, WaitReceipt, GetTransaction, GetBlock, GetBlockReceipts, GetHead, CallContract,
                EstimateGas, GetAccount, GetStorage, GetLogs, GetGroupInfo, GetStatus, TraceTransaction, TraceBlock,
-               TraceCall, CreateAccessList, WaitBlocks, WaitTransactions, GetPool, Simulate, GetPendingBlock>;
+               TraceCall, CreateAccessList, WaitBlocks, WaitTransactions, GetPool, Simulate, GetPendingBlock, GetUsage>;
 
 }  // namespace hanse::port

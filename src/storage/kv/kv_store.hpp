@@ -107,6 +107,7 @@ struct StoreMemory {
 struct DiskRoom {
   std::uint64_t free_bytes = 0;
   std::uint64_t needed_bytes = 0;  // by the largest compaction that may come, with what always stays free
+  std::uint64_t used_bytes = 0;    // by the files of the store
 
   // Whoever said that it lacks says so until there is a quarter more than needed, so that the answer lasts.
   bool lacks(bool lacked_before) const { return free_bytes < needed_bytes + (lacked_before ? needed_bytes / 4 : 0); }

@@ -43,6 +43,18 @@ TEST(Fisco, ProofsLeadFromTheLeafToTheRoot) {
   EXPECT_EQ(fisco::proof_of(Suite::standard, {tx.hash}, 0), fisco::Proof{to_hex(tx.hash)});
 }
 
+TEST(Fisco, UsageIsAnsweredByPage) {
+  Asked asked;
+  const std::string account = to_hex0x(test_address(3));
+  const Json page = asked.native("getGroupUsage", {"group0", "", 4, 9, account})["result"];
+  EXPECT_EQ(page["lastBlock"], 4);
+  EXPECT_EQ(page["total"], Json({{"transactions", 5}, {"gas", 6}, {"sentBytes", 7}, {"storedBytes", 8}}));
+  EXPECT_EQ(page["accounts"][0]["account"], account);
+  EXPECT_EQ(page["node"]["peerBytesOut"], 10);
+  EXPECT_EQ(asked.native("getGroupUsage", {"group0", "", 4})["error"]["code"], kInvalidParams);
+  EXPECT_EQ(asked.native("getGroupUsage", {"group0", "", 4, 9, "0x12"})["error"]["code"], kInvalidParams);
+}
+
 TEST(Fisco, ATransactionIsShownAsSent) {
   Asked asked;
   const Transaction& tx = asked.node.transaction(1);

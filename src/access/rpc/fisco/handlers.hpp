@@ -40,6 +40,9 @@ void get_system_config(const Group& group, Params& params, Reply reply);
 void get_consensus_status(const Group& group, Params& params, Reply reply);
 void get_sync_status(const Group& group, Params& params, Reply reply);
 
+// usage.cpp
+void get_group_usage(const Group& group, Params& params, Reply reply);
+
 // group_info.cpp
 void get_group_info(const Group& group, Params& params, Reply reply);
 void get_group_node_info(const Group& group, Params& params, Reply reply);

@@ -90,6 +90,9 @@ constexpr Method<Groups> kMethods[] = {
     {"getGroupNodeInfo", {{kGroup, kNode}}, any, of_group<get_group_node_info>, "this node, in a group"},
     {"getGroupInfoList", {}, any, get_group_info_list, "all groups of this node"},
     {"getGroupList", {}, any, get_group_list, "the groups of this node"},
+    {"getGroupUsage", {{kGroup, kNode, {"first block", number}, {"last block", number}, {"account", Type::address, false}}},
+     any, of_group<get_group_usage>, "transactions, gas and bytes by account, a page of blocks at a time",
+     kNever, true},
 
     {"getLogs", {{kGroup, {"filter", filter}}}, logs, of_group<as_web3<web3::get_logs_so_far>>, "the logs of some blocks",
      kTooMuch, true},

@@ -215,12 +215,28 @@ class RocksStore final : public KvStore {
     static_cast<void>(db_.GetAggregatedIntProperty("rocksdb.size-all-mem-tables", &buffers));
     return {cache, buffers};
   }
-  std::optional<DiskRoom> disk_room() const override { return pace_.disk_room(); }
+  std::optional<DiskRoom> disk_room() const override {
+    auto room = pace_.disk_room();
+    if (room) room->used_bytes = used_bytes();
+    return room;
+  }
   void forget_below(std::uint64_t number) override { *opened_->forgotten_below = number; }
   std::uint64_t forgotten_below() const override { return *opened_->forgotten_below; }
   Result<void> copy_to(const std::string& folder) const override { return copy_live_files(db_, folder); }
 
  private:
+  // RocksDB knows the sizes of its tables, which may be thousands; the disk is asked only for the few other files.
+  std::uint64_t used_bytes() const {
+    std::uint64_t sum = 0;
+    std::vector<std::string> names;
+    static_cast<void>(db_.GetAggregatedIntProperty("rocksdb.total-sst-files-size", &sum));
+    static_cast<void>(db_.GetEnv()->GetChildren(db_.GetName(), &names));
+    for (const std::string& name : names) {
+      std::uint64_t size = 0;
+      if (!name.ends_with(".sst") && db_.GetEnv()->GetFileSize(db_.GetName() + "/" + name, &size).ok()) sum += size;
+    }
+    return sum;
+  }
   // The answer holds for a moment: what is written meanwhile is far less than there is to spare.
   Result<void> check_room() const {
     const auto now = std::chrono::steady_clock::now().time_since_epoch();

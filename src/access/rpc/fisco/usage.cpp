@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "access/rpc/continuation.hpp"
+#include "access/rpc/fisco/errors.hpp"
+#include "access/rpc/fisco/handlers.hpp"
+#include "codec/json_writer.hpp"
+
+namespace hanse::rpc::fisco {
+namespace {
+
+JsonWriter& write_usage(JsonWriter& json, const port::Usage& usage) {
+  json.key("transactions").number(usage.transactions).key("gas").number(usage.gas);
+  return json.key("sentBytes").number(usage.sent_bytes).key("storedBytes").number(usage.stored_bytes);
+}
+
+std::string usage_json(const port::GetUsage::Reply& page) {
+  JsonWriter json;
+  json.begin_object().key("lastBlock").number(page.last);
+  write_usage(json.key("total").begin_object(), page.total).end_object();
+  json.key("accounts").begin_array();
+  for (const auto& [sender, usage] : page.senders)
+    write_usage(json.begin_object().key("account").hex(sender), usage).end_object();
+  json.end_array().key("node").begin_object().key("storeBytes").number(page.store_bytes);
+  json.key("peerBytesIn").number(page.peer_bytes_in).key("peerBytesOut").number(page.peer_bytes_out);
+  return json.end_object().end_object().take();
+}
+
+}  // namespace
+
+void get_group_usage(const Group& group, Params& params, Reply reply) {
+  port::GetUsage request{.first = params.integer(2, "first block"), .last = params.integer(3, "last block")};
+  if (params.has(4)) request.sender = params.address(4, "account");
+  if (!params.ok()) return reply(params.refusal());
+  group.node->send(request, answer_with(std::move(reply), node_error, usage_json));
+}
+
+}  // namespace hanse::rpc::fisco
