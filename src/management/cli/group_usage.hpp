@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// hanse group usage: what a group and its accounts used (docs/USAGE.md).
+#pragma once
+
+#include "management/cli/command.hpp"
+
+namespace hanse::cli {
+
+void add_group_usage(Commands& commands, CLI::App& group);
+
+}  // namespace hanse::cli
