@@ -33,7 +33,8 @@ constexpr void choose_consensus(Features& features, ConsensusKind kind) {
 }
 
 // The weight that may fail, of the sealers' total: less than half under Raft, else less than a third.
-constexpr std::uint64_t faulty_weight_max(ConsensusKind kind, std::uint64_t total) {
+template <class Sum>
+constexpr Sum faulty_weight_max(ConsensusKind kind, Sum total) {
   return total == 0 ? 0 : (total - 1) / (kind == ConsensusKind::raft ? 2 : 3);
 }
 

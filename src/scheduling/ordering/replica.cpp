@@ -139,6 +139,10 @@ std::uint64_t Replica::record_votes_lost(BlockNumber shown_by, Effects& effects)
   return question;
 }
 
+void Replica::broadcast(Message message, Effects& effects) {
+  effects.push_back(SendVote{std::nullopt, std::move(message)});
+}
+
 void Replica::persist(Record record, Effects& effects) {
   effects.push_back(Persist{next_position_++, std::move(record)});
 }

@@ -14,7 +14,7 @@
 
 namespace hanse::ordering {
 
-using WeightSum = std::uint64_t;  // check_config bounds the sealers and their weights
+using WeightSum = unsigned __int128;  // no weights overflow it
 
 class SealerSet {
  public:

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "codec/tars.hpp"
+#include "scheduling/ordering/kinds.hpp"
 
 namespace hanse::ordering::pbft {
 namespace {

@@ -280,7 +280,7 @@ void Pbft::commit_if(BlockNumber number, Effects& effects) {
   if (!covers(recorded_, number + limits_.window_max)) raise_bound(number, effects);   // in a sync that is due anyway
   if (!PLANTED(commit_not_durable) && !recorded)
     persist(PreparedRecord{known->second.proposal, *slot.prepared, vote.header}, effects);
-  effects.push_back(SendVote{std::nullopt, vote});
+  broadcast(vote, effects);
   sent_at_ = now_;
 }
 

@@ -27,7 +27,7 @@ void Pbft::leave_view(View next, Effects& effects) {
   view_change_quorum_at_.reset();
   clear_view_state();
   if (!PLANTED(view_not_durable)) persist(view_record(std::nullopt), effects);
-  effects.push_back(SendVote{std::nullopt, my_view_change()});
+  broadcast(my_view_change(), effects);
   sent_at_ = now_;
   if (PLANTED(commit_after_view_change)) advance(effects);
 }
@@ -189,7 +189,7 @@ void Pbft::try_new_view(Effects& effects) {
     const auto missing = first_not_held(*plan);
     if (!missing) {
       new_view_sent_ = view_;
-      effects.push_back(SendVote{std::nullopt, candidate});
+      broadcast(candidate, effects);
       return;
     }
     std::vector<NodeIndex> claimants;
@@ -417,15 +417,15 @@ void Pbft::resend(Effects& effects) {
   if (now_ - sent_at_ < limits_.resend_ms) return;
   sent_at_ = now_;
   if (!in_view_) {
-    effects.push_back(SendVote{std::nullopt, my_view_change()});
+    broadcast(my_view_change(), effects);
     new_view_sent_.reset();
     return;
   }
   if (now_ - progress_at_ < limits_.resend_ms) return;
   for (const auto& [number, slot] : slots_) {
-    if (slot.my_pre_prepare) effects.push_back(SendVote{std::nullopt, *slot.my_pre_prepare});
-    if (slot.my_prepare) effects.push_back(SendVote{std::nullopt, Prepare{epoch(), view_, number, *slot.my_prepare}});
-    if (slot.my_commit) effects.push_back(SendVote{std::nullopt, *slot.my_commit});
+    if (slot.my_pre_prepare) broadcast(*slot.my_pre_prepare, effects);
+    if (slot.my_prepare) broadcast(Prepare{epoch(), view_, number, *slot.my_prepare}, effects);
+    if (slot.my_commit) broadcast(*slot.my_commit, effects);
   }
 }
 

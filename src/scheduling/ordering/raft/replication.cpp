@@ -168,7 +168,7 @@ void Raft::commit_entries(BlockNumber stored, Effects& effects) {
     if (entry.stage == Stage::committed && awake_ms_ - entry.committed_at < limits_.resend_ms) continue;
     entry.stage = Stage::committed, entry.committed_at = awake_ms_;
     const Logged& logged = log_[number] = {entry.proposal, executed(entry.proposal)->header};
-    effects.push_back(SendVote{std::nullopt, Commit{epoch(), term_, number, logged.proposal, logged.header}});
+    broadcast(Commit{epoch(), term_, number, logged.proposal, logged.header}, effects);
   }
 }
 
