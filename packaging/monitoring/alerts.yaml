@@ -29,6 +29,11 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} sees one node key in two processes: stop one of them"
+      - alert: HanseMisconduct
+        expr: hanse_problem{problem="misconduct"} == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} caught a Raft sealer of group {{ $labels.group }} lying: its /problems says which one"
       - alert: HanseDown
         expr: up{job="hanse"} == 0
         for: 1m
@@ -63,7 +68,7 @@ groups:
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} does not vote yet in group {{ $labels.group }}: on an idle chain, send some transactions"
+          summary: "{{ $labels.instance }} does not vote yet in group {{ $labels.group }}: on an idle PBFT chain, send some transactions"
       - alert: HanseClockOff
         expr: hanse_problem{problem="clock_off"} == 1
         for: 1m

@@ -64,6 +64,10 @@ void RaftChecker::check(const Host& host, const raft::VoteRequest& request) {
     return;
   }
   votes_for(host, term, host.node());
+  for (BlockNumber number = host.decided() + 1; number <= request.log.number; ++number)
+    if (!has_durable_entry(host.disk(), request.epoch, request.log.term, number))
+      known_.violate("log-matching", "n{} counts n{} to its log of t{}, whose leader never gave it that", host.node(),
+                     number, request.log.term);
   raft::LogEnd& named = terms_[term].candidates[host.node()];
   named = std::max(named, request.log);
   TermFacts& before = terms_[{request.epoch, request.term - 1}];
@@ -134,6 +138,9 @@ void RaftChecker::check(const Host& host, const ordering::Commit& vote) {
     if (!has_durable_entry(host.disk(), vote.epoch, vote.view, number))
       known_.violate("durable-before-sent", "n{} commits n{} in t{}, but n{} is not durable there with its bodies",
                      host.node(), vote.number, vote.view, number);
+  if (const ordering::Commit& lost = forgotten_commit_[host.node()];
+      lost.number > 0 && TermId(lost.epoch, lost.view) >= term)
+    known_.violate("lost-log", "n{} commits in t{}, whose earlier Commits it has forgotten", host.node(), vote.view);
   ordering::Commit& last = last_commit_[host.node()];
   if (std::tie(last.epoch, last.view, last.number) < std::tie(vote.epoch, vote.view, vote.number)) last = vote;
   facts.commits[vote.number].insert(host.node());

@@ -16,7 +16,7 @@ class RaftChecker {
   RaftChecker(Knowledge& known, ChainChecker& chain) : known_(known), chain_(chain) {}
 
   void on_leaves(const Host& host, const ordering::Message& message, NodeNumber to);
-  void on_disk_lost(NodeNumber node) { last_commit_.erase(node); }
+  void on_disk_lost(NodeNumber node) { forgotten_commit_[node] = std::exchange(last_commit_[node], {}); }
 
  private:
   using TermId = std::pair<Epoch, raft::Term>;
@@ -51,6 +51,7 @@ class RaftChecker {
   std::map<TermId, TermFacts> terms_;
   std::map<NodeNumber, TermId> reached_;
   std::map<NodeNumber, ordering::Commit> last_commit_;  // the highest by term and number
+  std::map<NodeNumber, ordering::Commit> forgotten_commit_;  // the last one before its disk was lost
 };
 
 }  // namespace hanse::sim

@@ -39,8 +39,8 @@ await accept('raft', { nodes: 3, consensus: 'raft' }, async chain => {
   const allIsThere = async what => {
     chain.start();
     await chain.agree(60_000);
-    for (const client of clients) await chain.all(node => client.checkAt(chain.web3(node)));
     await until('all vote', 60_000, async () => !(await chain.all(node => isSilent(chain, node))).includes(true));
+    for (const client of clients) await chain.all(node => client.checkAt(chain.web3(node)));
     console.log(`${what}: every node has all ${clients.flatMap(client => client.told).length} transfers`);
   };
 

@@ -61,7 +61,7 @@ void Replica::propose(Bytes payload, Effects& effects, TimeMs after_parent_ms) {
   CHECK(number);
   Proposal proposal;
   proposal.head = {epoch(), *number, *tip(), now_, *self_index_, view(), payload_hash_of(group_.suite, payload)};
-  proposal.head.time_ms = std::max(now_ - overshoot_ms_, parent_time(proposal.head) + after_parent_ms);
+  proposal.head.time_ms = std::max(proposal_time(), parent_time(proposal.head) + after_parent_ms);
   proposal.payload = std::move(payload);
   const Hash hash = hash_of(proposal.head);
   const Known& known = known_[hash] = Known{std::move(proposal), true};

@@ -121,6 +121,7 @@ class Replica {
 
   Replica(const Start& start, Limits limits);
   virtual void on_proposed(const Hash& hash, const Proposal& proposal, Effects& effects) = 0;
+  virtual TimeMs proposal_time() const { return now_ - overshoot_ms_; }
 
   bool votes() const { return condition() == Condition::voting; }
   bool is_halted() const { return fault_ == Condition::halted; }
@@ -154,12 +155,12 @@ class Replica {
   Head decided_;
   std::map<Hash, Known> known_;
   std::uint64_t next_token_ = 1;
-  TimeMs now_ = 0;
+  TimeMs now_ = 0, clock_ahead_ms_ = 0;
   TimeMs begun_ms_;  // its ledger, in which it has not voted; 0: unknown, or it has
 
  private:
   std::uint64_t next_position_;
-  TimeMs clock_ahead_ms_ = 0, overshoot_ms_ = 0;
+  TimeMs overshoot_ms_ = 0;
 };
 
 std::unique_ptr<Replica> make_replica(const Start& start, Limits limits);  // of the kind that the configuration names

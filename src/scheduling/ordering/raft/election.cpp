@@ -43,6 +43,8 @@ void Raft::persist_term(Effects& effects) {
 // A request of an earlier term is refused aloud: its sender may have the only log that can win, once it knows the term.
 void Raft::on(const VoteRequest& request, NodeIndex from, Effects& effects) {
   if (!votes() || successor_.value_or(from) != from) return;
+  // A store without votes may be what is left of a lost disk. The blocks tell (note_earlier_life).
+  if (begun_ms_ != 0 && is_dispensable() && request.decided > decided_.number) return;
   const bool is_free = request.is_pre_vote ? !hears_leader() : is_free_to_vote(voted_for_, from);
   const bool is_granted = request.term == term_ && is_free && is_up_to_date(request.log, log_end());
   if (request.is_pre_vote && !is_free) PROBE(raft_leader_kept);
@@ -113,25 +115,31 @@ void Raft::broadcast_role(Effects& effects) {
   broadcast_at_ = awake_ms_ + heartbeat_ms(limits_);
   if (sealers_.size() == 1) return;
   if (is_leader()) send(std::nullopt, AppendEntry{epoch(), term_, leader_->inherited, std::nullopt}, effects);
-  if (!votes_.empty()) send(std::nullopt, VoteRequest{epoch(), term_, false, log_end()}, effects);
-  if (!pre_votes_.empty()) send(std::nullopt, VoteRequest{epoch(), term_, true, log_end()}, effects);
+  if (!votes_.empty()) send(std::nullopt, VoteRequest{epoch(), term_, false, log_end(), decided_.number}, effects);
+  if (!pre_votes_.empty()) send(std::nullopt, VoteRequest{epoch(), term_, true, log_end(), decided_.number}, effects);
 }
 
-void Raft::on_tick(TimeMs now, std::optional<TimeMs>, std::uint64_t, bool, Effects& effects) {
+void Raft::on_tick(TimeMs now, std::optional<TimeMs>, std::uint64_t, bool behind, Effects& effects) {
   if (now_ != 0) awake_ms_ += std::clamp<TimeMs>(now - now_, 0, kTickMsMax);
   now_ = std::max(now_, now);
   if (is_halted()) return;
   if (hears_leader() && !undecided_in_flight() && awake_ms_ - term_entered_at_ > 4 * election_timeout())
     failed_terms_ = 0;
-  if (is_leader() && !hears_majority()) {  // its heartbeats would keep those that it reaches from electing another
-    PROBE(raft_stepped_down);
-    effects.push_back(Note{fmt::format("stops leading term {}: no majority answers", term_)});
-    leader_.reset();
-    election_at_ = awake_ms_ + election_timeout() + stagger();
-  }
-  if (votes() && !is_leader() && !successor_ && awake_ms_ >= election_at_) ask_for_pre_votes(effects);
+  if (!behind) level_at_ = awake_ms_;
+  if (is_leader() && !hears_majority()) step_down("no majority answers", effects);
+  if (is_leader() && awake_ms_ - std::max(level_at_, decided_at_) > 4 * election_timeout())
+    step_down("it does not keep up with the others", effects);
+  if (votes() && !is_leader() && !successor_ && !behind && awake_ms_ >= election_at_) ask_for_pre_votes(effects);
   if (awake_ms_ >= broadcast_at_) broadcast_role(effects);
   advance(effects);
+}
+
+// Its heartbeats would keep those that it reaches from electing another leader.
+void Raft::step_down(std::string_view reason, Effects& effects) {
+  PROBE(raft_stepped_down);
+  effects.push_back(Note{fmt::format("stops leading term {}: {}", term_, reason)});
+  leader_.reset();
+  election_at_ = awake_ms_ + election_timeout() + stagger();
 }
 
 void Raft::stand_still(TimeMs now) { now_ = std::max(now_, now); }

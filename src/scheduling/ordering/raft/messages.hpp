@@ -27,9 +27,10 @@ struct VoteRequest {
   Term term = 0;
   bool is_pre_vote = false;
   LogEnd log;
+  BlockNumber decided = 0;
   bool operator==(const VoteRequest&) const = default;
   static void fields(auto& self, auto&& field) {
-    field(1, self.epoch), field(2, self.term), field(3, self.is_pre_vote), field(4, self.log);
+    field(1, self.epoch), field(2, self.term), field(3, self.is_pre_vote), field(4, self.log), field(5, self.decided);
   }
 };
 

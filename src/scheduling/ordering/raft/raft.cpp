@@ -105,9 +105,10 @@ void Raft::compare_commit(const Commit& vote, NodeIndex from, Effects& effects) 
   if (const Commit* earlier = slot.commits.find(from, vote.view); earlier && *earlier != vote)
     return signed_wrongly(fmt::format("two headers, {} and {}", to_hex0x(earlier->header), to_hex0x(vote.header)));
   if (const ExecutionSummary* own = executed(vote.proposal); own && own->header != vote.header)
-    return signed_wrongly(fmt::format("header {}; here it is {}", to_hex0x(vote.header), to_hex0x(own->header)));
+    return signed_wrongly(fmt::format("header {}, and this node computed {}: one of the two is wrong",
+                                      to_hex0x(vote.header), to_hex0x(own->header)));
   if (vote.view != term_ || !leader_ || !slot.entry || slot.entry->proposal == vote.proposal) return;
-  signed_wrongly(fmt::format("another proposal than its leader, sealer {:.16}, has given this node",
+  signed_wrongly(fmt::format("another proposal than this node got from the leader, {:.16}: one of those two lies",
                              to_hex(sealers_.node(leader_->node))));
 }
 

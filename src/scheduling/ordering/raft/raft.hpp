@@ -80,6 +80,7 @@ class Raft final : public Replica {
   void campaign(Effects& effects);
   void count_votes(Effects& effects);
   void lead(Effects& effects);
+  void step_down(std::string_view reason, Effects& effects);
   void broadcast_role(Effects& effects);
   bool hears_majority() const;
   bool hears_leader() const;
@@ -94,6 +95,7 @@ class Raft final : public Replica {
   void on(const AppendReply& reply, NodeIndex from, Effects& effects);
   void on(const Commit& vote, NodeIndex from, const Bytes& signature, Effects& effects);
   void on_proposed(const Hash& hash, const Proposal& proposal, Effects& effects) override;
+  TimeMs proposal_time() const override;
   void take_entry(const Proposal& proposal, Effects& effects);
   void send_entry(std::optional<NodeIndex> to, const Hash& proposal, Effects& effects) const;
   bool refuses_next_entry() const;
@@ -120,6 +122,7 @@ class Raft final : public Replica {
   void restore_log(const std::vector<Record>& records);
   void note_earlier_life(const ProposalHead& head, const Certificate& certificate, Effects& effects);
   std::optional<Term> term_min() const;
+  void observe_again_if(Effects& effects);
   void recover_if(Effects& effects);
   void vote_again_if(Effects& effects);
 
@@ -145,6 +148,7 @@ class Raft final : public Replica {
   TimeMs awake_ms_ = 0;
   std::optional<TimeMs> heard_at_;  // from the leader
   TimeMs election_at_ = 0, broadcast_at_ = 0, term_entered_at_ = 0, decided_at_ = 0;
+  TimeMs level_at_ = 0;  // no peer had decided more
   int failed_terms_ = 0;
 };
 

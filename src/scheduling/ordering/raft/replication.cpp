@@ -22,6 +22,12 @@ std::optional<BlockNumber> Raft::may_propose() const {
   return number;
 }
 
+// A leader whose entry was refused for its time may be elected again, and what it inherits is not refused.
+TimeMs Raft::proposal_time() const {
+  const TimeMs own = Replica::proposal_time(), of_peers = now_ - clock_ahead_ms_;
+  return own > of_peers + limits_.proposal_ahead_ms_max ? of_peers : own;
+}
+
 void Raft::on_proposed(const Hash& hash, const Proposal& proposal, Effects& effects) {
   slots_[proposal.head.number].entry = Entry{.proposal = hash, .since = awake_ms_};
   send_entry(std::nullopt, hash, effects);
@@ -100,6 +106,8 @@ void Raft::on(const AppendReply& reply, NodeIndex from, Effects& effects) {
 }
 
 void Raft::on(const Commit& vote, NodeIndex from, const Bytes& signature, Effects& effects) {
+  if (vote.proposal == decided_.proposal && vote.header != decided_.header)
+    report(from, fmt::format("sent another header for block {} than a majority signed", decided_.number), effects);
   if (vote.number <= decided_.number) return tell_decided(from, effects);
   Slot* slot = slot_of(vote.number);
   if (!slot) return;
@@ -114,6 +122,7 @@ void Raft::on(const Commit& vote, NodeIndex from, const Bytes& signature, Effect
 
 void Raft::advance(Effects& effects) {
   for (bool has_decided = true; has_decided && !is_halted(); has_decided = decide_next(effects)) {
+    observe_again_if(effects);
     recover_if(effects);
     vote_again_if(effects);
     execute_ready(effects);

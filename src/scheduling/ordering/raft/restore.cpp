@@ -23,6 +23,7 @@ Raft::Raft(const Start& start, Limits limits) : Replica(start, limits) {
   if (PLANTED(raft_vote_forgotten)) voted_for_.reset();
   if (!lost_) restore_log(start.records);
   else if (decided_.certificate && decided_.certificate->epoch == epoch()) term_ = decided_.certificate->view;
+  if (log_end() == LogEnd{}) begun_ms_ = start.begun_ms;  // it has heard of terms, and nothing else
 }
 
 // Entries of a later term were stored, but that log was never adopted.
@@ -62,7 +63,7 @@ std::optional<std::uint64_t> Raft::question() const { return lost_ ? std::option
 // Later answers would raise the term that is waited for with each election that it causes.
 void Raft::on_standing(const NodeId& from, std::uint64_t question, Epoch of, BlockNumber, View view) {
   const auto index = sealers_.index_of(from);
-  if (lost_ && index && question == lost_->question && of == epoch() && !term_min())
+  if (lost_ && index && question == lost_->question && of == epoch() && (!term_min() || !self_index_))
     lost_->answers.emplace(*index, view);
 }
 
@@ -73,6 +74,13 @@ std::optional<Term> Raft::term_min() const {
   Term highest = 0;
   for (const auto& [node, term] : lost_->answers) sum += sealers_.weight(node), highest = std::max(highest, term);
   return sum > sealers_.faulty_max() ? std::optional(highest + 1) : std::nullopt;
+}
+
+// An observer gets its blocks from the sealers. If all of them are still in this epoch, it never voted in a later one.
+void Raft::observe_again_if(Effects& effects) {
+  if (!lost_ || self_index_ || lost_->answers.size() < sealers_.size()) return;
+  lost_.reset();
+  persist(TermRecord{epoch()}, effects);
 }
 
 // The group lost more logs than it tolerates, and people have found the best one that is left (quorum_recovery.hpp).
