@@ -29,9 +29,11 @@ add_library(planted_host STATIC EXCLUDE_FROM_ALL ${planted_host_sources})
 target_link_libraries(planted_host PUBLIC planted_cores room_computing_trace_process room_computing_executor room_computing_vm
                       room_storage_ledger room_storage_state room_storage_kv room_access_site)
 
-# What counts votes in the committee's contracts. As objects they come before the room's own, which then link nowhere.
-set(planted_committee_files committee.cpp committee_change.cpp committee_count.cpp committee_vote.cpp sealers_act.cpp)
+# What counts votes in the committee's contracts, and what rotates the sealers.
+# As objects they come before the room's own, which then link nowhere.
+set(planted_committee_files committee.cpp committee_change.cpp committee_count.cpp committee_vote.cpp sealers_act.cpp
+    working_sealers.cpp)
 list(TRANSFORM planted_committee_files PREPEND ${CMAKE_SOURCE_DIR}/src/computing/precompiled/)
-add_library(planted_committee OBJECT EXCLUDE_FROM_ALL ${planted_committee_files})
+add_library(planted_committee OBJECT EXCLUDE_FROM_ALL ${planted_committee_files} ${CMAKE_SOURCE_DIR}/src/protocol/rotation.cpp)
 target_link_libraries(planted_committee PRIVATE planted_cores)
 target_link_libraries(planted_host INTERFACE $<TARGET_OBJECTS:planted_committee>)

@@ -46,6 +46,7 @@ if(TARGET hanse-sim AND TARGET hanse)
   add_test(NAME sim/clocks_set_right COMMAND hanse-sim --seed 535865)   # most clocks jumped ahead and back
   add_test(NAME sim/plants COMMAND ${CMAKE_SOURCE_DIR}/tests/sim/plants $<TARGET_FILE:hanse-sim> $<TARGET_FILE:hanse>)
   add_test(NAME sim/whole COMMAND hanse-sim --whole --seeds 600 --threads 1 --twice-every 50)
+  add_test(NAME sim/whole_rotation COMMAND hanse-sim --whole --consensus rpbft --seeds 60 --threads 1 --twice-every 20)
   add_test(NAME sim/lost_body COMMAND hanse-sim --whole --seed 700109)   # a body is dropped while it arrives once more
   add_test(NAME sim/removed_behind COMMAND hanse-sim --whole --seed 7969)   # a group stands still after a removal
   add_test(NAME sim/old_statuses COMMAND hanse-sim --whole --seed 43020)   # a site sends them again and again
@@ -86,6 +87,7 @@ if(TARGET hanse)
   hanse_acceptance_test(committee)
   hanse_acceptance_test(topics)
   hanse_acceptance_test(services --stages sessions,nodes,mistakes,mixed --txs 6000 --wait-ms 60000)
+  hanse_acceptance_test(rotation --rounds 8 --gap-ms 60000)
   hanse_acceptance_test(membership --blocks 200 --gap-ms 60000)
   hanse_acceptance_test(web3 --only ethers,rpc --against hanse)
   add_test(NAME system/packaging COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/packaging/packaging_test)

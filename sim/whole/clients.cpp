@@ -5,6 +5,8 @@
 #include "base/hex.hpp"
 #include "codec/abi.hpp"
 #include "codec/tars.hpp"
+#include "protocol/rotation.hpp"
+#include "protocol/settings.hpp"
 #include "protocol/system_contracts.hpp"
 #include "sim/whole/contracts.hpp"
 #include "sim/whole/world.hpp"
@@ -111,10 +113,29 @@ Transaction Clients::setting_of(Client& client, std::string_view key, std::uint6
   return call_of(client, kSystemConfig, "setValueByKey(string,string)", {key, std::to_string(value)});
 }
 
+Transaction Clients::next_rotation_change(Client& client, const std::string& node) {
+  Prng& prng = world_.prng();
+  const auto newest = newest_view();
+  const auto has = [&](std::string_view key) { return !newest || hanse::setting_of(newest->config(), key); };
+  for (const std::string_view key : {kAllowRotation, kPeriodKey, kRotationFlag})
+    if (!has(kRotationFlag) && !has(key)) return setting_of(client, key, 1);
+  switch (prng.below(4)) {
+    case 0:
+      return setting_of(client, kSeatsKey, prng.below(6));
+    case 1:
+      return setting_of(client, kPeriodKey, prng.below(5));
+    case 2:
+      return setting_of(client, kTurnKey, prng.below(300));
+    default:
+      return call_of(client, kConsensus, "setTermWeight(string,uint256)", {node, U256(prng.below(9))});
+  }
+}
+
 // Some of it in vain.
 Transaction Clients::next_change(Client& client) {
   Prng& prng = world_.prng();
   const std::string node = to_hex(world_.keys()[prng.below(world_.keys().size())].public_key);
+  if (world_.plan().rotates && prng.chance(1, 2)) return next_rotation_change(client, node);
   const auto set = [&](std::string_view key, std::uint64_t value) { return setting_of(client, key, value); };
   switch (prng.below(12)) {
     case 0: return call_of(client, kConsensus, "remove(string)", {node});

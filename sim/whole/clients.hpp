@@ -62,6 +62,7 @@ class Clients {
   void read(Client& client);
   Transaction next_transaction(Client& client);
   Transaction next_change(Client& client);
+  Transaction next_rotation_change(Client& client, const std::string& node);
   std::optional<Transaction> next_return(Client& client);
   Transaction setting_of(Client& client, std::string_view key, std::uint64_t value) const;
   Transaction call_of(Client& client, std::uint32_t contract, std::string_view signature,

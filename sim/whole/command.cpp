@@ -8,6 +8,7 @@
 #include <cstring>
 
 #include "base/committee_plant.hpp"
+#include "base/rotation_plant.hpp"
 #include "sim/whole/runner.hpp"
 
 namespace hanse::whole {
@@ -27,7 +28,15 @@ int list_plants() {
     if (std::ranges::count(kModelToo, plant.name) > 0) list(plant);
   std::ranges::for_each(plant::kHostPlants, list);
   std::ranges::for_each(plant::kCommitteePlants, list);
+  std::ranges::for_each(plant::kRotationPlants, list);
   return 0;
+}
+
+bool reached_all(const Probes& probes, ConsensusKind consensus) {
+  const std::span<const std::uint64_t> counts = probes.counts;
+  constexpr auto kGeneral = static_cast<std::size_t>(Probe::rotated);
+  return std::ranges::count(consensus == ConsensusKind::rpbft ? counts.subspan(kGeneral) : counts.first(kGeneral),
+                            0u) == 0;
 }
 
 }  // namespace
@@ -60,7 +69,9 @@ int command(int argc, char** argv) {
   app.add_option("-o,--output", output, "text or json")->check(CLI::IsMember({"text", "json"}))->capture_default_str();
   CLI11_PARSE(app, argc, argv);
   if (plants) return list_plants();
-  if (!plant.empty() && !plant::select(plant) && !plant::select_in_committee(plant)) {
+  if (plant::select_in_rotation(plant)) {
+    consensus = "rpbft";
+  } else if (!plant.empty() && !plant::select(plant) && !plant::select_in_committee(plant)) {
     std::fprintf(stderr, "no planted bug is called %s; --plants lists them\n", plant.c_str());
     return 2;
   }
@@ -72,7 +83,7 @@ int command(int argc, char** argv) {
   if (!plant.empty()) options.seconds_max = plant::kCaughtWithinSeconds, options.count = ~std::uint64_t{0} >> 1;
   const Report report = run_seeds(options);
   std::puts((output == "json" ? report.to_json(options) : report.to_text(options)).c_str());
-  if (all_probes && std::ranges::count(report.probes.counts, 0u) > 0) return 1;
+  if (all_probes && !reached_all(report.probes, options.consensus)) return 1;
   return plant.empty() == !report.failure ? 0 : 1;
 }
 

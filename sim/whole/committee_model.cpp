@@ -3,6 +3,7 @@
 #include "sim/whole/committee_model.hpp"
 
 #include <algorithm>
+#include <numeric>
 #include <ranges>
 
 #include "base/check.hpp"
@@ -47,10 +48,11 @@ std::string text_of(const std::map<std::string, Weight>& nodes) {
 
 }  // namespace
 
-CommitteeModel::CommitteeModel(const Genesis& genesis) {
+CommitteeModel::CommitteeModel(const Genesis& genesis) : is_raft_(genesis.config.features.has(Feature::raft)) {
   for (const hanse::Governor& one : genesis.committee.governors)
     group_.governors.push_back({.account = one.account, .weight = one.weight});
-  for (const Sealer& sealer : genesis.config.sealers) group_.nodes[to_hex(sealer.node)] = sealer.weight;
+  if (genesis.config.rotation) seats_ = genesis.config.rotation->seats;
+  for (const Sealer& sealer : sealers_and_candidates(genesis.config)) group_.nodes[to_hex(sealer.node)] = sealer.weight;
   for (const NodeId& node : genesis.config.observers) group_.nodes[to_hex(node)] = 0;
   group_.settings = {{"tx_count_limit", std::to_string(genesis.config.tx_count_limit)},
                      {"consensus_leader_period", std::to_string(genesis.config.leader_period)}};
@@ -306,13 +308,15 @@ bool CommitteeModel::change_node(const Change& change) {
   return true;
 }
 
-// Nobody weighs more than all others together.
+// Nobody weighs more than all others together, whichever of them work beside it.
 bool CommitteeModel::bears_weight_of(const std::string& node) const {
   const auto found = group_.nodes.find(node);
-  if (found == group_.nodes.end() || found->second == 0 || sealer_count(group_.nodes) == 1) return true;
-  Weight all = 0;
-  for (const auto& [id, weight] : group_.nodes) all += weight;
-  return 2 * found->second <= all;
+  if (found == group_.nodes.end() || found->second == 0 || sealer_count(group_.nodes) == 1 || seats_ == 1) return true;
+  std::multiset<Weight> others;
+  for (const auto& [id, weight] : group_.nodes)
+    if (id != node && weight > 0) others.insert(weight);
+  while (others.size() >= seats_) others.erase(std::prev(others.end()));
+  return found->second <= std::accumulate(others.begin(), others.end(), Weight{0});
 }
 
 // ---- what the sealers decide ----
@@ -329,7 +333,7 @@ CommitteeModel::Answer CommitteeModel::on(const Address&, const SealersDecide& w
     if (!may || !signers.insert(signer).second) return std::nullopt;
     signed_by += found->second;
   }
-  if (signed_by < all - (all - 1) / 3 || !carry_out(act)) return std::nullopt;
+  if (signed_by < (is_raft_ ? all / 2 + 1 : all - (all - 1) / 3) || !carry_out(act)) return std::nullopt;
   ++group_.acts;
   return 0;
 }
@@ -369,7 +373,7 @@ Bytes CommitteeModel::committee_info() const {
 
 std::string CommitteeModel::difference(const GroupConfig& config) const {
   std::map<std::string, Weight> nodes;
-  for (const Sealer& sealer : config.sealers) nodes[to_hex(sealer.node)] = sealer.weight;
+  for (const Sealer& sealer : sealers_and_candidates(config)) nodes[to_hex(sealer.node)] = sealer.weight;
   for (const NodeId& node : config.observers) nodes[to_hex(node)] = 0;
   if (nodes != group_.nodes) return fmt::format("members{} instead of{}", text_of(nodes), text_of(group_.nodes));
   const std::map<std::string, std::string> settings{{"tx_count_limit", std::to_string(config.tx_count_limit)},

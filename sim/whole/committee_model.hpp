@@ -106,8 +106,10 @@ class CommitteeModel {
   void forget_governor(const Address& account);
   bool carry_out(const precompiled::SealersAct& act);
 
+  bool is_raft_;
   Group group_;
   BlockNumber number_ = 0;
+  std::size_t seats_ = kSealerCountMax;  // sealers that work at a time
 };
 
 }  // namespace hanse::whole

@@ -55,6 +55,10 @@ bool has_voted(const precompiled::CommitteeProposal& proposal, const Address& ac
   return std::ranges::any_of(proposal.votes, [&](const auto& vote) { return vote.voter() == account; });
 }
 
+bool signs_acts(const GroupConfig& config, const NodeId& node) {
+  return is_sealer(config, node) || is_candidate(config, node);
+}
+
 }  // namespace
 
 Committee Governors::first_committee() {
@@ -151,7 +155,7 @@ Governors::Request Governors::suspend(std::size_t person, const ledger::LedgerVi
   const std::size_t suspended = prng.below(world_.keys().size());
   std::vector<std::size_t> signers;
   for (std::size_t node = 0; node < world_.keys().size(); ++node) {
-    const bool may = is_sealer(view.config(), world_.keys()[node].public_key) && node != suspended;
+    const bool may = signs_acts(view.config(), world_.keys()[node].public_key) && node != suspended;
     if (prng.chance(may ? 9 : 1, 10)) signers.push_back(node);
   }
   if (!signers.empty() && prng.chance(1, 2)) signers.back() = signers.front();
@@ -177,7 +181,7 @@ Governors::Request Governors::new_committee(std::size_t person, const ledger::Le
   for (std::size_t i = 0; i < 3; ++i) act.governors.push_back({accounts_[i], 1});
   std::vector<std::size_t> signers;
   for (std::size_t node = 0; node < world_.keys().size(); ++node)
-    if (is_sealer(view.config(), world_.keys()[node].public_key)) signers.push_back(node);
+    if (signs_acts(view.config(), world_.keys()[node].public_key)) signers.push_back(node);
   return request(person, act, signers);
 }
 

@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "protocol/rotation.hpp"
+
 namespace hanse::whole {
 namespace {
 
@@ -57,6 +59,41 @@ LoadPlan draw_load(Prng& prng) {
   return load;
 }
 
+// A small, busy group without other trouble, so that a missed turn is followed by many rotations.
+void plan_for_missed_turns(Plan& plan, Prng& prng) {
+  plan.nodes.assign(4, {});
+  plan.weights.assign(4, 1);
+  plan.nodes[prng.below(4)].withholds = true;
+  plan.config.leader_period = 1;
+  plan.config.rotation->seats = static_cast<std::uint32_t>(prng.between(1, 2));
+  plan.network = {};
+  plan.faults = {.end = 2'000'000, .crash_every = 1'000'000};
+  plan.load.interval = 70'000;
+}
+
+// More nodes, and more blocks: a turn takes two rounds of leaders.
+void add_rotation(Plan& plan) {
+  Prng prng(plan.seed ^ 0x707a7e);
+  plan.rotates = true;
+  const Rotation rotation{.seats = static_cast<std::uint32_t>(plan.nodes.size()),
+                          .period = static_cast<std::uint32_t>(prng.between(1, 5)),
+                          .turn_ms = static_cast<std::uint32_t>(prng.between(1, 300))};
+  plan.nodes.resize(plan.nodes.size() + 1 + prng.below(3));
+  plan.weights.resize(plan.nodes.size(), 1);
+  const bool some_withhold = prng.chance(1, 2), weighted = prng.chance(1, 2);
+  for (NodePlan& node : plan.nodes) {
+    node.withholds = some_withhold && prng.chance(1, 3);
+    if (weighted) node.term_weight = prng.below(9);
+  }
+  if (prng.chance(1, 2)) plan.faults.false_claim_every = between(prng, 30'000, 200'000);
+  plan.faults.end *= 2;
+  plan.load.interval /= 2;
+  const bool begins_later = !plan.is_governed() && plan.load.change_percent > 30 && prng.chance(1, 2);
+  if (begins_later) return;
+  begin_rotation(plan.config, rotation);
+  if (!plan.is_governed() && prng.chance(1, 3)) plan_for_missed_turns(plan, prng);
+}
+
 }  // namespace
 
 Plan draw_plan(std::uint64_t seed, ConsensusKind consensus) {
@@ -72,7 +109,7 @@ Plan draw_plan(std::uint64_t seed, ConsensusKind consensus) {
     plan.weights.push_back(weighted ? static_cast<Weight>(prng.between(1, 3)) : 1);
   }
   plan.config = draw_config(prng);
-  choose_consensus(plan.config.features, consensus);
+  if (consensus != ConsensusKind::rpbft) choose_consensus(plan.config.features, consensus);
   plan.limits.view_timeout_ms = static_cast<TimeMs>(prng.between(200, 800));
   plan.limits.view_timeout_ms_max = 4'000;
   plan.limits.window_max = static_cast<std::uint32_t>(prng.between(1, 8));
@@ -86,10 +123,11 @@ Plan draw_plan(std::uint64_t seed, ConsensusKind consensus) {
   if (more.chance(1, 3)) {
     plan.config.features.set(Feature::governance);
     plan.load.governing_interval = between(more, 3'000, 20'000);
-  } else if (consensus == ConsensusKind::pbft && plan.load.change_percent == 0 && plan.nodes.size() > 1 &&
+  } else if (consensus != ConsensusKind::rpbft && plan.load.change_percent == 0 && plan.nodes.size() > 1 &&
              more.chance(1, 5)) {
     plan.faults.disks_lost_at = between(more, 100'000, plan.faults.end);  // all know one configuration
   }
+  if (consensus == ConsensusKind::rpbft) add_rotation(plan);
   if (seed % 2 == 0) {
     for (NodePlan& node : plan.nodes) node.has_services = more.chance(1, 2);
     plan.nodes[more.below(plan.nodes.size())].has_services = true;
@@ -113,6 +151,9 @@ std::string Plan::describe() const {
   if (faults.site_link_every > 0)
     out += fmt::format("; {} sites, a link breaks every {} ms", std::ranges::count_if(nodes, &NodePlan::has_services),
                        faults.site_link_every / 1'000);
+  if (config.rotation)
+    out += fmt::format("; {} seats, period {}, {} withhold", config.rotation->seats, config.rotation->period,
+                       std::ranges::count_if(nodes, &NodePlan::withholds));
   if (is_governed()) out += fmt::format("; governed, every {} ms", load.governing_interval / 1'000);
   return out;
 }

@@ -18,6 +18,8 @@ struct NodePlan {
   int slowness = 1;  // multiplies the delays of its strands
   TimeMs clock_off_ms = 0;
   bool has_services = false;  // the Pro form
+  bool withholds = false;     // its claims of a seat
+  Weight term_weight = 0;
 };
 
 struct NetworkPlan {
@@ -40,6 +42,7 @@ struct FaultPlan {                     // mean time between episodes; 0: never
   TimeUs site_link_every = 0;          // a link between a node and one of its services that breaks
   bool crash_of_all_at_the_end = false;
   TimeUs disks_lost_at = 0;  // with all nodes off; 0: never
+  TimeUs false_claim_every = 0;
 };
 
 struct LoadPlan {
@@ -59,6 +62,7 @@ struct Plan {
   NetworkPlan network;
   FaultPlan faults;
   LoadPlan load;
+  bool rotates = false;  // from the genesis on if `config` says so; else a client switches it on
 
   bool is_governed() const { return config.features.has(Feature::governance); }
   std::string describe() const;        // one line

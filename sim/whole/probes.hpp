@@ -42,6 +42,11 @@ enum class Probe : std::uint8_t {
   site_link_broke,
   call_lost_its_link,
   peer_handed_over,
+  rotated,  // from here on: of rotating committees
+  vacancy_filled,
+  turn_missed,
+  claim_refused,
+  rotation_switched_on,
   count
 };
 constexpr auto kProbes = static_cast<std::size_t>(Probe::count);
@@ -78,6 +83,11 @@ inline constexpr std::string_view kProbeTexts[kProbes] = {
     "a link inside a site broke",
     "a call lost its link to the node",
     "a peer was handed to another gateway",
+    "a seat changed hands",
+    "a vacant seat was taken",
+    "a candidate missed its turn",
+    "a claim of a seat was refused",
+    "a group began to rotate",
 };
 
 struct Probes {

@@ -43,13 +43,16 @@ void Replay::run(const ledger::LedgerView& chain, BlockNumber number) {
     return violations_.add("serial execution", "block {} has another header than a serial execution gives", number);
   check_certificate(certificate);
   committee_.begin_block(number);
+  rotation_.begin_block(config, number, proposal->head.time_ms);
   for (std::size_t i = 0; i < executed->run.size(); ++i) {
     check_once(decoded[executed->run[i]], executed->receipts[i]);
+    rotation_.ran(decoded[executed->run[i]], executed->receipts[i]);
     committee_.ran(decoded[executed->run[i]], executed->receipts[i]);
   }
   probes_.hit(Probe::view_changed, certificate.view > 0);
   for (const Receipt& receipt : executed->receipts) probes_.hit(Probe::contract_run, receipt.status == 0 && receipt.gas_used > 30'000);
 
+  rotation_.end_block(executed->next_config.value_or(config));
   committee_.end_block(number, executed->next_config.value_or(config));
   if (executed->next_config) look_at_change(config, *executed->next_config);
 

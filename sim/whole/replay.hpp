@@ -8,6 +8,7 @@
 
 #include "sim/whole/committee_watch.hpp"
 #include "sim/whole/probes.hpp"
+#include "sim/whole/rotation_watch.hpp"
 #include "sim/whole/violation.hpp"
 #include "storage/ledger/ledger.hpp"
 
@@ -28,6 +29,7 @@ class Replay {
   CommitteeWatch& committee_;
   Violations& violations_;
   Probes& probes_;
+  RotationWatch rotation_{violations_, probes_};
   const kv::KvStore* rows_ = nullptr;                               // the ledger's
   std::unique_ptr<ledger::Ledger> ledger_;
   std::shared_ptr<const ledger::LedgerView> view_;

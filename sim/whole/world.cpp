@@ -4,7 +4,10 @@
 
 #include "base/hex.hpp"
 #include "node/group/group_metrics.hpp"
+#include "protocol/rotation.hpp"
 #include "scheduling/ordering/sealer_set.hpp"
+#include "sim/whole/claimants.hpp"
+#include "sim/whole/rotation_watch.hpp"
 #include "sim/wire.hpp"
 
 namespace hanse::whole {
@@ -26,8 +29,9 @@ Genesis genesis_of(const Plan& plan, const std::vector<KeyPair>& keys) {
   genesis.timestamp_ms = Machine::kEpochMs - 100'000;
   for (std::size_t i = 0; i < keys.size(); ++i) {
     if (plan.weights[i] == 0) genesis.config.observers.push_back(keys[i].public_key);
-    else genesis.config.sealers.push_back({keys[i].public_key, plan.weights[i]});
+    else genesis.config.sealers.push_back({keys[i].public_key, plan.weights[i], plan.nodes[i].term_weight});
   }
+  if (genesis.config.rotation) release_surplus(genesis.config);
   return genesis;
 }
 
@@ -35,6 +39,12 @@ std::vector<KeyPair> keys_of(const Plan& plan) {
   std::vector<KeyPair> keys;
   for (NodeNumber node = 0; node < plan.nodes.size(); ++node) keys.push_back(node_key(plan.config.suite, node));
   return keys;
+}
+
+bool owes_claim(Node& node) {
+  const auto view = node.host().view();
+  return seat_is_open(view->config(), view->head().number + 1) && view->config().candidates.front().node == node.id() &&
+         node.host().status().core.condition != group::Condition::votes_lost;
 }
 
 }  // namespace
@@ -66,6 +76,7 @@ sim::RunResult World::run() {
   start_faults();
   look_at_peers_for_ever();
   clients_.start();
+  start_false_claims(*this);
   while (!violations_.first() && !(healed_ && level())) {
     schedule_.happen_next();
     const bool is_late = healed_ && schedule_.now() > healed_at_ + kHealingMax;
@@ -144,7 +155,7 @@ void World::look_at_peers_for_ever() {
 
 // ---- messages ----
 void World::transmit(NodeNumber from, NodeNumber to, const node::SharedBytes& message) {
-  if (!speaks_to(from, to)) return;
+  if (!speaks_to(from, to) || is_withheld(*this, from, *message)) return;
   watch_votes(from, message);
   if (Site* site = nodes_[from]->site()) site->send(to, message);
   else carry(from, to, message);
@@ -187,6 +198,7 @@ bool World::level() const {
     const BlockNumber head = node->disk().durable().head();
     if (head != (number < 0 ? head : number) || node->host().view()->head().number != head) return false;
     if (node->site() && node->site()->followed_to() != head) return false;
+    if (owes_claim(*node)) return false;
     number = head;
   }
   return chain_.blocks().empty() || chain_.blocks().rbegin()->first == number;
@@ -227,6 +239,7 @@ std::string World::where_everybody_is() const {
     out += fmt::format(", epoch {} with {} sealers and {} observers, {} peers with up to {}", config.epoch,
                        config.sealers.size(), config.observers.size(), status.core.peers.size(),
                        status.core.highest_known);
+    if (owes_claim(*node)) out += ", has to claim a seat";
   }
   return out;
 }

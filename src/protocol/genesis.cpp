@@ -2,11 +2,14 @@
 // Copyright the Hanse authors
 #include "protocol/genesis.hpp"
 
+#include <algorithm>
+#include <cctype>
 #include <limits>
 
 #include "base/config_file.hpp"
 #include "base/hex.hpp"
 #include "crypto/pem_file.hpp"
+#include "protocol/rotation.hpp"
 
 namespace hanse {
 namespace {
@@ -67,9 +70,14 @@ Result<Sealer> read_sealer(ConfigFile& file, const std::string& key, std::string
   if (colon == text.npos) return std::unexpected(file.error_at("consensus", key, "reads <node id>:<weight>"));
   const auto node = read_node(file, key, text.substr(0, colon));
   if (!node) return pass(node);
-  const auto weight = U256::from_decimal(text.substr(colon + 1));
+  const std::size_t second = std::min(text.find(':', colon + 1), text.size());
+  const auto weight = U256::from_decimal(text.substr(colon + 1, second - colon - 1));
   if (!weight || !weight->fits_u64()) return std::unexpected(file.error_at("consensus", key, "has a weight that is no number"));
-  return Sealer{*node, weight->limbs[0]};
+  const auto term_weight = number_in(second < text.size() ? text.substr(second + 1) : "0", 0, kSealerWeightMax);
+  if (!term_weight)
+    return std::unexpected(
+        file.error_at("consensus", key, fmt::format("has a term weight that is not 0 to {}", kSealerWeightMax)));
+  return Sealer{*node, weight->limbs[0], *term_weight};
 }
 
 // node.0, node.1, … without a gap: a NodeIndex is a place in this list.
@@ -93,8 +101,47 @@ Result<void> read_members(ConfigFile& file, GroupConfig& config) {
   return {};
 }
 
+constexpr std::pair<std::string_view, std::uint32_t Rotation::*> kRotationKeys[] = {
+    {"epoch_sealer_num", &Rotation::seats}, {"epoch_block_num", &Rotation::period}, {"turn_ms", &Rotation::turn_ms}};
+
+// After the members, of which the first get the seats of a rotating committee.
+Result<void> read_consensus(ConfigFile& file, GroupConfig& config) {
+  std::string name(file.text_or("consensus", "consensus_type", "pbft"));
+  for (char& c : name) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
+  const auto kind = consensus_named(name);
+  if (!kind)
+    return std::unexpected(file.error_at("consensus", "consensus_type",
+                                         fmt::format("is \"{:.64}\"; the kinds are pbft, raft and rpbft", name)));
+  Rotation rotation;
+  for (const auto& [key, member] : kRotationKeys) {
+    if (*kind != ConsensusKind::rpbft && file.find("consensus", key))
+      return std::unexpected(file.error_at("consensus", key, "needs consensus_type = rpbft"));
+    if (auto read = read_number(file, "consensus", key, rotation.*member, kU32Max); !read) return read;
+  }
+  if (*kind == ConsensusKind::rpbft) begin_rotation(config, rotation);
+  else choose_consensus(config.features, *kind);
+  return {};
+}
+
+std::string consensus_text(const GroupConfig& config) {
+  std::string text;
+  if (consensus_of(config) != ConsensusKind::pbft)
+    text = fmt::format("consensus_type = {}\n", name_of(consensus_of(config)));
+  if (config.rotation)
+    for (const auto& [key, member] : kRotationKeys) text += fmt::format("{} = {}\n", key, (*config.rotation).*member);
+  for (std::size_t index = 0; const Sealer& sealer : sealers_and_candidates(config)) {
+    text += fmt::format("node.{} = {}:{}", index++, to_hex(sealer.node), sealer.weight);
+    text += sealer.term_weight == 0 ? "\n" : fmt::format(":{}\n", sealer.term_weight);
+  }
+  return text;
+}
+
+// These are written as consensus_type.
+bool is_consensus_kind(const NamedFeature& feature) { return consensus_named(feature.name).has_value(); }
+
 Result<void> read_features(ConfigFile& file, Features& features) {
   for (const NamedFeature& each : kFeatures) {
+    if (is_consensus_kind(each)) continue;
     const auto value = file.find("features", each.name);
     if (!value) continue;
     if (*value != "1") return std::unexpected(file.error_at("features", each.name, "is 1, or left out"));
@@ -163,7 +210,7 @@ std::string committee_text(const Committee& committee) {
 }
 
 std::map<std::string, std::string> entries_of(std::string_view text) {
-  std::map<std::string, std::string> entries;
+  std::map<std::string, std::string> entries{{"consensus.consensus_type", "pbft"}};
   std::string section;
   while (!text.empty()) {
     const std::size_t end = std::min(text.find('\n'), text.size());
@@ -185,6 +232,7 @@ Result<Genesis> Genesis::parse(std::string_view saved, const std::string& name) 
   if (auto good = read_chain(*file, genesis.config); !good) return pass(good);
   if (auto good = read_limits(*file, genesis); !good) return pass(good);
   if (auto good = read_members(*file, genesis.config); !good) return pass(good);
+  if (auto good = read_consensus(*file, genesis.config); !good) return pass(good);
   if (auto good = read_features(*file, genesis.config.features); !good) return pass(good);
   if (auto good = read_balances(*file, genesis.balances); !good) return pass(good);
   if (auto good = read_committee(*file, genesis); !good) return pass(good);
@@ -208,14 +256,13 @@ std::string Genesis::to_text() const {
   if (config.empty_blocks != 0) text += fmt::format("empty_blocks = {}\n", config.empty_blocks);
   if (config.empty_block_period_ms != 0)
     text += fmt::format("empty_block_period_ms = {}\n", config.empty_block_period_ms);
-  for (std::size_t i = 0; i < config.sealers.size(); ++i)
-    text += fmt::format("node.{} = {}:{}\n", i, to_hex(config.sealers[i].node), config.sealers[i].weight);
+  text += consensus_text(config);
   for (std::size_t i = 0; i < config.observers.size(); ++i)
     text += fmt::format("observer.{} = {}\n", i, to_hex(config.observers[i]));
   text += fmt::format("\n[tx]\ngas_limit = {}\nblock_gas_limit = {}\ngas_price = {}\nblock_limit = {}\n\n[features]\n",
                       config.tx_gas_limit, config.block_gas_limit, config.gas_price.to_decimal(), config.block_limit_span);
   for (const NamedFeature& each : kFeatures)
-    if (config.features.has(each.feature)) text += fmt::format("{} = 1\n", each.name);
+    if (config.features.has(each.feature) && !is_consensus_kind(each)) text += fmt::format("{} = 1\n", each.name);
   text += "\n[alloc]\n";
   for (const auto& [address, balance] : balances)
     text += fmt::format("{} = {}\n", to_hex0x(address), balance.to_decimal());

@@ -43,6 +43,30 @@ TEST(Genesis, ReadsBackItsText) {
   EXPECT_EQ(read->to_text(), genesis.to_text());
 }
 
+std::string with_consensus(const std::string& lines) {
+  return replaced(sample().to_text(), "node.0", lines + "\nnode.0");
+}
+
+TEST(Genesis, NamesTheKindOfConsensusUnlessItIsPbft) {
+  const std::string pbft = Genesis::parse(with_consensus("consensus_type = pbft")).value().to_text();
+  EXPECT_FALSE(pbft.contains("pbft"));
+  const Genesis raft = Genesis::parse(with_consensus("consensus_type = Raft")).value();
+  EXPECT_EQ(consensus_of(raft.config), ConsensusKind::raft);
+  EXPECT_EQ(genesis_difference(pbft, raft.to_text()), "consensus.consensus_type: pbft here, raft there");
+  EXPECT_TRUE(error_of(with_consensus("consensus_type = paxos")).contains("\"paxos\"; the kinds are"));
+  EXPECT_TRUE(error_of(with_consensus("epoch_sealer_num = 1")).contains("needs consensus_type = rpbft"));
+}
+
+TEST(Genesis, SeatsTheFirstSealersOfARotatingCommittee) {
+  const std::string text = replaced(with_consensus("consensus_type = rpbft\nepoch_sealer_num = 1"), ":5", ":5:9");
+  const Genesis genesis = Genesis::parse(text).value();
+  EXPECT_EQ(genesis.config.sealers, (std::vector<Sealer>{{node(2), 1}}));
+  EXPECT_EQ(genesis.config.candidates, (std::vector<Sealer>{{node(1), 5, 9}}));
+  EXPECT_EQ(Genesis::parse(genesis.to_text()).value().config, genesis.config);
+  EXPECT_TRUE(error_of(replaced(text, "num = 1", "num = 0")).contains("epoch_sealer_num is 0"));
+  EXPECT_TRUE(error_of(replaced(text, ":5:9", ":5:x")).contains("term weight"));
+}
+
 // The text of a genesis that lacks them is that of earlier programs: it stands in block 0.
 TEST(Genesis, NamesEmptyBlocksWhereThereAreSome) {
   Genesis genesis = sample();

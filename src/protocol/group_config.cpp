@@ -6,6 +6,7 @@
 
 #include "base/hex.hpp"
 #include "protocol/bound_hash.hpp"
+#include "protocol/rotation.hpp"
 
 namespace hanse {
 namespace {
@@ -23,12 +24,13 @@ Result<void> check_id(std::string_view what, std::string_view id) {
 
 Result<void> check_members(const GroupConfig& config) {
   if (config.sealers.empty()) return fail(Code::bad_config, "a group needs at least one sealer");
-  if (config.sealers.size() > kSealerCountMax)
-    return fail(Code::bad_config, "{} sealers, at most {} are allowed", config.sealers.size(), kSealerCountMax);
+  const std::vector<Sealer> sealers = sealers_and_candidates(config);
+  if (sealers.size() > kSealerCountMax)
+    return fail(Code::bad_config, "{} sealers, at most {} are allowed", sealers.size(), kSealerCountMax);
   if (config.observers.size() > kObserverCountMax)
     return fail(Code::bad_config, "{} observers, at most {} are allowed", config.observers.size(), kObserverCountMax);
   std::vector<NodeId> nodes = config.observers;
-  for (const Sealer& sealer : config.sealers) {
+  for (const Sealer& sealer : sealers) {
     nodes.push_back(sealer.node);
     if (sealer.weight == 0 || sealer.weight > kSealerWeightMax)
       return fail(Code::bad_config, "the weight of sealer {} is {}, it must be 1 to {}", to_hex(sealer.node),
@@ -50,13 +52,27 @@ bool is_sealer(const GroupConfig& config, const NodeId& node) {
   return std::ranges::find(config.sealers, node, &Sealer::node) != config.sealers.end();
 }
 
+bool is_candidate(const GroupConfig& config, const NodeId& node) {
+  return std::ranges::find(config.candidates, node, &Sealer::node) != config.candidates.end();
+}
+
+std::vector<Sealer> sealers_and_candidates(const GroupConfig& config) {
+  std::vector<Sealer> all = config.sealers;
+  all.insert(all.end(), config.candidates.begin(), config.candidates.end());
+  return all;
+}
+
 bool is_member(const GroupConfig& config, const NodeId& node) {
-  return is_sealer(config, node) || std::ranges::find(config.observers, node) != config.observers.end();
+  return is_sealer(config, node) || is_candidate(config, node) ||
+         std::ranges::find(config.observers, node) != config.observers.end();
 }
 
 Result<void> check_config(const GroupConfig& config) {
   if (auto good = check_id("chain_id", config.chain_id); !good) return good;
   if (auto good = check_id("group_id", config.group_id); !good) return good;
+  if (config.features.has(Feature::raft) && config.features.has(Feature::rpbft))
+    return fail(Code::bad_config, "a group has one kind of consensus, this one names raft and rpbft");
+  if (auto good = check_rotation(config); !good) return good;
   if (auto good = check_members(config); !good) return good;
   if (config.web3_chain_id == 0 || config.web3_chain_id > kWeb3ChainIdMax)
     return fail(Code::bad_config, "the web3 chain id is {}, it must be 1 to {}", config.web3_chain_id, kWeb3ChainIdMax);
@@ -77,8 +93,6 @@ Result<void> check_config(const GroupConfig& config) {
   if (config.empty_block_period_ms > kEmptyBlockPeriodMsMax)
     return fail(Code::bad_config, "empty_block_period_ms is {}, at most {}", config.empty_block_period_ms,
                 kEmptyBlockPeriodMsMax);
-  if (config.features.has(Feature::raft) && config.features.has(Feature::rpbft))
-    return fail(Code::bad_config, "a group has one kind of consensus, this one names raft and rpbft");
   if (config.features.bits & ~Features::known().bits)
     return fail(Code::bad_config, "the group uses features that this version does not know: 0x{:x}",
                 config.features.bits & ~Features::known().bits);

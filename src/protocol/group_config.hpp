@@ -4,6 +4,7 @@
 // header), and is equal on every node.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -15,7 +16,7 @@ namespace hanse {
 struct Sealer {
   NodeId node;
   Weight weight = 1;
-  Weight term_weight = 0;  // as FISCO BCOS clients set it; no rule here reads it
+  Weight term_weight = 0;  // its chance in the draw of a rotating committee, where 0 counts as 1
 
   bool operator==(const Sealer&) const = default;
   static void fields(auto& self, auto&& field) {
@@ -30,6 +31,32 @@ struct Setting {
 
   bool operator==(const Setting&) const = default;
   static void fields(auto& self, auto&& field) { field(1, self.key), field(2, self.value), field(3, self.enabled_at); }
+};
+
+// A candidate that missed its turn is drawn behind the others up to this round.
+struct MissedTurn {
+  NodeId node;
+  std::uint64_t last_round = 0;
+
+  bool operator==(const MissedTurn&) const = default;
+  static void fields(auto& self, auto&& field) { field(1, self.node), field(2, self.last_round); }
+};
+
+// The state of a rotating committee (protocol/rotation.hpp).
+struct Rotation {
+  std::uint32_t seats = 4;      // working sealers
+  std::uint32_t period = 1000;  // blocks between two rotations
+  std::uint64_t round = 0;      // rotations so far
+  BlockNumber rotated_at = 0;   // the block of the last one
+  Hash seed;                    // its random value
+  std::vector<MissedTurn> missed;
+  std::uint32_t turn_ms = 10'000;  // the least time that a candidate has to claim its seat
+
+  bool operator==(const Rotation&) const = default;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.seats), field(2, self.period), field(3, self.round), field(4, self.rotated_at), field(5, self.seed);
+    field(6, self.missed), field(7, self.turn_ms);
+  }
 };
 
 struct GroupConfig {
@@ -50,6 +77,8 @@ struct GroupConfig {
   std::vector<Setting> settings;            // by key; what a key stands for is in the other members
   std::uint32_t empty_blocks = 0;           // that follow a block with transactions while there are no others
   std::uint32_t empty_block_period_ms = 0;  // from the block before; 0: a second
+  std::optional<Rotation> rotation;         // with Feature::rpbft, where `sealers` are the working ones
+  std::vector<Sealer> candidates;           // sealers without a seat, the next to enter first
 
   bool operator==(const GroupConfig&) const = default;
   static void fields(auto& self, auto&& field) {   // wire order; append only
@@ -58,6 +87,7 @@ struct GroupConfig {
     field(9, self.tx_gas_limit), field(10, self.block_gas_limit), field(11, self.leader_period);
     field(12, self.block_limit_span), field(13, self.gas_price), field(14, self.features);
     field(15, self.settings), field(16, self.empty_blocks), field(17, self.empty_block_period_ms);
+    field(18, self.rotation), field(19, self.candidates);
   }
 };
 
@@ -78,7 +108,9 @@ inline ConsensusKind consensus_of(const GroupConfig& config) { return consensus_
 
 Hash config_hash(const GroupConfig& config);          // with the config's own suite
 bool is_sealer(const GroupConfig& config, const NodeId& node);
-bool is_member(const GroupConfig& config, const NodeId& node);   // a sealer or an observer
+bool is_candidate(const GroupConfig& config, const NodeId& node);
+std::vector<Sealer> sealers_and_candidates(const GroupConfig& config);
+bool is_member(const GroupConfig& config, const NodeId& node);  // a sealer, a candidate or an observer
 Result<void> check_config(const GroupConfig& config); // weights, limits, duplicate nodes; names what is wrong
 
 }  // namespace hanse

@@ -7,6 +7,9 @@
 #include <charconv>
 #include <limits>
 
+#include "base/hex.hpp"
+#include "protocol/rotation.hpp"
+
 namespace hanse {
 namespace {
 
@@ -47,9 +50,25 @@ constexpr NumberKey kNumbers[] = {
     member_key<&GroupConfig::empty_blocks>("empty_blocks", 0, kEmptyBlocksMax, Feature::block_hash_history),
     member_key<&GroupConfig::empty_block_period_ms>("empty_block_period_ms", 0, kEmptyBlockPeriodMsMax,
                                                     Feature::block_hash_history),
-    {"feature_rpbft_epoch_block_num", 1, kU32Max, nullptr, nullptr},
-    {"feature_rpbft_epoch_sealer_num", 1, kU32Max, nullptr, nullptr},
+    {kPeriodKey, 1, kU32Max, nullptr, nullptr},
+    {kSeatsKey, 1, kU32Max, nullptr, nullptr},
     {"executor_version", 0, kU32Max, nullptr, nullptr},
+};
+
+template <auto member>
+constexpr NumberKey rotation_key(std::string_view name, Number max) {
+  return {name, 1, max, [](const GroupConfig& config) -> Number { return (*config.rotation).*member; },
+          [](GroupConfig& config, Number value) {
+            (*config.rotation).*member = static_cast<std::uint32_t>(value);
+            release_surplus(config);
+          }};
+}
+
+// In a group that rotates these come before the keys above.
+constexpr NumberKey kRotationNumbers[] = {
+    rotation_key<&Rotation::seats>(kSeatsKey, kSealerCountMax),
+    rotation_key<&Rotation::period>(kPeriodKey, kU32Max),
+    rotation_key<&Rotation::turn_ms>(kTurnKey, kTurnMsMax),
 };
 
 // Flags of the original. `always`: what it switches on is how this ledger works. `may_be_set`: others read whether it
@@ -61,6 +80,7 @@ struct NamedFlag {
   std::string_view needs = {};  // another flag, first
 };
 constexpr std::string_view kSharding = "feature_sharding", kTimestamp = "feature_evm_timestamp";
+constexpr std::string_view kTermWeightFlag = "feature_rpbft_term_weight";
 constexpr NamedFlag kFlags[] = {
     {"feature_dmc2serial", Flag::always},
     {"feature_evm_cancun", Flag::always},
@@ -70,9 +90,9 @@ constexpr NamedFlag kFlags[] = {
     {"feature_balance_precompiled", Flag::may_be_set, "feature_balance"},
     {"feature_balance_policy1", Flag::absent, "feature_balance_precompiled"},
     {"feature_balance_policy2", Flag::absent},
-    {kSharding, Flag::absent},  // but where the group has Feature::sharding
-    {"feature_rpbft", Flag::absent},
-    {"feature_rpbft_term_weight", Flag::absent},
+    {kSharding, Flag::absent},          // but where the group has Feature::sharding
+    {kRotationFlag, Flag::may_be_set},  // after kAllowRotation
+    {kTermWeightFlag, Flag::always},    // where the group rotates
     {"feature_rpbft_vrf_type_secp256k1", Flag::absent},
     {"feature_paillier", Flag::absent},
     {"feature_paillier_add_raw", Flag::absent},
@@ -123,6 +143,9 @@ std::string_view auth_check(const GroupConfig& config) { return config.features.
 Flag kind_of(const GroupConfig& config, const NamedFlag& flag) {
   if (flag.name == kSharding && config.features.has(Feature::sharding)) return Flag::always;
   if (flag.name == kTimestamp && config.features.has(Feature::native_rules)) return Flag::may_be_set;
+  if (flag.name == kTermWeightFlag && !config.rotation) return Flag::absent;
+  if (flag.name == kRotationFlag && config.rotation) return Flag::always;
+  if (flag.name == kRotationFlag && !setting_of(config, kAllowRotation)) return Flag::absent;
   return flag.flag;
 }
 
@@ -133,6 +156,7 @@ const Key* find(const Key (&keys)[N], std::string_view name) {
 }
 
 const NumberKey* number_key(const GroupConfig& config, std::string_view name) {
+  if (const NumberKey* key = find(kRotationNumbers, name); key && config.rotation) return key;
   const NumberKey* key = find(kNumbers, name);
   return key && (!key->newest || config.features.has(*key->newest)) ? key : nullptr;
 }
@@ -144,12 +168,39 @@ std::optional<Number> number_in(std::string_view text) {
   return number;
 }
 
+// The sealer that a key "term_weight.<node id>" names in a group that rotates; null: it is no such key.
+auto sealer_named(auto& config, std::string_view key) -> decltype(config.sealers.data()) {
+  if (!config.rotation || !key.starts_with(kTermWeightKey)) return nullptr;
+  for (auto* list : {&config.sealers, &config.candidates})
+    for (auto& sealer : *list)
+      if (key.substr(kTermWeightKey.size()) == to_hex(sealer.node)) return &sealer;
+  return nullptr;
+}
+
+Result<void> change_term_weight(Sealer& sealer, std::string_view value) {
+  const Number number = number_in(value).value_or(-1);
+  if (number < 0 || number > Number{kSealerWeightMax})
+    return fail(Code::refused, "a term weight is 0 to {}", kSealerWeightMax);
+  sealer.term_weight = static_cast<Weight>(number);
+  return {};
+}
+
+// With the size and the period that were set beforehand.
+void switch_rotation_on(GroupConfig& config, BlockNumber enabled_at) {
+  Rotation rotation{.rotated_at = enabled_at - 1};
+  for (const auto& [key, member] : {std::pair{kSeatsKey, &Rotation::seats}, {kPeriodKey, &Rotation::period}})
+    if (const auto set = setting_of(config, key))
+      rotation.*member = static_cast<std::uint32_t>(number_in(set->value).value_or(0));
+  begin_rotation(config, rotation);
+}
+
 // What it says when nobody set it.
 std::optional<std::string> value_at_first(const GroupConfig& config, std::string_view key) {
   if (const NumberKey* number = number_key(config, key))
     return number->read ? std::optional(std::to_string(number->read(config))) : std::nullopt;
   if (const NamedFlag* flag = find(kFlags, key))
     return kind_of(config, *flag) == Flag::always ? std::optional<std::string>("1") : std::nullopt;
+  if (const Sealer* sealer = sealer_named(config, key)) return std::to_string(sealer->term_weight);
   if (key == kVersion) return std::string(kVersionAtFirst);
   if (key == kGasPrice) return config.gas_price.to_quantity();
   if (key == kAuthCheck) return std::string(auth_check(config));
@@ -233,6 +284,7 @@ Result<void> apply(GroupConfig& config, std::string_view key, std::string_view v
 }
 
 bool is_known(const GroupConfig& config, std::string_view key) {
+  if (key == kAllowRotation) return consensus_of(config) != ConsensusKind::raft;
   return number_key(config, key) || find(kFlags, key) || std::ranges::find(kTexts, key) != std::end(kTexts);
 }
 
@@ -254,10 +306,12 @@ Result<void> check_change(GroupConfig next, Features before) {
 Result<void> change_setting(GroupConfig& config, std::string_view key, std::string_view value, BlockNumber enabled_at) {
   constexpr std::size_t kShown = 100;
   const Features before = config.features;
+  if (Sealer* sealer = sealer_named(config, key)) return change_term_weight(*sealer, value);
   if (!is_known(config, key)) return fail(Code::refused, "unsupported key {}", key.substr(0, kShown));
   if (value.empty()) return fail(Code::refused, "The value for {} must be non-empty.", key);
   if (value.size() > kShown) return fail(Code::refused, "The value for {} is too long.", key);
   if (const auto applied = apply(config, key, value); !applied) return applied;
+  if (key == kRotationFlag && !config.rotation) switch_rotation_on(config, enabled_at);
   // FISCO BCOS knows no limit of a block: whoever raises that of a transaction does not think of the other.
   if (key == kTxGasLimit && config.tx_gas_limit > config.block_gas_limit && config.features.has(Feature::native_limits))
     if (const auto raised = change_setting(config, kBlockGasLimit, value, enabled_at); !raised) return raised;
@@ -285,6 +339,7 @@ std::vector<std::string_view> keys_of_settings(const GroupConfig& config) {
   std::vector<std::string_view> names(std::begin(kTexts), std::end(kTexts));
   for (const NumberKey& key : kNumbers)
     if (setting_of(config, key.name)) names.push_back(key.name);
+  if (config.rotation) names.push_back(kTurnKey);
   return names;
 }
 

@@ -103,6 +103,8 @@ TEST_F(Settings, FlagsSayWhatThisLedgerDoes) {
   EXPECT_EQ(value("feature_balance_precompiled"), "1 from 8");
   EXPECT_EQ(change("feature_evm_cancun", "1"), "");
   EXPECT_EQ(change("feature_rpbft", "1"), "feature_rpbft is not available in this ledger");
+  config.features.set(Feature::membership);
+  EXPECT_EQ(change("allow_rpbft", "1"), "");
   for (const std::string_view flag : flags_to_set()) EXPECT_EQ(change(flag, "1"), "") << flag;
   EXPECT_EQ(change("auth_check_status", "0"), "");
   EXPECT_NE(change("auth_check_status", "1"), "") << "nobody would be checked";

@@ -6,6 +6,7 @@
 
 #include "base/hex.hpp"
 #include "protocol/native_transaction.hpp"
+#include "protocol/rotation.hpp"
 #include "protocol/web3_transaction.hpp"
 
 namespace hanse {
@@ -137,7 +138,7 @@ Result<void> check_transaction(const GroupConfig& config, const Transaction& tx)
   // Its one effect would be a spent nonce. Native clients are used to a receipt that says so.
   if (const std::uint64_t least = intrinsic_gas(tx); tx.kind == TransactionKind::web3 && tx.gas_limit < least)
     return fail(Code::execution_failed, "intrinsic gas too low: gas {}, minimum needed {}", tx.gas_limit, least);
-  return {};
+  return check_claim_nonce(config, tx);
 }
 
 }  // namespace hanse

@@ -43,6 +43,7 @@ void put_contract(const Contract& contract, state::Journal& journal) {
 void begin_block(const BlockContext& context, state::Journal& journal) {
   if (context.is_over) return;
   precompiled::end_suspensions(*context.config, context.head.number, journal);
+  precompiled::end_missed_turn(*context.config, context.head.number, context.head.time_ms, journal);
   if (!context.config->features.has(Feature::block_hash_history)) return;
   const Address& history = hash_history().address;
   journal.begin_transaction();

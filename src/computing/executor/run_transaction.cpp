@@ -12,6 +12,7 @@
 #include "protocol/any_sender.hpp"
 #include "protocol/committee.hpp"
 #include "protocol/created_address.hpp"
+#include "protocol/rotation.hpp"
 #include "protocol/settings.hpp"
 #include "protocol/status.hpp"
 
@@ -70,7 +71,7 @@ vm::BlockInfo block_info(const BlockContext& context) {
 // What the transaction pays for a unit of gas. Base fee is zero, so that an EIP-1559 transaction pays its tip; a native
 // one that names no price pays the group's.
 U256 gas_price_of(const GroupConfig& config, const Transaction& tx) {
-  if (config.gas_price.is_zero()) return {};
+  if (config.gas_price.is_zero() || is_seat_claim(config, tx)) return {};
   if (tx.kind == TransactionKind::native) return tx.gas_price.is_zero() ? config.gas_price : tx.gas_price;
   return tx.type < 2 ? tx.gas_price : std::min(tx.gas_price, tx.max_priority_fee);
 }
@@ -178,7 +179,7 @@ Result<Receipt> run_transaction(Workspace& workspace, const GroupConfig& config,
   const vm::Message message = message_for(config, tx);
   const U256& gas_price = message.gas_price;
   const bool fits_u128 = (gas_price.limbs[2] | gas_price.limbs[3]) == 0;   // the EVM's own bound
-  if (gas_price < config.gas_price || !fits_u128) {
+  if ((gas_price < config.gas_price && !is_seat_claim(config, tx)) || !fits_u128) {
     receipt.status = number_of(TransactionStatus::not_enough_cash);
     receipt.message = fmt::format("offers {} for a unit of gas; the group asks {}", gas_price.to_decimal(),
                                   config.gas_price.to_decimal());

@@ -122,9 +122,11 @@ MemberRefusal change_member(GroupConfig& config, const ProposedChange& change) {
   if (!node) return MemberRefusal::bad_node_id;
   if (change.type == ProposalType::node_removal) return remove_member(config, *node);
   if (change.adds && change.weight == 0) return add_observer(config, *node);
-  if (!change.adds && sealer_of(config, *node) == nullptr)
+  const Sealer* sealer = sealer_of(config, *node);
+  if (!change.adds && sealer == nullptr)
     return is_observer(config, *node) ? MemberRefusal::not_an_observer : MemberRefusal::no_such_node;
-  return change.weight > kSealerWeightMax ? MemberRefusal::bad_weight : add_sealer(config, *node, change.weight, 0);
+  if (change.weight > kSealerWeightMax) return MemberRefusal::bad_weight;
+  return add_sealer(config, *node, change.weight, sealer && config.rotation ? sealer->term_weight : 0);
 }
 
 // As changed_committee. What a sealer may weigh is asked once all is done.

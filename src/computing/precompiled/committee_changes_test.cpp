@@ -5,6 +5,7 @@
 #include "computing/precompiled/committee_change.hpp"
 #include "computing/precompiled/committee_fixture.hpp"
 #include "computing/precompiled/committee_record.hpp"
+#include "protocol/rotation.hpp"
 #include "protocol/settings.hpp"
 
 namespace hanse::precompiled {
@@ -360,6 +361,43 @@ TEST_P(CommitteeChanges, AlteredBytesLeaveASoundCommittee) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Suites, CommitteeChanges, testing::Values(Suite::standard, Suite::sm));
+
+// What governors can and cannot do to a rotating committee.
+struct WorkingSealers : CommitteeVotes {
+  const KeyPair entrant = *KeyPair::from_secret(suite, SecretKey{{1}});
+
+  WorkingSealers() {
+    begin_rotation(config, {.seats = 5});
+    config.candidates = {{entrant.public_key}};
+    govern({3, 1, 1});
+  }
+  std::uint64_t propose_setting(std::string_view key) {
+    return propose(0, "createSetSysConfigProposal(string,string,uint256)", {key, "3", U256(100)});
+  }
+};
+
+TEST_P(WorkingSealers, SeatsAndTermWeightsTakeTwoThirds) {
+  EXPECT_EQ(status(propose_setting("tx_count_limit")), ProposalStatus::passed) << refusal;
+  EXPECT_EQ(status(propose_setting(kSeatsKey)), ProposalStatus::open);
+  const auto id = propose_setting(std::string(kTermWeightKey) + node(1));
+  call(built_in(0x1003), "setTermWeight(string,uint256)", {node(1), U256(7)});
+  EXPECT_EQ(next().sealers[0].term_weight, 0u);
+  EXPECT_TRUE(vote(1, id)) << refusal;
+  EXPECT_EQ(next().sealers[0].term_weight, 3u);
+}
+
+TEST_P(WorkingSealers, AFrozenAccountStillClaimsItsSeat) {
+  const Transaction claim = seat_claim(config, entrant, 0);
+  call(built_in(0x10003), "setAccountStatus(address,uint8)", {word(claim.sender), U256(1)});
+  caller = claim.sender;
+  ASSERT_EQ(why(call(kCommittee, "getWeight(address)", {word(caller)})), "Account is frozen.");
+  const auto outcome =
+      start({.keep_nonce = true, .from = caller, .to = claim.to, .gas_limit = 100'000, .input = claim.input});
+  EXPECT_EQ(outcome.value().ending, vm::Ending::success);
+  EXPECT_EQ(next().sealers.front().node, entrant.public_key);
+}
+
+INSTANTIATE_TEST_SUITE_P(Suites, WorkingSealers, testing::Values(Suite::standard, Suite::sm));
 
 }  // namespace
 }  // namespace hanse::precompiled

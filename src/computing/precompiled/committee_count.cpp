@@ -6,6 +6,7 @@
 
 #include "base/committee_plant.hpp"
 #include "computing/precompiled/committee_proposal.hpp"
+#include "protocol/rotation.hpp"
 
 namespace hanse::precompiled {
 namespace {
@@ -71,6 +72,15 @@ bool needs_two_thirds(ProposalType type) {
   using enum ProposalType;
   return type == governor || type == rates || type == vote_computer || type == node_weight || type == node_removal ||
          type == threshold;
+}
+
+std::vector<ProposedChange> with_seats_as_members(std::vector<ProposedChange> changes) {
+  for (ProposedChange& change : changes) {
+    const std::string_view key = change.name;
+    const bool is_about_seats = key.starts_with(kRotationFlag) || key == kTurnKey || key.starts_with(kTermWeightKey);
+    if (change.type == ProposalType::setting && is_about_seats) change.type = ProposalType::node_weight;
+  }
+  return changes;
 }
 
 Requirement requirement_of(std::span<const ProposedChange> changes, const Committee& committee,

@@ -142,6 +142,8 @@ struct Requirement {
 Requirement requirement_of(std::span<const ProposedChange> changes, const Committee& committee,
                            const VotingRates& rates);
 bool needs_two_thirds(ProposalType type);
+// For counting only: settings that decide who works in a rotating committee become changes of members.
+std::vector<ProposedChange> with_seats_as_members(std::vector<ProposedChange> changes);
 
 // Passed or rejected as soon as the votes that are missing cannot change it, else open.
 ProposalStatus decision_of(const Requirement& requirement, const Tally& tally);

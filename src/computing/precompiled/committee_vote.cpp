@@ -8,6 +8,8 @@
 #include "base/hex.hpp"
 #include "codec/tars.hpp"
 #include "computing/precompiled/committee_change.hpp"
+#include "protocol/rotation.hpp"
+#include "protocol/settings.hpp"
 
 namespace hanse::precompiled {
 namespace {
@@ -46,7 +48,11 @@ Result<void> store(Call& call, std::uint64_t id, const CommitteeProposal& propos
 
 // A vote computer may ask for more than half of all weight, never for less. It has no say about what takes two thirds.
 Result<ProposalStatus> decide(Call& call, const CommitteeProposal& proposal, const Committee& committee) {
-  const auto changes = proposal.changes();
+  auto changes = proposal.changes();
+  // Elsewhere size and period mean nothing, and count as the releases without rotation count them.
+  if (call.config.rotation || setting_of(call.config, kAllowRotation) ||
+      std::ranges::count(changes, kRotationFlag, &ProposedChange::name) > 0)
+    changes = with_seats_as_members(std::move(changes));
   const Tally tally = tally_of(proposal, committee);
   const bool is_asked = committee.vote_computer != Address{} &&
                         !std::ranges::all_of(changes, [](const auto& change) { return needs_two_thirds(change.type); });

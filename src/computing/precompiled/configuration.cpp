@@ -64,6 +64,14 @@ Result<void> plan_config_of_sealers(Call& call, GroupConfig next) {
   return call.set_row(kTable, key_after(call.config), tars::encode(next), length_in(call));
 }
 
+void change_planned_config(const GroupConfig& config, state::Journal& journal, void (*change)(GroupConfig&)) {
+  const auto row = journal.row(kTable, key_after(config));  // a fault stays in the journal
+  GroupConfig next = row && *row ? decoded(**row) : config;
+  next.epoch = config.epoch + 1;
+  change(next);
+  std::ignore = journal.set_row(kTable, key_after(config), tars::encode(next));
+}
+
 void end_suspensions(const GroupConfig& config, BlockNumber number, state::Journal& journal) {
   auto next = after_suspensions(config, number);
   if (!next) return;

@@ -18,6 +18,8 @@ Result<void> check_plan(Call& call, const GroupConfig& next);
 Result<void> plan_config(Call& call, GroupConfig next);
 // The same for what sealers decide, which leaves prices alone: whoever brings it may be poor.
 Result<void> plan_config_of_sealers(Call& call, GroupConfig next);
+// Changes the plan outside any call, where a block begins.
+void change_planned_config(const GroupConfig& config, state::Journal& journal, void (*change)(GroupConfig&));
 
 std::string in_lower_case(std::string_view text);  // as names of settings and nodes are kept
 

@@ -4,7 +4,7 @@
 // the blocks before its vote counts. Refusals are numbers in the result, and the transaction succeeds.
 //
 // In a governed group only its committee decides about members. What a governor may set by himself is the term weight,
-// which no rule reads.
+// unless the group rotates: no other rule reads it.
 #include "computing/precompiled/committee.hpp"
 #include "computing/precompiled/configuration.hpp"
 #include "computing/precompiled/members.hpp"
@@ -68,7 +68,7 @@ Result<void> set_term_weight(Call& call) {
   if (is_governed(call.config)) {
     const auto weight = governor_weight(call, call.callee.from);
     if (!weight) return pass(weight);
-    if (*weight == 0) return answer(call, kOnlyByCommittee);
+    if (*weight == 0 || call.config.rotation) return answer(call, kOnlyByCommittee);
   }
   return set_weight<&Sealer::term_weight>(call);
 }

@@ -137,4 +137,6 @@ Contract cpu_heavy();          // 0x5200 to 0x527f
 Contract small_bank();         // 0x6200 to 0x627f
 Contract sealers_acts();       // functions of contract_auth
 
+Contract working_sealer_manager();  // 0x100b
+
 }  // namespace hanse::precompiled

@@ -11,9 +11,9 @@
 namespace hanse::precompiled {
 namespace {
 
-Weight weight_of(const GroupConfig& config) {
+Weight weight_of(const std::vector<Sealer>& sealers) {
   Weight sum = 0;
-  for (const Sealer& sealer : config.sealers) sum += sealer.weight;
+  for (const Sealer& sealer : sealers) sum += sealer.weight;
   return sum;
 }
 
@@ -27,9 +27,22 @@ void forget_suspension(GroupConfig& config, const NodeId& node) {
 }
 
 MemberRefusal remove_sealer(GroupConfig& config, const NodeId& node) {
-  if (config.sealers.size() == 1) return MemberRefusal::last_sealer;
-  std::erase_if(config.sealers, [&](const Sealer& sealer) { return sealer.node == node; });
+  if (config.sealers.size() + config.candidates.size() == 1) return MemberRefusal::last_sealer;
+  for (auto* list : {&config.sealers, &config.candidates})
+    std::erase_if(*list, [&](const Sealer& sealer) { return sealer.node == node; });
+  if (config.sealers.empty()) {  // nobody would be left to decide a claim
+    config.sealers.push_back(config.candidates.front());
+    config.candidates.erase(config.candidates.begin());
+  }
   return MemberRefusal::none;
+}
+
+// The working sealers among which `node` would weigh most, itself first. Without rotation these are all sealers.
+std::vector<Sealer> lightest_committee(const GroupConfig& config, const NodeId& node) {
+  std::vector<Sealer> sealers = sealers_and_candidates(config);
+  std::ranges::sort(sealers, {}, [&](const Sealer& one) { return std::pair(one.node != node, one.weight); });
+  if (config.rotation && sealers.size() > config.rotation->seats) sealers.resize(config.rotation->seats);
+  return sealers;
 }
 
 }  // namespace
@@ -63,8 +76,9 @@ std::optional<Weight> weight_in(const U256& number) {
 }
 
 Sealer* sealer_of(GroupConfig& config, const NodeId& node) {
-  const auto found = std::ranges::find(config.sealers, node, &Sealer::node);
-  return found == config.sealers.end() ? nullptr : &*found;
+  for (auto* list : {&config.sealers, &config.candidates})
+    if (const auto found = std::ranges::find(*list, node, &Sealer::node); found != list->end()) return &*found;
+  return nullptr;
 }
 
 bool is_observer(const GroupConfig& config, const NodeId& node) {
@@ -79,7 +93,7 @@ MemberRefusal add_sealer(GroupConfig& config, const NodeId& node, Weight weight,
     return MemberRefusal::none;
   }
   if (std::erase(config.observers, node) == 0) return MemberRefusal::not_an_observer;
-  config.sealers.push_back({node, weight, term_weight});
+  (config.rotation ? config.candidates : config.sealers).push_back({node, weight, term_weight});
   return MemberRefusal::none;
 }
 
@@ -146,11 +160,11 @@ std::optional<GroupConfig> after_suspensions(const GroupConfig& config, BlockNum
 
 Result<void> check_weight_of(const NodeId& sealer, const GroupConfig& before, const GroupConfig& after,
                              std::uint8_t committee_rules) {
-  const auto changed = std::ranges::find(after.sealers, sealer, &Sealer::node);
-  if (changed == after.sealers.end() || after.sealers.size() == 1) return {};
-  const Weight weight = changed->weight, total = weight_of(after);
+  const std::vector<Sealer> committee = lightest_committee(after, sealer);
+  if (committee.size() < 2 || committee.front().node != sealer) return {};
+  const Weight weight = committee.front().weight, total = weight_of(committee);
   const auto heaviest = std::ranges::max(before.sealers, {}, &Sealer::weight);
-  const bool must_bear = committee_rules == 0 && bears_loss_of(heaviest.weight, weight_of(before));
+  const bool must_bear = committee_rules == 0 && bears_loss_of(heaviest.weight, weight_of(before.sealers));
   if (2 * weight <= total && (!must_bear || bears_loss_of(weight, total))) return {};
   return fail(Code::refused, "the group would stand still without that sealer: its weight would be {} of {}", weight,
               total);

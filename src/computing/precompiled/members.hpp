@@ -24,7 +24,7 @@ std::string_view text_of(MemberRefusal refusal);
 std::optional<NodeId> node_in(std::string_view text);  // 128 digits and nothing in front of them, as in the original
 std::optional<Weight> weight_in(const U256& number);
 bool is_observer(const GroupConfig& config, const NodeId& node);
-Sealer* sealer_of(GroupConfig& config, const NodeId& node);  // null: it does not seal
+Sealer* sealer_of(GroupConfig& config, const NodeId& node);  // working or a candidate; null: neither
 
 // Each changes the configuration or says why not.
 MemberRefusal add_sealer(GroupConfig& config, const NodeId& node, Weight weight, Weight term_weight);

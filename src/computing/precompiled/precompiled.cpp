@@ -9,6 +9,7 @@
 #include "computing/precompiled/contract.hpp"
 #include "computing/precompiled/permission_gate.hpp"
 #include "computing/precompiled/table_rows.hpp"
+#include "protocol/rotation.hpp"
 
 namespace hanse::precompiled {
 namespace {
@@ -36,9 +37,10 @@ std::uint32_t selector_of(Suite suite, std::string_view signature) {
 BuiltIns all(Suite suite) {
   BuiltIns contracts;
   for (const Contract& contract :
-       {system_config(), tables(), table_manager(), consensus(), contract_auth(), key_value_tables(), crypto_tools(),
-        dag_transfer(), file_system(), cast_tools(), sharding(), balance(), account_manager(), committee_manager(),
-        committee_info(), proposal_manager(), cpu_heavy(), small_bank(), sealers_acts()}) {
+       {system_config(),    tables(),       table_manager(),   consensus(),         contract_auth(),
+        key_value_tables(), crypto_tools(), dag_transfer(),    file_system(),       cast_tools(),
+        sharding(),         balance(),      account_manager(), committee_manager(), committee_info(),
+        proposal_manager(), cpu_heavy(),    small_bank(),      sealers_acts(),      working_sealer_manager()}) {
     BuiltIn& one =
         contracts.emplace(contract.address, BuiltIn{contract.feature, contract.conflict_key, {}}).first->second;
     for (const Function& function : contract.functions)
@@ -103,7 +105,12 @@ vm::Contracts contracts(const GroupConfig& config) {
                              vm::Evm& evm) { return run(*contract_at(all, callee.to), callee, evm, config); },
   };
   if (is_governed(config)) {
-    contracts.permits = permission_of;
+    // A governor could otherwise choose the working sealers by freezing the accounts of their node keys.
+    contracts.permits = [&config](const vm::Callee& frame, bool creates, vm::Evm& evm) {
+      const bool claims_seat =
+          config.rotation && frame.to == kWorkingSealerManager && frame.from == entrant_account(config);
+      return claims_seat ? vm::Permission{} : permission_of(frame, creates, evm);
+    };
     contracts.created = [](const Address& contract, vm::Evm& evm) {
       record_contract(evm.journal(), contract, evm.origin());
     };

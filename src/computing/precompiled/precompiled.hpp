@@ -22,6 +22,8 @@ std::optional<std::vector<Address>> conflict_keys(Suite suite, const Transaction
 
 // Before the first transaction of a block: sealers whose suspension ends with it seal again from the next one on.
 void end_suspensions(const GroupConfig& config, BlockNumber number, state::Journal& journal);
+// After that: a candidate that has not claimed its seat in time gives way to the next one.
+void end_missed_turn(const GroupConfig& config, BlockNumber number, TimeMs time_ms, state::Journal& journal);
 
 // What the contracts of a block have made of the group's configuration, by what the block changed; none: nothing.
 std::optional<GroupConfig> next_config(const GroupConfig& config, const state::StateDiff& diff);

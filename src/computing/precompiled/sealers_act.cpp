@@ -99,11 +99,12 @@ Hash digest_of(Suite suite, const SealersAct& act) {
 }
 
 Electorate electorate_of(const GroupConfig& config, const SealersAct& act) {
-  Electorate electorate{.sealers = config.sealers};
+  Electorate electorate{.sealers = sealers_and_candidates(config)};
   Weight total = 0;
-  for (const Sealer& sealer : config.sealers) total += sealer.weight;
+  for (const Sealer& sealer : electorate.sealers) total += sealer.weight;
   for (const Suspension& one : suspensions_of(config)) total += one.weight;
-  electorate.quorum = PLANTED_IN_COMMITTEE(act_by_few) ? (total - 1) / 3 + 1 : total - (total - 1) / 3;
+  electorate.quorum =
+      PLANTED_IN_COMMITTEE(act_by_few) ? (total - 1) / 3 + 1 : quorum_weight(consensus_of(config), total);
   if (act.suspends()) std::erase_if(electorate.sealers, [&](const Sealer& sealer) { return sealer.node == act.node; });
   return electorate;
 }

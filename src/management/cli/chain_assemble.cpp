@@ -41,7 +41,7 @@ Result<void> check_own_nodes(const std::vector<LocalNode>& nodes, const Invitati
       if (!key) return pass(key);
       const auto genesis =
           std::ranges::find(chain.groups, group.id, [](const Genesis& one) { return one.config.group_id; });
-      if (genesis == chain.groups.end() || !is_sealer(genesis->config, key->public_key))
+      if (genesis == chain.groups.end() || !is_member(genesis->config, key->public_key))
         return fail(Code::bad_config, "the request of {} is missing among these: it would have no part in group {}",
                     node.config.name, group.id);
     }
@@ -52,7 +52,8 @@ void write_groups(JsonWriter& json, const Invitation& chain) {
   json.key("chain").text(chain.groups.front().config.chain_id).key("groups").begin_array();
   for (const Genesis& one : chain.groups) {
     json.begin_object().key("id").text(one.config.group_id).key("digest").text(spoken_digest(one));
-    json.key("sealers").number(std::uint64_t{one.config.sealers.size()});
+    json.key("sealers").number(std::uint64_t{sealers_and_candidates(one.config).size()});
+    json.key("consensus").text(name_of(consensus_of(one.config)));
     json.key("governed").boolean(!one.committee.governors.empty()).end_object();
   }
   json.end_array();

@@ -8,6 +8,7 @@
 #include "base/check.hpp"
 #include "base/hex.hpp"
 #include "management/cli/test_accounts.hpp"
+#include "protocol/rotation.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -37,6 +38,18 @@ void fund_test_accounts(Suite suite, std::map<Address, U256>& balances) {
     CHECK(key.has_value());
     balances[address_of(suite, key->public_key)] = balance;
   }
+}
+
+Result<void> plan_consensus(const ConsensusPlan& plan, GroupConfig& config) {
+  if (plan.kind == ConsensusKind::rpbft) {
+    const Rotation usual;
+    begin_rotation(config, {.seats = plan.seats.value_or(usual.seats), .period = plan.period.value_or(usual.period)});
+    return {};
+  }
+  if (plan.seats || plan.period)
+    return fail(Code::bad_config, "--epoch-sealers and --epoch-blocks need --consensus rpbft");
+  choose_consensus(config.features, plan.kind);
+  return {};
 }
 
 }  // namespace
@@ -74,6 +87,7 @@ Result<Genesis> planned_genesis(const ChainPlan& plan, std::size_t index, const 
   for (const Address& governor : founders.governors) genesis.committee.governors.push_back({governor});
   if (!founders.governors.empty()) config.features.set(Feature::governance);
   if (plan.fund_test_accounts) fund_test_accounts(group.suite, genesis.balances);
+  if (auto good = plan_consensus(plan.consensus, config); !good) return pass(good);
   if (auto good = check_config(config); !good) return pass(good);
   return genesis;
 }

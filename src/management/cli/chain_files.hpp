@@ -20,6 +20,7 @@
 #include "base/result.hpp"
 #include "crypto/suite.hpp"
 #include "node/folder/node_config.hpp"
+#include "protocol/consensus_kind.hpp"
 
 namespace hanse::cli {
 
@@ -46,6 +47,11 @@ struct SitePlan {
   }
 };
 
+struct ConsensusPlan {
+  ConsensusKind kind = ConsensusKind::pbft;
+  std::optional<std::uint32_t> seats, period;  // of a rotating committee; none: protocol/group_config.hpp
+};
+
 struct ChainPlan {
   std::string chain_id = "chain0";
   std::vector<GroupPlan> groups;
@@ -64,6 +70,7 @@ struct ChainPlan {
   std::string log_file = "log/node.log";
   std::int64_t certificate_days = 3650;
   SitePlan site;
+  ConsensusPlan consensus;  // of each group
 };
 
 // "group0" or "group1:sm" or "group1:standard"; without a suffix the suite is `otherwise`.

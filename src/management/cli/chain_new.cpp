@@ -26,6 +26,7 @@ std::string as_json(const Options& options, const ChainPlan& plan) {
   for (const GroupPlan& group : plan.groups) {
     json.begin_object().key("id").text(group.id);
     json.key("suite").text(group.suite == Suite::sm ? "sm" : "standard");
+    json.key("consensus").text(name_of(plan.consensus.kind));
     json.key("rules").text(rules_of(plan)).end_object();
   }
   json.end_array().key("nodes").begin_array();
@@ -41,8 +42,8 @@ std::string as_json(const Options& options, const ChainPlan& plan) {
 std::string as_text(const Options& options, const ChainPlan& plan) {
   std::string text = fmt::format("{}: chain {} with {} nodes\n", options.folder, plan.chain_id, plan.node_count);
   for (const GroupPlan& group : plan.groups)
-    text += fmt::format("  group {}, suite {}, {} rules\n", group.id, group.suite == Suite::sm ? "sm" : "standard",
-                        rules_of(plan));
+    text += fmt::format("  group {}, suite {}, {} rules, consensus {}\n", group.id,
+                        group.suite == Suite::sm ? "sm" : "standard", rules_of(plan), name_of(plan.consensus.kind));
   text += "  ports of node i: ";
   if (has_web3(plan)) text += fmt::format("Web3 {}+i, ", plan.web3_port);
   text +=

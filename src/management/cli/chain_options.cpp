@@ -26,7 +26,23 @@ void add_group_options(CLI::App& app, GroupOptions& options, ChainPlan& plan) {
   app.add_flag("--sm", options.sm, "SM2 and SM3 for every group that names no suite");
 }
 
+void add_consensus_options(CLI::App& app, ConsensusPlan& plan) {
+  app.add_option_function<std::string>(
+         "--consensus", [&plan](const std::string& name) { plan.kind = consensus_named(name).value_or(plan.kind); },
+         "pbft: sealers may lie; raft: they may only crash; rpbft: PBFT among a rotating part of the sealers")
+      ->transform(
+          CLI::IsMember(std::vector<std::string>(kConsensusNames.begin(), kConsensusNames.end()), CLI::ignore_case))
+      ->default_str("pbft");
+  app.add_option("--epoch-sealers", plan.seats, "with rpbft: how many sealers work at a time")
+      ->check(CLI::Range(std::size_t{1}, kSealerCountMax))
+      ->default_str(std::to_string(Rotation().seats));
+  app.add_option("--epoch-blocks", plan.period, "with rpbft: after so many blocks one seat changes hands")
+      ->check(CLI::Range(1u, std::numeric_limits<std::uint32_t>::max()))
+      ->default_str(std::to_string(Rotation().period));
+}
+
 void add_genesis_options(CLI::App& app, ChainPlan& plan, bool& open) {
+  add_consensus_options(app, plan.consensus);
   app.add_option("--web3-chain-id", plan.web3_chain_id,
                  "the chain id of Ethereum clients (EIP-155) in the first group; the next has the next number")
       ->capture_default_str();

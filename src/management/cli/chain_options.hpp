@@ -19,6 +19,8 @@ struct GroupOptions {
 };
 void add_group_options(CLI::App& app, GroupOptions& options, ChainPlan& plan);  // --chain, --group, --sm
 
+// --consensus, --epoch-sealers and --epoch-blocks; add_genesis_options includes them.
+void add_consensus_options(CLI::App& app, ConsensusPlan& plan);
 // What holds for good. `open`: without a committee.
 void add_genesis_options(CLI::App& app, ChainPlan& plan, bool& open);
 

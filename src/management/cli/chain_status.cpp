@@ -11,6 +11,7 @@
 #include "management/cli/node_problems.hpp"
 #include "management/cli/node_process.hpp"
 #include "management/cli/site_health.hpp"
+#include "node/folder/group_status.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -39,7 +40,7 @@ Row look_at(const std::string& folder, const std::string& group_id) {
     row.problem =
         row.config->site.rpc_port ? "runs, but none of its RPC services runs here" : "runs without a native RPC port";
   } else if (auto status =
-                 ask_own_status(*row.config, *url, group_id.empty() ? row.config->groups.front().id : group_id)) {
+                 ask_own_status(*row.config, *url, group_id.empty() ? first_running_group(*row.config).id : group_id)) {
     row.status = std::move(*status);
   } else {
     row.problem = status.error().text;
@@ -71,9 +72,10 @@ void write_row(JsonWriter& json, const Row& row) {
     json.key("block_number").number(row.status->block_number).key("block_hash").text(row.status->block_hash);
     json.key("state_root").text(row.status->state_root).key("view").number(std::uint64_t{row.status->view});
     json.key("role").text(row.status->role).key("leader").number(std::uint64_t{row.status->leader}).key("peers").number(std::uint64_t{row.status->peers});
-    json.key("rules").text(row.status->rules);
+    json.key("rules").text(row.status->rules).key("consensus").text(name_of(row.status->consensus));
   } else {
-    for (std::string_view key : {"block_number", "block_hash", "state_root", "view", "role", "leader", "rules"})
+    for (std::string_view key :
+         {"block_number", "block_hash", "state_root", "view", "role", "leader", "rules", "consensus"})
       json.key(key).null();
     json.key("peers").number(std::uint64_t{0}).key("problem").text(row.problem);
   }
@@ -86,9 +88,11 @@ std::string as_line(const Row& row) {
       fmt::format("{:<7} {:>8}  ", folder_name(row.folder), row.pid ? std::to_string(*row.pid) : "-");
   if (!row.status) return start + row.problem + "\n";
   const NodeStatus& status = *row.status;
-  return start + fmt::format("{:<9} block {:<8} hash {:.18}…  root {:.18}…  view {:<3} leader {:<3} peers {}{}\n",
+  const std::string kind =
+      status.consensus == ConsensusKind::pbft ? "" : fmt::format("  {}", name_of(status.consensus));
+  return start + fmt::format("{:<9} block {:<8} hash {:.18}…  root {:.18}…  view {:<3} leader {:<3} peers {}{}{}\n",
                              status.role, status.block_number, status.block_hash, status.state_root, status.view,
-                             status.leader, status.peers, status.rules == "native" ? "  native rules" : "");
+                             status.leader, status.peers, kind, status.rules == "native" ? "  native rules" : "");
 }
 
 Result<Answer> chain_status(const std::string& folder, const std::string& group_id) {

@@ -40,7 +40,7 @@ Result<std::string> explain(const LocalGroup& group, const SealersAct& act) {
   if (act.suspends()) {
     Sealers after = group.members.sealers;
     std::erase_if(after, [&](const Sealer& one) { return one.node == act.node; });
-    return text + fmt::format("  {}\n", change_text(group.members.sealers, after));
+    return text + fmt::format("  {}\n", change_text(group.members.sealers, after, group.members.voting));
   }
   const auto governed = is_governed(*group.client);
   if (!governed) return pass(governed);

@@ -5,6 +5,7 @@
 
 #include "base/hex.hpp"
 #include "management/cli/governance.hpp"
+#include "management/cli/group_proposal.hpp"
 #include "management/cli/name_list.hpp"
 
 namespace hanse::cli {
@@ -58,6 +59,7 @@ std::string missing_text(const NumberedProposal& one, const Governor& governor) 
 }  // namespace
 
 std::string words_of(const ProposedChange& change) {
+  if (auto words = founding_words(change)) return std::move(*words);
   const std::string account = to_hex0x(change.account);
   switch (change.type) {
     case governor:
@@ -109,7 +111,7 @@ std::vector<std::string> missing_votes(const NumberedProposal& one, const Commit
 
 std::string votes_text(const NumberedProposal& one, const Committee& committee) {
   const auto tally = tally_of(one.proposal, committee);
-  const auto requirement = requirement_of(one.proposal.changes(), committee, committee.rates);
+  const auto requirement = requirement_of(with_seats_as_members(one.proposal.changes()), committee, committee.rates);
   std::string text = fmt::format("{} of {} agree, {} disagree; it takes {}", tally.agreed, tally.total,
                                  tally.voted - tally.agreed, requirement_text(requirement));
   const auto missing = missing_votes(one, committee);

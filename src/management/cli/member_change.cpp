@@ -12,34 +12,48 @@ namespace {
 Weight weight_of(const Sealers& sealers) {
   return std::accumulate(sealers.begin(), sealers.end(), Weight{0}, [](Weight sum, const Sealer& one) { return sum + one.weight; });
 }
-Weight faulty_max(Weight total) { return total == 0 ? 0 : (total - 1) / 3; }
 
-std::string in_words(const Sealers& sealers) {
-  const std::size_t bearable = may_fail(sealers);
-  return fmt::format("{} sealer{}, {} may fail", sealers.size(), sealers.size() == 1 ? "" : "s",
-                     bearable == 0 ? "none" : std::to_string(bearable));
+// Those that vote right after a change, before a candidate has claimed a vacant seat.
+Sealers voters_of(const Sealers& sealers, const Voting& voting) {
+  Sealers voters = sealers;
+  std::erase_if(voters, [&](const Sealer& one) { return !voting.counts(one.node); });
+  if (voters.empty() && !sealers.empty()) voters.push_back(sealers.front());  // the last seat is handed over at once
+  return voters;
+}
+
+std::string in_words(const Sealers& sealers, const Voting& voting) {
+  const std::size_t bearable = may_fail(sealers, voting);
+  std::string text = fmt::format("{} sealer{}, ", sealers.size(), sealers.size() == 1 ? "" : "s");
+  if (voting.kind == ConsensusKind::rpbft)
+    text += fmt::format("{} working, of which ", voters_of(sealers, voting).size());
+  return text + (bearable == 0 ? "none" : std::to_string(bearable)) + " may fail";
 }
 
 }  // namespace
 
-std::size_t may_fail(const Sealers& sealers) {
-  std::vector<Weight> weights;
-  for (const Sealer& sealer : sealers) weights.push_back(sealer.weight);
-  std::ranges::sort(weights, std::greater());
-  const Weight bearable = faulty_max(weight_of(sealers));
+std::size_t may_fail(const Sealers& sealers, const Voting& voting) {
+  Sealers voters = voters_of(sealers, voting);
+  std::ranges::sort(voters, std::greater(), &Sealer::weight);
+  const Weight bearable = faulty_weight_max(voting.kind, weight_of(voters));
   std::size_t count = 0;
-  for (Weight failed = 0; count < weights.size() && failed + weights[count] <= bearable; ++count) failed += weights[count];
+  for (Weight failed = 0; count < voters.size() && failed + voters[count].weight <= bearable; ++count)
+    failed += voters[count].weight;
   return count;
 }
 
-std::string change_text(const Sealers& before, const Sealers& after) { return in_words(before) + " → " + in_words(after); }
+std::string change_text(const Sealers& before, const Sealers& after, const Voting& voting) {
+  return in_words(before, voting) + " → " + in_words(after, voting);
+}
 
-std::optional<std::string> standstill(const Sealers& sealers, const std::set<NodeId>& answering) {
+std::optional<std::string> standstill(const Sealers& sealers, const std::set<NodeId>& answering, const Voting& voting) {
+  const Sealers voters = voters_of(sealers, voting);
   Sealers present;
-  std::ranges::copy_if(sealers, std::back_inserter(present), [&](const Sealer& one) { return answering.contains(one.node); });
-  const Weight total = weight_of(sealers), quorum = total - faulty_max(total), here = weight_of(present);
+  std::ranges::copy_if(voters, std::back_inserter(present),
+                       [&](const Sealer& one) { return answering.contains(one.node); });
+  const Weight total = weight_of(voters), quorum = quorum_weight(voting.kind, total), here = weight_of(present);
   if (total > 0 && here >= quorum) return std::nullopt;
-  return fmt::format("{} of {} sealers answer, with a weight of {}; a quorum is {}", present.size(), sealers.size(), here, quorum);
+  return fmt::format("{} of {} sealers answer, with a weight of {}; a quorum is {}", present.size(), voters.size(),
+                     here, quorum);
 }
 
 }  // namespace hanse::cli

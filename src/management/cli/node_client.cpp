@@ -13,6 +13,7 @@
 #include "management/cli/node_problems.hpp"
 #include "management/cli/node_process.hpp"
 #include "management/cli/site_addresses.hpp"
+#include "node/folder/group_status.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -56,11 +57,52 @@ Result<void> add_block(sdk::JsonRpcClient& rpc, const std::string& group_id, Nod
   return {};
 }
 
-std::string role_in_group(sdk::JsonRpcClient& rpc, const std::string& group_id, const std::string& node_id, bool seals,
-                          bool observes) {
-  const std::string suspension = std::string(precompiled::kSuspended) + node_id;
-  if (observes && ask(rpc, "getSystemConfigByKey", Json::array({group_id, "", suspension}))) return "suspended";
-  return seals ? "sealer" : observes ? "observer" : "no member";
+Result<void> add_sealers(const Result<Json>& list, Sealers& sealers) {
+  if (!list) return pass(list);
+  for (const Json& one : *list)
+    sealers.push_back(
+        {node_in(one.value("nodeID", Json())), member<Weight>(one, "weight"), member<Weight>(one, "termWeight")});
+  return {};
+}
+
+// The working sealers and the candidates are two answers. They are asked for again if a rotation came in between.
+Result<void> ask_sealers(sdk::JsonRpcClient& rpc, const std::string& group_id, GroupMembers& members) {
+  constexpr int kTries = 10;
+  const auto ask_working = [&] { return ask(rpc, "getSealerList", Json::array({group_id, ""})); };
+  for (int i = 0; i < kTries; ++i) {
+    members.sealers.clear(), members.voting.working.clear();
+    const auto working = ask_working();
+    if (auto added = add_sealers(working, members.sealers); !added) return added;
+    if (members.voting.kind != ConsensusKind::rpbft) return {};
+    for (const Sealer& sealer : members.sealers) members.voting.working.insert(sealer.node);
+    const auto candidates = ask(rpc, "getNodeListByType", Json::array({group_id, "", "consensus_candidate_sealer"}));
+    if (auto added = add_sealers(candidates, members.sealers); !added) return added;
+    if (const auto again = ask_working(); again && *again == *working) return {};
+  }
+  return fail(Code::timeout, "the sealers of group {} change faster than {} answers", group_id, rpc.url());
+}
+
+// Without `answering`. `group_info` is what getGroupInfo answered.
+Result<GroupMembers> ask_member_lists(sdk::JsonRpcClient& rpc, const std::string& group_id,
+                                      const Result<Json>& group_info) {
+  if (!group_info) return pass(group_info);
+  const Json genesis = Json::parse(member<std::string>(*group_info, "genesisConfig"), nullptr, false);
+  GroupMembers members;
+  members.voting.kind = consensus_named(member<std::string>(genesis, "consensusType")).value_or(ConsensusKind::pbft);
+  if (const auto asked = ask_sealers(rpc, group_id, members); !asked) return pass(asked);
+  const auto observers = ask(rpc, "getObserverList", Json::array({group_id, ""}));
+  if (!observers) return pass(observers);
+  for (const Json& one : *observers) members.observers.push_back(node_in(one));
+  return members;
+}
+
+std::string role_in_group(sdk::JsonRpcClient& rpc, const std::string& group_id, const NodeId& node,
+                          const GroupMembers& members) {
+  if (std::ranges::count(members.sealers, node, &Sealer::node) > 0)
+    return members.voting.counts(node) ? "sealer" : "candidate";
+  if (std::ranges::count(members.observers, node) == 0) return "no member";
+  const std::string suspension = std::string(precompiled::kSuspended) + to_hex(node);
+  return ask(rpc, "getSystemConfigByKey", Json::array({group_id, "", suspension})) ? "suspended" : "observer";
 }
 
 }  // namespace
@@ -70,7 +112,7 @@ std::optional<std::string> native_url(const node::NodeConfig& config) {
   std::optional<std::string> last;
   for (const site::ServiceConfig& service : services_of(config, Role::rpc)) {
     if (!service.rpc.native_port || !running_process(service.folder)) continue;
-    if (last && answers(*last, config.groups.front().id)) break;
+    if (last && answers(*last, first_running_group(config).id)) break;
     last = url_of(service.rpc, service.rpc.native_port);
   }
   return last;
@@ -101,14 +143,12 @@ Result<NodeStatus> ask_status(const std::string& native_url, const std::string& 
   const Json fields = consensus->is_string() ? Json::parse(consensus->get<std::string>(), nullptr, false) : *consensus;
   status.view = member<View>(fields, "view");
   status.leader = member<std::uint64_t>(fields, "leaderIndex");
-  const auto observers = ask(rpc, "getObserverList", Json::array({group_id, ""}));
-  if (!observers) return pass(observers);
-  const bool seals = fields.is_object() && fields.value("isConsensusNode", false);
-  const bool observes = std::ranges::find(*observers, Json(member<std::string>(fields, "nodeID"))) != observers->end();
-  status.role = role_in_group(rpc, group_id, member<std::string>(fields, "nodeID"), seals, observes);
   status.peers = member<std::uint64_t>(fields, "connectedNodeList");
   const auto group = ask(rpc, "getGroupInfo", Json::array({group_id}));
-  if (!group) return pass(group);
+  const auto members = ask_member_lists(rpc, group_id, group);
+  if (!members) return pass(members);
+  status.role = role_in_group(rpc, group_id, node_in(member<std::string>(fields, "nodeID")), *members);
+  status.consensus = members->voting.kind;
   status.rules = member<std::string>(*group, "rules");
   if (status.rules.empty()) status.rules = "ethereum";  // an older build knows no others
   return status;
@@ -131,26 +171,18 @@ Result<NodeStatus> ask_own_status(const node::NodeConfig& config, const std::str
   sdk::JsonRpcClient rpc(native_url, kAnswerWithinMs);
   status->block_number = std::min<BlockNumber>(status->block_number, samples_in(*page, "hanse_block_number")[group_id]);
   status->peers = static_cast<std::size_t>(samples_in(*page, "hanse_peers")[group_id]);
-  status->role = role_in_group(rpc, group_id, to_hex(key->public_key),
-                               std::ranges::count(members->sealers, key->public_key, &Sealer::node) > 0,
-                               std::ranges::count(members->observers, key->public_key) > 0);
+  status->role = role_in_group(rpc, group_id, key->public_key, *members);
   if (const auto added = add_block(rpc, group_id, *status); !added) return pass(added);
   return status;
 }
 
 Result<GroupMembers> ask_members(const std::string& native_url, const std::string& group_id) {
   sdk::JsonRpcClient rpc(native_url, kAnswerWithinMs);
-  const auto sealers = ask(rpc, "getSealerList", Json::array({group_id, ""}));
-  if (!sealers) return pass(sealers);
-  const auto observers = ask(rpc, "getObserverList", Json::array({group_id, ""}));
-  if (!observers) return pass(observers);
+  auto members = ask_member_lists(rpc, group_id, ask(rpc, "getGroupInfo", Json::array({group_id})));
+  if (!members) return members;
   const auto peers = ask(rpc, "getGroupPeers", Json::array({group_id}));
   if (!peers) return pass(peers);
-  GroupMembers members;
-  for (const Json& one : *sealers)
-    members.sealers.push_back({node_in(one.value("nodeID", Json())), member<Weight>(one, "weight"), member<Weight>(one, "termWeight")});
-  for (const Json& one : *observers) members.observers.push_back(node_in(one));
-  for (const Json& one : *peers) members.answering.insert(node_in(one));
+  for (const Json& one : *peers) members->answering.insert(node_in(one));
   return members;
 }
 

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "base/result.hpp"
+#include "management/cli/member_change.hpp"
 #include "node/folder/node_config.hpp"
 #include "protocol/group_config.hpp"
 
@@ -18,17 +19,19 @@ struct NodeStatus {
   std::string block_hash, state_root;    // 0x…
   View view = 0;
   std::uint64_t leader = 0;              // node index in the group's sealer list
-  // "sealer", "observer", "suspended" (a sealer that observes for a time), or "no member": it was removed, or lacks the
-  // block that admits it.
+  // "sealer", "candidate" (a sealer that waits for a seat), "observer", "suspended" (a sealer that observes for a
+  // time), or "no member": it was removed, or lacks the block that admits it.
   std::string role;
   std::size_t peers = 0;                 // connected members of the group, without this node
   std::string rules;                     // protocol/features.hpp
+  ConsensusKind consensus = ConsensusKind::pbft;
 };
 
 struct GroupMembers {
-  std::vector<Sealer> sealers;
+  std::vector<Sealer> sealers;  // the working ones, then the candidates
   std::vector<NodeId> observers;
   std::set<NodeId> answering;            // the node that was asked, and those that it is connected to
+  Voting voting;
 };
 
 // "http://host:port"; none: the node serves no such port. A node without a native port of its own is reached through

@@ -19,6 +19,7 @@
 #include "management/cli/new_node.hpp"
 #include "management/cli/node_client.hpp"
 #include "management/cli/process_control.hpp"
+#include "node/folder/group_status.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -68,10 +69,11 @@ Result<NodeId> id_in(const Subject& subject, const std::string& group) {
   return fail(Code::not_found, "{} has no part in group {}", subject.name, group);
 }
 
-Result<std::string> url_of_another(const std::vector<LocalNode>& nodes, const Subject& subject) {
+Result<std::string> url_of_another(const std::vector<LocalNode>& nodes, const Subject& subject,
+                                   const std::string& group) {
   std::optional<std::string> found;
   for (const LocalNode& node : nodes) {
-    auto url = node.pid != 0 ? native_url(node.config) : std::nullopt;
+    auto url = node.pid != 0 && runs_group(node.config, group) ? native_url(node.config) : std::nullopt;
     if (!url) continue;
     found = std::move(url);
     if (!subject.local || site_of(subject.local->folder) != site_of(node.folder)) break;
@@ -80,19 +82,29 @@ Result<std::string> url_of_another(const std::vector<LocalNode>& nodes, const Su
   return *found;
 }
 
+// The one that is named, or all that the subject runs; for a node elsewhere, all that the first node runs.
+std::vector<std::string> groups_concerned(const Options& options, const std::vector<LocalNode>& nodes,
+                                          const Subject& subject) {
+  if (std::ranges::any_of(nodes, [&](const LocalNode& node) { return runs_group(node.config, options.group); }))
+    return {options.group};
+  std::vector<std::string> ids;
+  for (const node::GroupFolder& group : (subject.local ? *subject.local : nodes.front()).config.groups)
+    if (options.group.empty() && group.status == node::GroupStatus::running) ids.push_back(group.id);
+  return ids;
+}
+
 Result<std::vector<Place>> places_of(const Options& options, const std::vector<LocalNode>& nodes, const Subject& subject) {
-  const auto url = url_of_another(nodes, subject);
-  if (!url) return pass(url);
   std::vector<Place> places;
-  for (const node::GroupFolder& group : nodes.front().config.groups) {
-    if (!options.group.empty() && options.group != group.id) continue;
-    const auto id = id_in(subject, group.id);
+  for (const std::string& group : groups_concerned(options, nodes, subject)) {
+    const auto url = url_of_another(nodes, subject, group);
+    if (!url) return pass(url);
+    const auto id = id_in(subject, group);
     if (!id) return pass(id);
-    auto members = ask_members(*url, group.id);
+    auto members = ask_members(*url, group);
     if (!members) return pass(members);
-    places.push_back({group.id, *id, *url, std::move(*members)});
+    places.push_back({group, *id, *url, std::move(*members)});
   }
-  if (places.empty()) return fail(Code::group_not_found, "the chain has no group {}", options.group);
+  if (places.empty()) return fail(Code::group_not_found, "the chain has no group {} that runs", options.group);
   return places;
 }
 
@@ -104,7 +116,9 @@ Sealers sealers_after(const Place& place, Step step, Weight weight) {
 }
 
 Result<void> check_goes_on(const Options& options, const Place& place, const Sealers& next) {
-  const auto why = next == place.members.sealers || options.force ? std::nullopt : standstill(next, place.members.answering);
+  const auto why = next == place.members.sealers || options.force
+                       ? std::nullopt
+                       : standstill(next, place.members.answering, place.members.voting);
   if (!why) return {};
   return fail(Code::refused, "group {} would stand still: {}. Nothing was changed; --force does it nevertheless", place.group, *why);
 }
@@ -136,13 +150,21 @@ class Report {
   }
   void add(const Place& place, const Sealers& next, const std::optional<OpenProposal>& proposal) {
     const Sealers& before = place.members.sealers;
+    const Voting& voting = place.members.voting;
     if (proposal) text_ += fmt::format("proposal {} is not decided yet: ", proposal->id);
-    text_ += fmt::format("{} {} in group {}: {}\n", subject_.name, became_, place.group, change_text(before, next));
+    text_ +=
+        fmt::format("{} {} in group {}: {}\n", subject_.name, became_, place.group, change_text(before, next, voting));
     if (proposal) text_ += fmt::format("  {}\n", proposal->votes);
     is_decided_ = is_decided_ && !proposal;
     json_.begin_object().key("id").text(place.group).key("node_id").text(to_hex(place.id));
-    json_.key("sealers_before").number(std::uint64_t{before.size()}).key("may_fail_before").number(std::uint64_t{may_fail(before)});
-    json_.key("sealers").number(std::uint64_t{next.size()}).key("may_fail").number(std::uint64_t{may_fail(next)});
+    json_.key("sealers_before")
+        .number(std::uint64_t{before.size()})
+        .key("may_fail_before")
+        .number(std::uint64_t{may_fail(before, voting)});
+    json_.key("sealers")
+        .number(std::uint64_t{next.size()})
+        .key("may_fail")
+        .number(std::uint64_t{may_fail(next, voting)});
     if (proposal) json_.key("proposal").number(proposal->id);
     json_.end_object();
   }

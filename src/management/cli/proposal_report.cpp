@@ -29,8 +29,8 @@ Result<std::string> effect_on_members(const GovernedGroup& group, const std::vec
     std::erase_if(next, [&](const Sealer& sealer) { return sealer.node == *node; });
     if (change.type == ProposalType::node_weight && change.weight != 0) next.push_back({*node, change.weight});
   }
-  std::string text = fmt::format("  {}\n", change_text(members->sealers, next));
-  if (const auto why = standstill(next, members->answering))
+  std::string text = fmt::format("  {}\n", change_text(members->sealers, next, members->voting));
+  if (const auto why = standstill(next, members->answering, members->voting))
     text += fmt::format("  it would stand still at the moment: {}\n", *why);
   return text;
 }

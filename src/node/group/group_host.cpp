@@ -129,7 +129,17 @@ milliseconds GroupHost::Impl::turn() {
   inputs.clear();
   for (; !own_votes.empty(); own_votes.pop_front()) step(own_votes.front());
   if (stepped) publish_status();
+  if (stepped) claim_seat();
   return milliseconds(ticked_ms - active_ms < kActiveForMs ? kTickMs : kIdleTickMs);
+}
+
+// A node that could not vote leaves the seat to the next candidate.
+void GroupHost::Impl::claim_seat() {
+  if (core_status.self || core_status.syncing || ordering::is_silent(core_status.condition)) return;
+  const auto view = ledger->view();
+  if (view->config().epoch != core_status.epoch) return;
+  if (auto claim = seat_claims.due(view->config(), view->head().number, config.key, ticked_ms))
+    peers.send_to_sealers(std::move(claim));
 }
 
 bool GroupHost::Impl::tick_if_due() {

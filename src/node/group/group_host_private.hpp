@@ -16,6 +16,7 @@
 #include "node/group/health_monitor.hpp"
 #include "node/group/held_sends.hpp"
 #include "node/group/incoming.hpp"
+#include "node/group/seat_claims.hpp"
 #include "node/group/subscribers.hpp"
 #include "node/group/writer.hpp"
 #include "node/runtime/node_clock.hpp"
@@ -66,6 +67,7 @@ struct GroupHost::Impl {
     if (Input input = std::move(question); !inbox.push_answer(std::move(input))) std::get<PoolQuestion>(input)(*core);
   }
   void publish_status();
+  void claim_seat();
   bool hears_everybody() const { return is_behind || !hanse::is_member(ledger->view()->config(), self); }
 
   // ---- carry_out.cpp: one for each effect, in the order of the list
@@ -139,6 +141,7 @@ struct GroupHost::Impl {
   std::vector<Proposal> waiting_for_bodies;
   struct { BlockNumber number = 0; TimeMs at_ms = 0; std::size_t count = 0; } asked_for;   // the last one, and how many were
   std::map<BlockNumber, ExecutedPtr> appending;
+  SeatClaims seat_claims;
   NodeClock clock;
   TimeMs ticked_ms = 0, active_ms = 0, expired_ms = 0;
   BlockNumber index_logs_at = 0;  // when the chain is that long; highest: a job is at it

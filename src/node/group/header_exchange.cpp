@@ -17,6 +17,11 @@ Weight total_of(const std::vector<std::int64_t>& weights) {
   return sum;
 }
 
+// A rotation gives a node other sources, and they may learn of it first.
+bool may_pass_on(const GroupConfig& config, const NodeId& from, const NodeId& self) {
+  return (is_candidate(config, from) && !is_sealer(config, self)) || sync::sources_of(config, self).contains(from);
+}
+
 }  // namespace
 
 void HeaderExchange::receive(const NodeId& from, SignedHeaders headers) {
@@ -24,7 +29,7 @@ void HeaderExchange::receive(const NodeId& from, SignedHeaders headers) {
   std::vector<HeaderSignature>& signatures = headers.signatures;
   const bool are_passed_on =
       std::ranges::any_of(signatures, [](const HeaderSignature& one) { return one.sealer.has_value(); });
-  if (are_passed_on && !sync::sources_of(*ledger_.view()->shared_config(), self_).contains(from)) return;
+  if (are_passed_on && !may_pass_on(ledger_.view()->config(), from, self_)) return;
   for (HeaderSignature& one : signatures)
     signatures_.keep(one.number, one.sealer.value_or(from), std::move(one.signature), appended);
 }

@@ -26,7 +26,7 @@ class Members {
   std::vector<NodeId> all(const GroupConfig& config, BlockNumber head) const {  // some may stand twice
     std::vector<NodeId> nodes;
     const auto add = [&nodes](const GroupConfig& epoch) {
-      for (const Sealer& sealer : epoch.sealers) nodes.push_back(sealer.node);
+      for (const Sealer& sealer : sealers_and_candidates(epoch)) nodes.push_back(sealer.node);
       nodes.insert(nodes.end(), epoch.observers.begin(), epoch.observers.end());
     };
     add(config);

@@ -3,6 +3,7 @@
 #include "node/group/peers.hpp"
 
 #include "node/group/envelope.hpp"
+#include "protocol/rotation.hpp"
 #include "scheduling/sync/sources.hpp"
 
 namespace hanse::node {
@@ -13,6 +14,13 @@ constexpr std::size_t kServedBytesMax = 8u << 20;  // blocks of one reply; the f
 constexpr int kServingMax = 4;                     // replies being read at once; a request beyond is dropped
 constexpr std::size_t kBodiesBytesMax = 8u << 20;  // of one answer; who needs more asks again
 constexpr std::size_t kFewBytes = 64u << 10;       // are encoded in less time than another thread wakes up in
+
+// A candidate that is about to take a seat needs the waiting transactions, or it would lead with an empty pool.
+std::optional<NodeId> imminent_entrant(const ledger::LedgerView& view) {
+  constexpr BlockNumber kBlocksAhead = 32;
+  if (!is_rotation_due(view.config(), view.head().number + kBlocksAhead)) return std::nullopt;
+  return view.config().candidates.front().node;
+}
 
 }  // namespace
 
@@ -54,17 +62,22 @@ void Peers::send_to_listeners(SharedBytes bytes) const {
 
 void Peers::gossip(std::span<const Hash> identities) const {
   const std::vector<Body> found = bodies_.find_all(identities);
+  const auto entrant = imminent_entrant(*ledger_.view());
   for (std::size_t first = 0; first < found.size();) {
     std::size_t last = first, bytes = 0;
     while (last < found.size() && last - first < kBodiesCountMax && (last == first || bytes < kGossipBytesMax))
       bytes += found[last++]->encoded.size();
-    send_to_sealers(std::make_shared<const Bytes>(encode_bodies(std::span(found).subspan(first, last - first), false)));
+    const auto message =
+        std::make_shared<const Bytes>(encode_bodies(std::span(found).subspan(first, last - first), false));
+    send_to_sealers(message);
+    if (entrant && *entrant != self_) send(*entrant, message);
     first = last;
   }
 }
 
 void Peers::serve_blocks(const group::ServeBlocks& request) {
-  if (serving_blocks_ >= kServingMax || !is_member(request.to)) return;
+  const int trees = ledger_.view()->config().rotation ? 2 : 1;  // at a rotation old and new listeners ask together
+  if (serving_blocks_ >= trees * kServingMax || !is_member(request.to)) return;
   ++serving_blocks_;
   jobs_.post([this, request, view = ledger_.view()] {
     group::BlockReply reply;

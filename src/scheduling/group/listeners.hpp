@@ -24,7 +24,9 @@ class Listeners {
 
   void set_config(const GroupConfig& config, const NodeId& self) {
     const auto listeners = sync::listeners_of(config, self);
+    const bool was_sealer = always_.contains(self);
     always_ = {listeners.begin(), listeners.end()};
+    if (is_candidate(config, self) && !was_sealer) return;  // it has every block after the sealers
     for (const Sealer& sealer : config.sealers) always_.insert(sealer.node);
   }
   void connected(const NodeId& peer) { asked_at_[peer] = appended_; }

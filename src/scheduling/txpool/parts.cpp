@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "protocol/rotation.hpp"
+
 namespace hanse::txpool {
 
 // ---- admission ----
@@ -23,6 +25,7 @@ TxPool::Parts::Place TxPool::Parts::place_of(const TxSummary& tx) {
 void TxPool::Parts::take_config(const GroupConfig& config) {
   span = config.block_limit_span;
   gas_limit = config.tx_gas_limit;
+  if (const auto next = entrant_account(config); std::exchange(entrant, next) != next) seat_claim.reset();
   if (std::exchange(web3_chain_id, config.web3_chain_id) != config.web3_chain_id) chain_id_since = head;
 }
 
@@ -55,6 +58,7 @@ std::optional<Code> TxPool::Parts::refusal(const TxSummary& tx, const Place& pla
 
 // What a peer has taken from its clients it will propose: refused here, it would only be asked for and checked again then.
 bool TxPool::Parts::full(const TxSummary& tx, const Place& place, bool from_client) const {
+  if (takes_as_claim(tx)) return false;
   if (queue_full(tx, place)) return true;
   if (place.rival) return bytes - place.rival->tx.size + tx.size > limits.bytes_max;
   if (by_age.size() >= limits.count_max * (from_client ? 1 : 2) || bytes + tx.size > limits.bytes_max) return true;
@@ -88,6 +92,7 @@ Entry& TxPool::Parts::hold(const TxSummary& tx, const Place& place) {
 void TxPool::Parts::start_waiting(Entry& entry, bool from_client) {
   Entry* outbid_one = nullptr;
   entry.waiting = true;
+  if (takes_as_claim(entry.tx)) seat_claim = entry.tx.hash;
   entry.from_client = from_client;
   by_age.insert(entry);
   bytes += entry.tx.size;
@@ -109,6 +114,7 @@ void TxPool::Parts::stop_waiting(Entry& entry) {
   set_ready(entry, false);
   set_queued(&entry, false);
   entry.waiting = false;
+  if (seat_claim == entry.tx.hash) seat_claim.reset();
   by_age.erase(entry);
   bytes -= entry.tx.size;
   waiting_listed -= entry.listed;

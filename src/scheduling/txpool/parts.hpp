@@ -52,6 +52,14 @@ struct TxPool::Parts {
   std::vector<Hash> released;
   Refusals outbid;
 
+  // A backlog must not cost the entrant of a rotating committee its turn. One of its transactions at a time is taken by
+  // a full pool, and sealed first.
+  std::optional<Address> entrant;
+  std::optional<Hash> seat_claim;  // waiting
+  bool takes_as_claim(const TxSummary& tx) const {
+    return tx.sender == entrant && tx.kind == TransactionKind::native && !seat_claim;
+  }
+
   bool limit_allows(const TxSummary& tx, BlockNumber number) const {
     return tx.kind == TransactionKind::web3 || (tx.block_limit >= number && tx.block_limit - number < span);
   }

@@ -181,11 +181,14 @@ std::vector<Hash> TxPool::missing(std::span<const Hash> hashes) const {
 std::vector<Hash> TxPool::seal(BlockNumber number, std::size_t count_max, std::uint64_t gas_max, std::size_t bytes_max) const {
   using Candidate = std::pair<std::uint64_t, const Entry*>;   // ages are unique: addresses never decide
   std::priority_queue<Candidate, std::vector<Candidate>, std::greater<>> followers;
+  const Entry* claim = parts_->seat_claim ? parts_->held(*parts_->seat_claim) : nullptr;
+  if (claim && claim->ready) followers.emplace(0, claim);
   auto ready = parts_->ready.begin();
   std::vector<Hash> sealed;
   std::uint64_t gas_left = gas_max;
   std::size_t bytes = 0;
   while (sealed.size() < count_max) {
+    if (ready != parts_->ready.end() && &*ready == claim) ++ready;
     const bool any_ready = ready != parts_->ready.end();
     if (!any_ready && followers.empty()) break;
     const Entry* entry = nullptr;

@@ -387,5 +387,19 @@ TEST_F(TxPoolTest, NativeSendersSitOutNoMoreThanLetsAllOfTheirsRun) {
   EXPECT_GT(head_, 300);
 }
 
+TEST_F(TxPoolTest, OneTransactionOfTheNextCandidatePassesABacklog) {
+  limits_.count_max = 2;
+  config_.candidates = {{NodeId{{1}}}};
+  TxSummary claim = native(3, 3), more = native(4, 4);
+  claim.sender = more.sender = address_of(config_.suite, NodeId{{1}});
+  for (const TxSummary& tx : {native(1, 1), native(2, 2), claim}) EXPECT_FALSE(client(tx));
+  EXPECT_EQ(client(more), Code::pool_full);
+  EXPECT_EQ(seal(), hashes({3, 1, 2}));
+  pool().proposed(hash_at(9), hashes({3}));
+  EXPECT_EQ(seal(), hashes({1, 2}));
+  decide(9, hashes({3}));
+  EXPECT_FALSE(client(more));
+}
+
 }  // namespace
 }  // namespace hanse::txpool

@@ -17,12 +17,15 @@ void write_node(JsonWriter& json, const NodeId& node, Weight weight, Weight term
   json.key("termWeight").number(std::uint64_t{term_weight}).end_object();
 }
 
-std::string sealers_of(const Info& info) {
+std::string list_of(const std::vector<Sealer>& sealers) {
   JsonWriter json;
   json.begin_array();
-  for (const Sealer& sealer : info.config.sealers) write_node(json, sealer.node, sealer.weight, sealer.term_weight);
+  for (const Sealer& sealer : sealers) write_node(json, sealer.node, sealer.weight, sealer.term_weight);
   return json.end_array().take();
 }
+
+std::string sealers_of(const Info& info) { return list_of(info.config.sealers); }
+std::string candidates_of(const Info& info) { return list_of(info.config.candidates); }
 
 std::string observers_of(const Info& info) {
   JsonWriter json;
@@ -49,7 +52,8 @@ void get_observer_list(const Group& group, Params&, Reply reply) {
 void get_node_list_by_type(const Group& group, Params& params, Reply reply) {
   const std::string type = params.text(2, "type");
   if (!params.ok()) return reply(params.refusal());
-  if (type == "consensus_candidate_sealer") return reply("[]");  // there is no committee that rotates
+  if (type == "consensus_candidate_sealer")
+    return group.node->send(port::GetGroupInfo{}, answer_with(std::move(reply), node_error, candidates_of));
   if (type != "consensus_sealer" && type != "consensus_observer")
     return reply(refuse(kInvalidParams, "type: consensus_sealer, consensus_observer or consensus_candidate_sealer"));
   group.node->send(port::GetGroupInfo{},

@@ -24,6 +24,15 @@ void from_info_and_status(const Group& group, Reply reply, WriteStatus write) {
   }));
 }
 
+void write_rotation(JsonWriter& json, const Rotation& rotation) {
+  json.key("rotation").begin_object().key("round").number(rotation.round);
+  json.key("blockNumber").number(rotation.rotated_at).key("seed").bare_hex(rotation.seed);
+  json.key("missedTurns").begin_array();
+  for (const MissedTurn& one : rotation.missed)
+    json.begin_object().key("nodeID").bare_hex(one.node).key("lastRound").number(one.last_round).end_object();
+  json.end_array().end_object();
+}
+
 std::string consensus_text(const Info& info, const Status& status) {
   std::uint64_t weight = 0;
   for (const Sealer& sealer : info.config.sealers) weight += sealer.weight;
@@ -36,6 +45,7 @@ std::string consensus_text(const Info& info, const Status& status) {
   json.key("isConsensusNode").boolean(status.self.has_value()).key("blockNumber").number(status.number);
   json.key("hash").bare_hex(status.block_hash).key("timeout").boolean(false).key("changeCycle").number(std::int64_t{0});
   json.key("view").number(std::uint64_t{status.view}).key("connectedNodeList").number(std::uint64_t{status.peers.size()});
+  if (info.config.rotation) write_rotation(json, *info.config.rotation);
   json.key("consensusNodeList").begin_array();
   for (std::size_t i = 0; i < info.config.sealers.size(); ++i) {
     const Sealer& sealer = info.config.sealers[i];

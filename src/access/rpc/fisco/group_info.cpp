@@ -10,6 +10,7 @@
 #include "access/rpc/fisco/handlers.hpp"
 #include "access/rpc/version.hpp"
 #include "codec/json_writer.hpp"
+#include "protocol/consensus_kind.hpp"
 #include "protocol/settings.hpp"
 
 namespace hanse::rpc::fisco {
@@ -27,7 +28,8 @@ constexpr std::pair<int, std::string_view> kServices[] = {
 
 std::string genesis_config(const GroupConfig& config) {
   JsonWriter json;
-  json.begin_object().key("consensusType").text("pbft").key("blockTxCountLimit").number(std::int64_t{config.tx_count_limit});
+  json.begin_object().key("consensusType").text(name_of(consensus_of(config)));
+  json.key("blockTxCountLimit").number(std::int64_t{config.tx_count_limit});
   json.key("txGasLimit").number(config.tx_gas_limit).key("consensusLeaderPeriod").number(std::int64_t{config.leader_period});
   json.key("sealerList").begin_array();
   for (const Sealer& sealer : config.sealers)
@@ -74,6 +76,11 @@ std::string group_json(const Info& info) {
   return json.end_array().key("rules").text(rules_of(info.config.features)).end_object().take();
 }
 
+std::string without_nodes(std::string_view json) {
+  constexpr std::string_view kNodes = R"("nodeList":[)";
+  return fmt::format("{}{}]}}", json.substr(0, json.find(kNodes)), kNodes);
+}
+
 void get_group_info(const Group& group, Params&, Reply reply) {
   group.node->send(port::GetGroupInfo{}, answer_with(std::move(reply), node_error, group_json));
 }
@@ -91,7 +98,7 @@ void get_group_info_list(const Groups& groups, Params&, Reply reply) {
     std::vector<Node> left;
     std::string json;
     void go_on(std::shared_ptr<Gathered> self, Reply reply) {
-      if (left.empty()) return reply(json + "]");
+      if (left.empty()) return reply(json.empty() ? "[]" : json + "]");
       const Node next = std::move(left.back());
       left.pop_back();
       next->send(port::GetGroupInfo{}, [self, reply = std::move(reply)](const Result<Info>& info) mutable {

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The rules of a rotating committee once more, written from docs/ROTATION.md without protocol/rotation.hpp: which
+// claims must be taken and which refused, when a turn ends, and who works and waits after each block. In a block that
+// also changes members or the rotation's settings it only checks that no wrong claim was taken.
+#pragma once
+
+#include "protocol/block.hpp"
+#include "protocol/transaction.hpp"
+#include "sim/whole/probes.hpp"
+#include "sim/whole/violation.hpp"
+
+namespace hanse::whole {
+
+bool seat_is_open(const GroupConfig& config, BlockNumber number);  // to a claim in that block
+
+class RotationWatch {
+ public:
+  RotationWatch(Violations& violations, Probes& probes) : violations_(violations), probes_(probes) {}
+
+  void begin_block(const GroupConfig& config, BlockNumber number, TimeMs time_ms);
+  void ran(const Transaction& tx, const Receipt& receipt);
+  void end_block(const GroupConfig& next);
+
+ private:
+  struct Turn {
+    std::pair<std::uint64_t, NodeId> whose;  // round and candidate
+    BlockNumber clock_starts = 0;
+    std::optional<TimeMs> time_ends;
+    std::optional<BlockNumber> ends;
+  };
+  bool turn_ends(TimeMs time_ms);
+  std::optional<Hash> value_of(const Transaction& claim) const;  // none: it must be refused
+
+  Violations& violations_;
+  Probes& probes_;
+  std::optional<Turn> turn_;
+
+  // Of the present block:
+  BlockNumber number_ = 0;
+  GroupConfig config_, expected_;       // in force; for the next block
+  bool is_open_ = false;                // a claim can be taken
+  int other_changes_ = 0;               // at most
+  std::optional<std::string> refusal_;  // of a good claim
+};
+
+}  // namespace hanse::whole
