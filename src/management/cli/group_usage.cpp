@@ -4,12 +4,16 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <filesystem>
 #include <map>
 #include <nlohmann/json.hpp>
 
 #include "access/sdk/client.hpp"
 #include "base/hex.hpp"
 #include "codec/json_writer.hpp"
+#include "management/cli/local_node.hpp"
+#include "management/cli/node_client.hpp"
+#include "management/cli/node_process.hpp"
 #include "protocol/ports/node_port.hpp"
 
 namespace hanse::cli {
@@ -30,7 +34,7 @@ constexpr UsageColumn kUsageColumns[] = {{"transactions", "transactions", &port:
                                          {"stored_bytes", "storedBytes", &port::Usage::stored_bytes}};
 
 struct UsageOptions {
-  std::string group = "group0", url = "http://127.0.0.1:20200", account, by = "gas";
+  std::string folder, group, url, account, by = "gas";
   BlockNumber first = 0;
   std::optional<BlockNumber> last;
   std::optional<std::size_t> top;
@@ -121,10 +125,10 @@ std::string usage_as_text(const UsageOptions& options, const UsageReport& report
           : "";
   rows.emplace_back("all accounts", report.total);
   return fmt::format(
-      "{}, blocks {} to {}{}\n{}\n\nAt this node, in bytes; traffic since the group started there:\n"
+      "{}, blocks {} to {}{}\n{}\n\nAt {}, in bytes; traffic since the group started there:\n"
       "peers    {} in, {} out\nclients  {} in, {} out\nstore    {}",
-      options.group, options.first, report.last, cut, usage_table(rows, false), report.peers_in, report.peers_out,
-      report.clients_in, report.clients_out, report.store_bytes);
+      options.group, options.first, report.last, cut, usage_table(rows, false), options.url, report.peers_in,
+      report.peers_out, report.clients_in, report.clients_out, report.store_bytes);
 }
 
 std::string usage_as_json(const UsageOptions& options, const UsageReport& report,
@@ -148,8 +152,29 @@ std::string usage_as_json(const UsageOptions& options, const UsageReport& report
   return json.end_object().end_object().take();
 }
 
-Result<Answer> show_usage(const UsageOptions& options, Format format) {
+// Fills in group and URL. A single word on the command line is the group unless it names a folder.
+Result<void> choose_usage_source(UsageOptions& options) {
+  std::error_code ignored;
+  const bool names_folder =
+      options.folder.contains('/') || (options.url.empty() && std::filesystem::is_directory(options.folder, ignored));
+  if (options.group.empty() && !names_folder) std::swap(options.group, options.folder);
+  if (options.group.empty()) options.group = "group0";
+  if (options.folder.empty() && options.url.empty()) options.url = "http://127.0.0.1:20200";
+  if (!options.url.empty()) return {};
+  const auto nodes = load_nodes(options.folder);
+  if (!nodes) return pass(nodes);
+  for (const LocalNode& one : *nodes) {
+    if (!running_process(one.folder)) continue;  // another chain may have its port
+    options.url = native_url(one.config).value_or("");
+    if (!options.url.empty() && answers(options.url, options.group)) return {};
+  }
+  return fail(Code::unreachable, "no node of {0} runs group {1} and answers; see `hanse group list {0}`",
+              options.folder, options.group);
+}
+
+Result<Answer> show_usage(UsageOptions options, Format format) {
   if (options.csv && format == Format::json) return fail(Code::bad_request, "choose either --csv or -o json");
+  if (const auto chosen = choose_usage_source(options); !chosen) return pass(chosen);
   const auto report = ask_usage(options);
   if (!report) return pass(report);
   const bool is_for_a_screen = format == Format::text && !options.csv;
@@ -169,13 +194,15 @@ std::string why_no_address(const std::string& typed) {
 void add_group_usage(Commands& commands, CLI::App& group) {
   auto options = std::make_shared<UsageOptions>();
   CLI::App& app = commands.add(group, "usage", "transactions, gas, traffic and storage of a group and its accounts",
-                               "hanse group usage group0 --from-block 1000 --top 10",
+                               "hanse group usage /tmp/chain group0 --from-block 1000 --top 10",
                                [options](Format format) { return show_usage(*options, format); });
   const CLI::Range block(BlockNumber{0}, std::numeric_limits<BlockNumber>::max());
   std::vector<std::string> columns;
   for (const UsageColumn& column : kUsageColumns) columns.emplace_back(column.name);
-  app.add_option("GROUP", options->group, "the group's id")->capture_default_str();
-  app.add_option("--rpc", options->url, "a node's FISCO BCOS port")->capture_default_str();
+  app.add_option("DIR", options->folder, "the folder of a chain, an organisation or a node; may be left out");
+  app.add_option("GROUP", options->group, "the group's id")->default_str("group0");
+  app.add_option("--rpc", options->url,
+                 "a node's FISCO BCOS port; without it a node of DIR, or http://127.0.0.1:20200");
   app.add_option("--from-block", options->first, "the first block that counts")->check(block)->capture_default_str();
   app.add_option("--to-block", options->last, "the last block that counts; without it the latest")->check(block);
   app.add_option("--account", options->account, "only this address")->check(why_no_address);
