@@ -8,6 +8,8 @@
 import { build, runJavaAgain } from '../fisco/sdk.mjs';
 const { accept, accounts, assert, Client, now, option, rpc, until } = await import('./chain.mjs');
 
+const isRaft = option('consensus', 'pbft') === 'raft';
+
 await accept('membership', { room: 1 }, async chain => {
   chain.start();
   const leader = await chain.leaderAmong([0, 1, 2, 3]), stay = [0, 1, 2, 3].filter(i => i !== leader);
@@ -28,8 +30,9 @@ await accept('membership', { room: 1 }, async chain => {
   assert(chain.status()[4].role === 'observer', 'node4 is no observer');
 
   const promoted = (await chain.jsonLater('node', 'promote', chain.dir, 'node4')).groups[0];
-  assert(promoted.sealers_before === 4 && promoted.sealers === 5 && promoted.may_fail === 1, JSON.stringify(promoted));
-  await until('node4 has proposed a block', 60_000, async () => {
+  assert(promoted.sealers_before === 4 && promoted.sealers === 5 && promoted.may_fail === (isRaft ? 2 : 1), JSON.stringify(promoted));
+  await until('node4 has proposed a block, or under Raft is a sealer', 60_000, async () => {
+    if (isRaft) return chain.status()[4].role === 'sealer';
     const block = await rpc(chain.native(stay[0]), 'getBlockByNumber', 'group0', '', await head(), true, true);
     return block.sealerList[block.sealer].endsWith(promoted.node_id);
   });
@@ -51,6 +54,7 @@ await accept('membership', { room: 1 }, async chain => {
   // Three of four answer. Without another of them nobody could decide that it comes back.
   process.kill(chain.pids()[stay[0]]);
   await until('a node is gone', 20_000, () => !chain.status()[stay[0]].running);
+  if (isRaft) chain.run('node', 'demote', chain.dir, `node${stay[2]}`);   // two of three are still a majority
   let refusal = '';
   try { chain.run('node', 'demote', chain.dir, `node${stay[1]}`); } catch (error) { refusal = error.stderr; }
   assert(refusal.includes('would stand still'), `demoted, or: ${refusal}`);
