@@ -82,6 +82,14 @@ Histogram& Registry::histogram(const std::string& name, const std::string& help,
   return *found.histogram;
 }
 
+void Registry::erase(const std::string& label, const std::string& value) {
+  const std::string wanted = "," + rendered({{label, value}});  // quotes inside a value are escaped, so none matches
+  const std::lock_guard lock(mutex_);
+  for (auto& [name, family] : families_)
+    std::erase_if(family.series, [&](const auto& series) { return ("," + series.first).contains(wanted); });
+  std::erase_if(families_, [](const auto& family) { return family.second.series.empty(); });
+}
+
 void Registry::render_series(std::string& out, const std::string& name, const std::string& labels,
                              const Series& series) {
   auto line = std::back_inserter(out);

@@ -63,6 +63,9 @@ class Registry {
   Histogram& histogram(const std::string& name, const std::string& help, std::span<const double> upper_bounds,
                        Labels labels = {});
 
+  // Drops every series that has this label and value. Nobody may still hold a reference to one of them.
+  void erase(const std::string& label, const std::string& value);
+
   std::string render() const;
 
  private:

@@ -63,5 +63,14 @@ TEST(Counter, CountsFromSeveralThreads) {
   EXPECT_EQ(counter.value(), 4000u);
 }
 
+TEST(Registry, ErasesTheSeriesOfOneLabel) {
+  Registry metrics;
+  metrics.counter("a_total", "A.", {{"group", "g1"}});
+  metrics.gauge("b", "B.", {{"peer", "p"}, {"group", "g1"}});
+  metrics.gauge("b", "B.", {{"subgroup", "g1"}, {"group", "g10"}});
+  metrics.erase("group", "g1");
+  EXPECT_EQ(metrics.render(), "# HELP b B.\n# TYPE b gauge\nb{subgroup=\"g1\",group=\"g10\"} 0\n");
+}
+
 }  // namespace
 }  // namespace hanse

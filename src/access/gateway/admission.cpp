@@ -71,7 +71,8 @@ std::expected<void, Refused> Admission::check(const SessionView& seen_by_peer, c
 }
 
 std::expected<std::vector<ProvedGroup>, Refused> Admission::admit(const SessionView& session, const Hello& hello,
-                                                                  const AccessLists& lists) const {
+                                                                  const AccessLists& lists,
+                                                                  std::span<const ProvedGroup> known) const {
   if (hello.version != kSessionVersion)
     return refuse(Refusal::version, "it speaks session version {}, we speak {}", hello.version, kSessionVersion);
   if (hello.chain_id != chain_id_)
@@ -79,14 +80,15 @@ std::expected<std::vector<ProvedGroup>, Refused> Admission::admit(const SessionV
   const SessionView seen_by_peer = session.seen_by_peer();
   std::vector<ProvedGroup> proved;
   bool is_member = false;
-  for (std::size_t index = 0; index < groups_.size(); ++index) {
-    const GroupMembership& group = groups_[index];
+  for (const LocalGroupPtr& own : groups_) {
+    const GroupMembership& group = *own;
     const auto claim = std::ranges::find(hello.claims, group.group_id, &GroupClaim::group_id);
     if (claim == hello.claims.end() || claim->suite != group.suite) continue;
     if (auto listed = lists.check(claim->node_id); !listed) return std::unexpected(std::move(listed.error()));
-    if (auto checked = check(seen_by_peer, hello, *claim, group.node_id); !checked)
-      return std::unexpected(std::move(checked.error()));
-    proved.push_back({index, claim->node_id});
+    proved.push_back({own, claim->node_id});
+    if (std::ranges::count(known, proved.back()) == 0)
+      if (auto checked = check(seen_by_peer, hello, *claim, group.node_id); !checked)
+        return std::unexpected(std::move(checked.error()));
     is_member |= group.is_member(claim->node_id);
   }
   if (is_member) return proved;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Who may connect: pure decisions about a peer's hello. TLS has already checked its certificate. The lists
-// may change while the process runs, so they are handed in; everything else is what the gateway started with.
+// and the groups may change while the process runs, so they are handed in.
 #pragma once
 
 #include <expected>
@@ -39,10 +39,17 @@ inline constexpr std::string_view kLeadsToItself = "that address leads to this v
 std::string_view name_of(Refusal refusal);   // as in metrics: "certificate", "no_common_group"
 Refusal refusal_of(const Error& of_tls);     // what TLS found wrong with a peer
 
+struct LocalGroup : GroupMembership {
+  Bytes message_head;
+  std::uint64_t revision = 0;  // of the gateway's groups, with which this one came
+};
+using LocalGroupPtr = std::shared_ptr<const LocalGroup>;  // shared by the gateway and the sessions that carry it
+
 // The node id that a peer has proved, in one of our groups.
 struct ProvedGroup {
-  std::size_t group_index;   // in the gateway's list of groups
+  LocalGroupPtr group;
   NodeId node_id;
+  bool operator==(const ProvedGroup&) const = default;
 };
 
 struct Refused {
@@ -62,18 +69,21 @@ struct AccessLists {
 
 class Admission {
  public:
-  Admission(std::string chain_id, const std::vector<GroupMembership>& groups) : chain_id_(std::move(chain_id)), groups_(groups) {}
+  Admission(std::string chain_id, std::vector<LocalGroupPtr> groups)
+      : chain_id_(std::move(chain_id)), groups_(std::move(groups)) {}
 
-  // Every group that is ours too and whose node id is proved and passes the lists. At least one of them is a member now.
+  // Every group that is ours too and whose node id is proved and passes the lists. At least one of them is a member
+  // now. `known` were proved in this session already.
   std::expected<std::vector<ProvedGroup>, Refused> admit(const SessionView& session, const Hello& hello,
-                                                         const AccessLists& lists) const;
+                                                         const AccessLists& lists,
+                                                         std::span<const ProvedGroup> known = {}) const;
 
  private:
   std::expected<void, Refused> check(const SessionView& seen_by_peer, const Hello& hello, const GroupClaim& claim,
                                      const NodeId& own_id) const;
 
   const std::string chain_id_;
-  const std::vector<GroupMembership>& groups_;   // the gateway's; outlives this
+  const std::vector<LocalGroupPtr> groups_;
 };
 
 }  // namespace hanse::gateway

@@ -37,6 +37,8 @@ Result<void> Gateway::set_lists(const std::vector<std::string>& allow, const std
 Result<void> Gateway::reload_certificates() { return roster_->reload_certificates(); }
 std::vector<Neighbour> Gateway::neighbours() const { return roster_->neighbours(); }
 Outlook Gateway::outlook(const std::string& group_id) const { return roster_->outlook(group_id); }
+Result<void> Gateway::add_group(GroupMembership group) { return roster_->add_group(std::move(group)); }
+void Gateway::remove_group(const std::string& group_id) { roster_->remove_group(group_id); }
 void Gateway::set_tls(const std::shared_ptr<const net::TlsContext>& tls) { roster_->set_tls(tls); }
 void Gateway::look_again() { roster_->look_again(); }
 void Gateway::release(const Hash& process) { roster_->release(process); }

@@ -137,6 +137,11 @@ class Gateway final : public PeerNetwork {
   std::vector<Neighbour> neighbours() const override;
   Outlook outlook(const std::string& group_id) const override;
 
+  // Sessions go on, and peers hear of the change in them. `NodeIdentity` must know of it already. Both wait for an io
+  // thread, so they are not called from a callback. Only is_member and on_message may still be called after a removal.
+  Result<void> add_group(GroupMembership group);  // Errors: bad_config (the id, or too many groups)
+  void remove_group(const std::string& group_id);
+
   // For a gateway in a site.
   void set_tls(const std::shared_ptr<const net::TlsContext>& tls);
   void look_again();                  // at once: is_member or is_held_elsewhere has another answer

@@ -39,7 +39,7 @@ class Pair {
     GatewayConfig config{.ca_file = files_.path("ca.crt"), .cert_file = files_.path(name + ".crt"),
                          .key_file = files_.path(name + ".key"), .chain_id = "chain0"};
     if (!peer.empty()) config.peers = {peer};
-    auto started = Gateway::start(config, identity_of("chain0", {{"group0", key}}),
+    auto started = Gateway::start(config, identity_of("chain0", [key] { return NodeKeys{{"group0", key}}; }),
                                   {{"group0", key.suite, key.public_key, [](const NodeId&) { return true; },
                                     std::move(on_message), [](const NodeId&, bool) {}}},
                                   metrics_);

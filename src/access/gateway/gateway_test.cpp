@@ -410,5 +410,26 @@ TEST(Gateway, SaysWhatIsWrongWithItsConfiguration) {
   EXPECT_EQ(taken.error().code, Code::io);
 }
 
+TEST(Gateway, AGroupComesAndGoesInsideASession) {
+  Two two;
+  two.start();
+  two.expect_connected();
+  two.a.join("new", Suite::sm), two.b.join("new", Suite::sm);
+  make_members({&two.a, &two.b});
+  for (TestNode* node : {&two.a, &two.b}) ASSERT_TRUE(node->gateway->add_group(node->membership_of("new")));
+  EXPECT_FALSE(two.a.gateway->add_group(two.a.membership_of("new")));
+  ASSERT_TRUE(two.a.wait_for_peers(1, "new") && two.b.wait_for_peers(1, "new"));
+  two.a.gateway->broadcast("new", text_message("first"));
+  ASSERT_TRUE(two.b.wait_for_messages(1, "new"));
+
+  two.a.note([&] { two.a.keys.erase("new"); });
+  two.a.gateway->remove_group("new");
+  ASSERT_TRUE(two.a.wait_for_peers(0, "new") && two.b.wait_for_peers(0, "new"));
+  two.b.gateway->broadcast("group0", text_message("still there"));
+  ASSERT_TRUE(two.a.wait_for_messages(1));
+  for (TestNode* node : {&two.a, &two.b})
+    node->note([&] { EXPECT_EQ(node->inboxes["group0"].peer_events, std::vector{true}); });
+}
+
 }  // namespace
 }  // namespace hanse::gateway

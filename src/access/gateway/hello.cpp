@@ -115,15 +115,16 @@ Hello signed_hello(const SessionView& session, const Instance& instance, const s
   return hello;
 }
 
-NodeIdentity identity_of(std::string chain_id, NodeKeys keys) {
+NodeIdentity identity_of(std::string chain_id, std::function<NodeKeys()> keys) {
   std::random_device device;
   Instance instance;
   for (std::uint8_t& byte : instance.bytes) byte = static_cast<std::uint8_t>(device());
   return {instance, [instance, chain_id = std::move(chain_id), keys = std::move(keys)](const SessionView& session,
                                                                                        port::OneReply<Bytes> reply) {
-            if (keys.size() > kClaimCountMax)
+            const NodeKeys present = keys();
+            if (present.size() > kClaimCountMax)
               return reply(fail(Code::bad_config, "more than {} groups", kClaimCountMax));
-            reply(encode(signed_hello(session, instance, chain_id, keys)));
+            reply(encode(signed_hello(session, instance, chain_id, present)));
           }};
 }
 

@@ -69,6 +69,7 @@ struct NodeIdentity {
   // Answers with the encoded hello, at once or later, on any thread.
   std::function<void(const SessionView& session, port::OneReply<Bytes> reply)> introduce;
 };
-NodeIdentity identity_of(std::string chain_id, NodeKeys keys);  // with a new instance
+// With a new instance. `keys` answers those of the groups that run, on any thread.
+NodeIdentity identity_of(std::string chain_id, std::function<NodeKeys()> keys);
 
 }  // namespace hanse::gateway

@@ -124,5 +124,34 @@ TEST(Impostor, ThatConnectsAgainReplacesItsOldSession) {
   EXPECT_EQ(attacked.a.gateway->stats().sessions, 1u);
 }
 
+TEST(Impostor, MustProveWhatALaterHelloClaims) {
+  Attacked attacked;
+  Impostor peer(attacked.files, "b", attacked.a.gateway->port());
+  Hello hello = *decode_hello(peer.hello(attacked.b, peer.view()));
+  peer.say(kHello, encode(hello));
+  ASSERT_TRUE(peer.hear(kWelcome));
+  hello.claims[0].node_id = KeyPair::generate(Suite::standard).public_key;
+  Bytes revised;
+  append_be(revised, std::uint64_t{1});
+  append(revised, encode(hello));
+  peer.say(kMessage, revised, "/hello");
+  ASSERT_TRUE(peer.wait_for_close());
+  EXPECT_EQ(attacked.a.gateway->stats().refused["proof"], 1u);
+}
+
+TEST(Impostor, ThatIgnoresALaterHelloGetsANewSessionForAGroupThatItShares) {
+  Attacked attacked;
+  attacked.b.join("new");
+  Impostor older(attacked.files, "b", attacked.a.gateway->port());
+  older.say(kHello, older.hello(attacked.b, older.view()));
+  ASSERT_TRUE(older.hear(kWelcome));
+  attacked.a.join("new");
+  make_members({&attacked.a, &attacked.b});
+  ASSERT_TRUE(attacked.a.gateway->add_group(attacked.a.membership_of("new")));
+  EXPECT_TRUE(attacked.a.gateway->connected("new").empty());
+  ASSERT_TRUE(older.wait_for_close());
+  EXPECT_TRUE(attacked.a.wait_for_log("only in a new session"));
+}
+
 }  // namespace
 }  // namespace hanse::gateway

@@ -25,20 +25,18 @@ std::uint64_t random_number() {
 }
 
 bool share_a_node(const Session& a, const Session& b) {
-  for (const ProvedGroup& left : a.groups())
-    for (const ProvedGroup& right : b.groups())
-      if (left.group_index == right.group_index && left.node_id == right.node_id) return true;
-  return false;
+  const std::vector<ProvedGroup> left = a.groups();
+  return std::ranges::find_first_of(left, b.groups()) != left.end();
 }
 
 }  // namespace
 
-Roster::Roster(GatewayConfig config, NodeIdentity node, std::vector<GroupMembership> groups, ProcessMessages processes,
-               InSite site, Registry& metrics, Log log)
+Roster::Roster(GatewayConfig config, NodeIdentity node, ProcessMessages processes, InSite site, Registry& metrics,
+               Log log)
     : io_(site.io ? std::move(site.io)
                   : std::make_shared<net::IoPool>(std::clamp<std::size_t>(core_count() / 4, 2, 8))),
       is_held_elsewhere_(std::move(site.is_held_elsewhere)),
-      local_(std::move(config), std::move(groups), std::move(processes)),
+      local_(std::move(config), std::move(processes)),
       metrics_(metrics),
       prng_(random_number()),
       refusal_lines_(Clock::now()) {
@@ -56,23 +54,16 @@ Result<std::unique_ptr<Roster>> Roster::start(GatewayConfig config, NodeIdentity
   site.tls = *tls;
   auto lists = AccessLists::parse(config.allow, config.deny);
   if (!lists) return pass(lists);
-  std::unique_ptr<Roster> roster(new Roster(std::move(config), std::move(node), std::move(groups), std::move(processes),
-                                            std::move(site), metrics, std::move(log)));
+  std::unique_ptr<Roster> roster(
+      new Roster(std::move(config), std::move(node), std::move(processes), std::move(site), metrics, std::move(log)));
   Local& local = roster->local_;
   local.lists = std::make_shared<const AccessLists>(std::move(*lists));
-  for (const GroupMembership& group : local.groups) {
-    if (group.group_id.empty() || group.group_id.size() > kGroupIdBytesMax)
-      return fail(Code::bad_config, "a group id of {} bytes, 1 to {} are allowed", group.group_id.size(), kGroupIdBytesMax);
-    local.message_heads.push_back(message_head(group.group_id));
-  }
-  local.message_heads.push_back(message_head({}));
-  if (local.groups.size() > kClaimCountMax || local.config.chain_id.size() > 255)
-    return fail(Code::bad_config, "more than {} groups, or a chain id of more than 255 bytes", kClaimCountMax);
+  for (GroupMembership& group : groups)
+    if (const auto listed = roster->list_group(std::move(group), 0); !listed) return pass(listed);
+  if (local.config.chain_id.size() > 255) return fail(Code::bad_config, "a chain id of more than 255 bytes");
   if (auto targets = roster->read_targets(); !targets) return pass(targets);
   local.warn_if_refused(**tls);
 
-  roster->tables_.resize(local.groups.size());
-  roster->notes_.resize(local.groups.size());
   roster->link_config_.body_bytes_max = local.config.frame_bytes_max;
   roster->link_config_.queue_bytes_max = local.config.queue_bytes_max;
   roster->link_config_.bytes_per_second_max = local.config.peer_bytes_per_second_max;
@@ -99,8 +90,8 @@ Roster::~Roster() {
   io_->stop();
   session_count_ = 0;
   metrics_.publish(stats());
-  for (std::size_t i = 0; i < tables_.size(); ++i)
-    for (const auto& entry : tables_[i]) metrics_.set_connected(local_.groups[i].group_id, entry.first, false);
+  for (const auto& [id, peers] : groups_)
+    for (const auto& entry : peers.table) metrics_.set_connected(id, entry.first, false);
 }
 
 Result<void> Roster::read_targets() {
@@ -112,52 +103,14 @@ Result<void> Roster::read_targets() {
   return {};
 }
 
-std::optional<std::size_t> Roster::group_index(const std::string& group_id) const {
-  for (std::size_t i = 0; i < local_.groups.size(); ++i)
-    if (local_.groups[i].group_id == group_id) return i;
-  return {};
-}
-
-void Roster::multicast(const std::string& group_id, std::span<const NodeId> to, std::shared_ptr<const Bytes> message) {
-  const auto index = group_index(group_id);
-  const auto body = std::make_shared<const net::FrameBody>(std::move(message));  // compressed once for all
-  for (const NodeId& one : to) {
-    std::shared_ptr<Session> session;
-    if (index) {
-      std::lock_guard lock(tables_mutex_);
-      if (const auto found = tables_[*index].find(one); found != tables_[*index].end()) session = found->second;
-    }
-    if (session && local_.groups[*index].is_member(one)) session->send(*index, body);
-    else local_.not_connected_drops.fetch_add(1, std::memory_order_relaxed);
-  }
-}
-
-void Roster::broadcast(const std::string& group_id, std::shared_ptr<const Bytes> message) {
-  const auto index = group_index(group_id);
-  if (!index) return;
-  const Table table = [&] { std::lock_guard lock(tables_mutex_); return tables_[*index]; }();
-  const auto body = std::make_shared<const net::FrameBody>(std::move(message));
-  for (const auto& [node_id, session] : table)
-    if (local_.groups[*index].is_member(node_id)) session->send(*index, body);
-}
-
 void Roster::send_to_process(const Hash& process, std::shared_ptr<const Bytes> message) {
   std::shared_ptr<Session> session;
   {
     std::lock_guard lock(tables_mutex_);
     if (const auto found = processes_.find(process); found != processes_.end()) session = found->second;
   }
-  if (session) session->send(local_.groups.size(), std::make_shared<const net::FrameBody>(std::move(message)));
+  if (session) session->send(nullptr, std::make_shared<const net::FrameBody>(std::move(message)));
   else local_.not_connected_drops.fetch_add(1, std::memory_order_relaxed);
-}
-
-std::vector<NodeId> Roster::connected(const std::string& group_id) const {
-  std::vector<NodeId> ids;
-  const auto index = group_index(group_id);
-  if (!index) return ids;
-  std::lock_guard lock(tables_mutex_);
-  for (const auto& entry : tables_[*index]) ids.push_back(entry.first);
-  return ids;
 }
 
 // Set before it is posted: a hello that was judged by the old lists is admitted on the home loop after what is posted here,
@@ -231,6 +184,7 @@ void Roster::tick() {
   dial_those_due();
   if (++tick_count_ % kTicksPerRefresh == 0) {
     end_sessions_without_membership();
+    for (const auto& entry : admitted_) entry.second.session->announce_groups();
     refresh();
     metrics_.publish(stats());
   }
@@ -342,7 +296,7 @@ void Roster::admit(std::shared_ptr<Session> session) {
   home().post([this, session = std::move(session)] {
     if (session->certificate() == released_.first && Clock::now() < released_.second)
       return session->refuse({Refusal::duplicate, std::string(kAnotherIsKept)});
-    if (!is_let_in(*session) || !may_take_over(*session)) return;
+    if (!session->prove_groups() || !may_take_over(*session)) return;
     make_way_for_nodes_of(*session);
     const auto present = standing_for(*session);
     const Place place = present == admitted_.end() ? Place::stands : place_of(*session, present->second.session);
@@ -410,9 +364,8 @@ void Roster::remove(const Hash& certificate, const Session& successor) {
 
 void Roster::end_sessions_without_membership() {
   for (const auto& [certificate, admitted] : admitted_) {
-    const bool is_member = std::ranges::any_of(admitted.session->groups(), [this](const ProvedGroup& proved) {
-      return local_.groups[proved.group_index].is_member(proved.node_id);
-    });
+    const bool is_member = std::ranges::any_of(
+        admitted.session->groups(), [](const ProvedGroup& proved) { return proved.group->is_member(proved.node_id); });
     if (!is_member) admitted.session->refuse({Refusal::no_common_group, "it is a member of no group of ours any more"});
   }
 }
@@ -421,39 +374,25 @@ void Roster::end_sessions_without_membership() {
 // listens to processes what changed.
 void Roster::refresh() {
   Processes processes;
-  std::vector<Table> fresh(local_.groups.size());
+  std::map<LocalGroupPtr, Table> fresh;
   for (const auto& [certificate, admitted] : admitted_) {
     processes.emplace(certificate, admitted.session);
     for (const ProvedGroup& proved : admitted.session->groups())
-      if (local_.groups[proved.group_index].is_member(proved.node_id)) fresh[proved.group_index][proved.node_id] = admitted.session;
+      if (admitted.session->knows_of(*proved.group) && proved.group->is_member(proved.node_id))
+        fresh[proved.group][proved.node_id] = admitted.session;
   }
   if (session_count_.exchange(admitted_.size()) != admitted_.size()) metrics_.publish(stats());
-  std::vector<Table> before = fresh;
   Processes processes_before = processes;
   {
     std::lock_guard lock(tables_mutex_);
-    before.swap(tables_);
     processes_before.swap(processes_);
-    for (std::size_t i = 0; i < tables_.size(); ++i)
-      for (const auto& [node, session] : tables_[i]) notes_[i].names[node] = session->name();
   }
   const auto& on_process = local_.processes.on_process;
   for (const auto& entry : processes_before)
     if (!processes.contains(entry.first)) on_process(entry.first, false);
   for (const auto& entry : processes)
     if (!processes_before.contains(entry.first)) on_process(entry.first, true);
-  for (std::size_t i = 0; i < fresh.size(); ++i) {
-    for (const auto& entry : before[i])
-      if (!fresh[i].contains(entry.first)) tell_peer(i, entry.first, false);
-    for (const auto& entry : fresh[i])
-      if (!before[i].contains(entry.first)) tell_peer(i, entry.first, true);
-  }
-}
-
-void Roster::tell_peer(std::size_t group_index, const NodeId& peer, bool connected) {
-  const GroupMembership& group = local_.groups[group_index];
-  metrics_.set_connected(group.group_id, peer, connected);
-  group.on_peer(peer, connected);
+  for (auto& [id, peers] : groups_) set_table(peers, std::move(fresh[peers.group]));
 }
 
 double Roster::chance() { return static_cast<double>(prng_.below(1u << 30)) / (1u << 30); }

@@ -42,8 +42,12 @@ class Roster {
   void set_tls(const std::shared_ptr<const net::TlsContext>& tls);  // any thread
   void look_again();                                                // any thread
   void release(const Hash& process);                                // any thread
+  Result<void> add_group(GroupMembership group);                    // any thread but those of the loops
+  void remove_group(const std::string& group_id);                   // likewise
 
   // From sessions, on any loop.
+  // The peer's groups have changed; without a hello, it acknowledges a change of ours.
+  void take_revision(std::shared_ptr<Session> session, std::uint64_t revision, std::optional<Hello> hello);
   void offer(std::shared_ptr<Session> session);    // dialled and verified: proceed or end it
   void admit(std::shared_ptr<Session> session);    // both sides agree: open or end it
   void gone(std::shared_ptr<Session> session, const Error& why);
@@ -76,18 +80,20 @@ class Roster {
     std::string where;
     std::chrono::steady_clock::time_point until;
   };
-  struct MemberNotes {
-    std::map<NodeId, std::string> names;
-    std::map<NodeId, TwoProcesses> two_processes;
-  };
   using Standing = std::map<Hash, Admitted>;  // by certificate: the session that stands for each process
   using Table = std::map<NodeId, std::shared_ptr<Session>>;
   using Processes = std::map<Hash, std::shared_ptr<Session>>;  // by certificate
+  struct GroupPeers {
+    LocalGroupPtr group;
+    Table table;  // whom a message reaches now
+    std::map<NodeId, std::string> names;
+    std::map<NodeId, TwoProcesses> two_processes;
+  };
 
-  Roster(GatewayConfig config, NodeIdentity node, std::vector<GroupMembership> groups, ProcessMessages processes,
-         InSite site, Registry& metrics, Log log);
+  Roster(GatewayConfig config, NodeIdentity node, ProcessMessages processes, InSite site, Registry& metrics, Log log);
   Result<void> read_targets();
-  std::optional<std::size_t> group_index(const std::string& group_id) const;
+  Result<void> list_group(GroupMembership membership, std::uint64_t revision);
+  std::pair<LocalGroupPtr, std::shared_ptr<Session>> route_to(const std::string& group_id, const NodeId& peer) const;
 
   void begin_session(std::shared_ptr<net::Link> link, std::optional<std::size_t> target);   // on the link's loop
   void note_failed_link(const Error& error);
@@ -111,7 +117,9 @@ class Roster {
   void heed(const Session& session, const Error& why);
   bool is_let_in(Session& session);                // by the lists as they are now; else it is refused
   void refresh();
-  void tell_peer(std::size_t group_index, const NodeId& peer, bool connected);
+  void revise_groups();
+  void set_table(GroupPeers& peers, Table fresh);
+  void tell_peer(const LocalGroup& group, const NodeId& peer, bool connected);
   void end_sessions_without_membership();
   double chance();
 
@@ -140,10 +148,9 @@ class Roster {
   bool stopping_ = false;
 
   mutable std::mutex tables_mutex_;
-  std::vector<Table> tables_;                  // by group: whom a message reaches now
-  Processes processes_;                        // likewise
+  std::map<std::string, GroupPeers> groups_;   // only the home loop adds, removes and sets tables
+  Processes processes_;                        // whom a message reaches now
   std::map<Hash, Candidate> candidates_;       // by certificate
-  std::vector<MemberNotes> notes_;             // by group
 
   mutable std::mutex refusals_mutex_;
   std::array<std::uint64_t, kRefusalCount> refused_{};

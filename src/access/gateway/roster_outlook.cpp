@@ -16,12 +16,11 @@ constexpr std::chrono::minutes kTwinFor{10};  // a process hears of its own once
 
 std::vector<Neighbour> Roster::neighbours() const {
   std::vector<Neighbour> all{{local_.tls()->certificate_hash(), net::to_text({local_.config.listen_host, port()}), {}}};
-  for (const GroupMembership& group : local_.groups) all.front().nodes.emplace_back(group.group_id, group.node_id);
+  for (const LocalGroupPtr& group : local_.groups()) all.front().nodes.emplace_back(group->group_id, group->node_id);
   const std::lock_guard lock(tables_mutex_);
   const auto add = [&](const Hash& certificate, const std::string& address, std::span<const ProvedGroup> nodes) {
     Neighbour& neighbour = all.emplace_back(certificate, address);
-    for (const ProvedGroup& proved : nodes)
-      neighbour.nodes.emplace_back(local_.groups[proved.group_index].group_id, proved.node_id);
+    for (const ProvedGroup& proved : nodes) neighbour.nodes.emplace_back(proved.group->group_id, proved.node_id);
   };
   for (const auto& [certificate, session] : processes_) add(certificate, session->address(), session->groups());
   for (const auto& [certificate, candidate] : candidates_)
@@ -32,20 +31,18 @@ std::vector<Neighbour> Roster::neighbours() const {
 
 Outlook Roster::outlook(const std::string& group_id) const {
   Outlook out;
-  const auto index = group_index(group_id);
-  if (!index) return out;
   const std::lock_guard lock(tables_mutex_);
-  out.names = notes_[*index].names;
-  for (const auto& [node, two] : notes_[*index].two_processes)
+  const auto found = groups_.find(group_id);
+  if (found == groups_.end()) return out;
+  out.names = found->second.names;
+  for (const auto& [node, two] : found->second.two_processes)
     if (Clock::now() < two.until) out.two_processes[node] = two.where;
   return out;
 }
 
 void Roster::note_twin(const std::string& where) {
   std::vector<ProvedGroup> own;
-  own.reserve(local_.groups.size());
-  for (std::size_t index = 0; index < local_.groups.size(); ++index)
-    own.push_back({index, local_.groups[index].node_id});
+  for (const LocalGroupPtr& group : local_.groups()) own.push_back({group, group->node_id});
   note_two_processes(own, where, kTwinFor);
 }
 
@@ -53,7 +50,8 @@ void Roster::note_two_processes(std::span<const ProvedGroup> nodes, const std::s
                                 std::chrono::seconds lasts) {
   const std::lock_guard lock(tables_mutex_);
   for (const ProvedGroup& proved : nodes)
-    notes_[proved.group_index].two_processes[proved.node_id] = {where, Clock::now() + lasts};
+    if (const auto found = groups_.find(proved.group->group_id); found != groups_.end())
+      found->second.two_processes[proved.node_id] = {where, Clock::now() + lasts};
 }
 
 void Roster::note_candidate(const Session& session, std::vector<ProvedGroup> proved) {

@@ -10,6 +10,10 @@ namespace {
 // The first byte of a frame's head (docs/WIRE.md, "Sessions between nodes").
 enum Kind : std::uint8_t { kHello = 1, kWelcome = 2, kMessage = 3, kBye = 4 };
 
+// In the place of a group's id, which has no slash. Earlier releases drop such messages.
+constexpr std::string_view kHelloAgain = "/hello", kAcknowledgement = "/ack";
+constexpr int kUnansweredMax = 4;
+
 constexpr std::size_t kByeBytesMax = 500;
 constexpr std::chrono::milliseconds kHandshakeMax{5000};
 
@@ -17,6 +21,13 @@ std::shared_ptr<const net::FrameBody> body_of(Bytes bytes) {
   return std::make_shared<const net::FrameBody>(std::make_shared<const Bytes>(std::move(bytes)));
 }
 Bytes head_of(Kind kind) { return {kind}; }
+
+std::shared_ptr<const net::FrameBody> revision_body(std::uint64_t revision, BytesView hello = {}) {
+  Bytes bytes;
+  append_be(bytes, revision);
+  append(bytes, hello);
+  return body_of(std::move(bytes));
+}
 
 }  // namespace
 
@@ -56,6 +67,7 @@ void Session::judge_by(std::shared_ptr<const net::TlsContext> tls) {
 }
 
 void Session::say_hello(std::optional<Refused> then) {
+  acknowledged_ = local_.revision;
   local_.node.introduce(view(), [self = shared_from_this(), then = std::move(then)](Result<Bytes> hello) mutable {
     if (!hello) return self->close("our node gave no proof: " + hello.error().text);
     self->link_->send(head_of(kHello), body_of(std::move(*hello)));
@@ -84,13 +96,14 @@ void Session::on_hello(BytesView body) {
   auto hello = decode_hello(body);
   if (!hello) return refuse({Refusal::broken, hello.error().text});
   if (local_.is_own_certificate(certificate())) return on_own_certificate(hello->instance);
-  auto admitted = local_.admission.admit(view(), *hello, *local_.access_lists());
+  auto admitted = Admission(local_.config.chain_id, local_.groups()).admit(view(), *hello, *local_.access_lists());
   if (!admitted) {
     if (admitted.error().reason == Refusal::own_node_key) roster_.note_twin(describe());
     roster_.note_candidate(*this, std::move(admitted.error().proved));
     return refuse(std::move(admitted.error()));
   }
   instance_ = hello->instance;
+  peer_hello_ = std::move(*hello);
   groups_ = std::move(*admitted);
   state_ = State::waits_for_roster;
   link_->pause();
@@ -147,21 +160,85 @@ void Session::dismiss(const std::string& why) {
 
 void Session::close(std::string why) { link_->close({Code::unreachable, std::move(why)}); }
 
-bool Session::send(std::size_t group_index, std::shared_ptr<const net::FrameBody> body) {
-  const bool can_wait = group_index == local_.groups.size();   // what clients say to each other, not what consensus needs
-  return link_->send(local_.message_heads[group_index], std::move(body), can_wait);
+bool Session::send(const LocalGroup* group, std::shared_ptr<const net::FrameBody> body) {
+  if (group != nullptr) return link_->send(group->message_head, std::move(body));
+  return link_->send(message_head({}), std::move(body), true);  // what clients say to each other can wait for consensus
+}
+
+std::vector<ProvedGroup> Session::groups() const {
+  const std::lock_guard lock(groups_mutex_);
+  return groups_;
+}
+
+bool Session::prove_groups() {
+  const Admission admission(local_.config.chain_id, local_.groups());
+  const auto admitted = admission.admit(view(), peer_hello_, *local_.access_lists(), groups());
+  if (!admitted) refuse(admitted.error());
+  const std::lock_guard lock(groups_mutex_);
+  groups_ = admitted.value_or(std::vector<ProvedGroup>());
+  return admitted.has_value();
+}
+
+// The link waits for the roster, so a peer cannot pile up work there.
+void Session::on_revision(bool is_hello, BytesView body) {
+  if (body.size() < sizeof(std::uint64_t)) return refuse({Refusal::broken, "a revision of its groups has no number"});
+  std::optional<Hello> hello;
+  if (is_hello) {
+    auto decoded = decode_hello(body.subspan(sizeof(std::uint64_t)));
+    if (!decoded) return refuse({Refusal::broken, decoded.error().text});
+    hello = std::move(*decoded);
+  }
+  link_->pause();
+  roster_.take_revision(shared_from_this(), read_be<std::uint64_t>(body.data()), std::move(hello));
+}
+
+void Session::read_on() {
+  peer_has_revisions_ = true;
+  link_->loop().post([self = shared_from_this()] {
+    if (self->state_ == State::open) self->link_->resume();
+  });
+}
+
+void Session::take_hello(std::uint64_t revision, Hello hello) {
+  if (revision > peer_revision_) {  // a short hello may overtake a long one
+    peer_revision_ = revision, peer_hello_ = std::move(hello);
+    if (!prove_groups()) return;
+  }
+  link_->send(message_head(kAcknowledgement), revision_body(revision));
+  read_on();
+}
+
+void Session::take_acknowledgement(std::uint64_t revision) {
+  acknowledged_ = std::max(acknowledged_, std::min(revision, announced_));
+  read_on();
+}
+
+// A peer that never answers reads only the hello with which a session begins. It gets a new session if it needs one.
+void Session::announce_groups() {
+  const std::uint64_t revision = local_.revision;
+  if (acknowledged_ == revision) return;
+  if (std::exchange(announced_, revision) != revision) announcements_ = 0;
+  if (!peer_has_revisions_ && announcements_ == kUnansweredMax) {
+    if (!std::ranges::all_of(groups(), [this](const ProvedGroup& proved) { return knows_of(*proved.group); }))
+      close("its release hears of a new group only in a new session");
+    return;
+  }
+  announcements_ = std::min(announcements_ + 1, kUnansweredMax);
+  local_.node.introduce(view(), [self = shared_from_this(), revision](const Result<Bytes>& hello) {
+    if (hello) self->link_->send(message_head(kHelloAgain), revision_body(revision, *hello));
+  });
 }
 
 // The group that the frame names says which proved identity speaks; a group that the peer did not prove has none.
 // Without a group the process speaks for itself.
 void Session::on_message(std::string_view group_id, Bytes body) {
   if (group_id.empty()) return local_.processes.on_message(certificate(), std::move(body));
-  for (const ProvedGroup& proved : groups_) {
-    const GroupMembership& group = local_.groups[proved.group_index];
-    if (group.group_id != group_id) continue;
-    if (!group.is_member(proved.node_id)) break;
-    return group.on_message(proved.node_id, std::move(body));
-  }
+  if (group_id == kHelloAgain || group_id == kAcknowledgement) return on_revision(group_id == kHelloAgain, body);
+  std::unique_lock lock(groups_mutex_);
+  const auto found = std::ranges::find_if(groups_, [&](const auto& one) { return one.group->group_id == group_id; });
+  const auto [group, from] = found == groups_.end() ? ProvedGroup() : *found;
+  lock.unlock();
+  if (group && group->is_member(from)) return group->on_message(from, std::move(body));
   local_.not_member_drops.fetch_add(1, std::memory_order_relaxed);
 }
 

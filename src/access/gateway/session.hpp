@@ -3,7 +3,10 @@
 // One link from TLS to its end. The side that accepted introduces itself first; the side that dialled answers with its
 // own hello when it has no better session with that process; the accepting side decides last and says welcome. Messages
 // flow only then. The roster takes the decisions that need to know of other sessions; while it thinks, the link waits.
-//   accepted: hello → · ← hello · (admit) · welcome →          dialled: ← hello · (offer) · hello → · ← welcome · (admit)
+//   accepted: hello → · ← hello · (admit) · welcome →          dialled: ← hello · (offer) · hello → · ← welcome ·
+//   (admit)
+//
+// When the groups of a process change, it says hello again inside each open session (roster_groups.cpp).
 #pragma once
 
 #include <array>
@@ -21,13 +24,14 @@ class Roster;
 
 // What every session knows of this process. Outlives the sessions.
 struct Local {
-  Local(GatewayConfig settings, std::vector<GroupMembership> memberships, ProcessMessages between_processes)
-      : config(std::move(settings)),
-        groups(std::move(memberships)),
-        processes(std::move(between_processes)),
-        admission(config.chain_id, groups) {}
+  Local(GatewayConfig settings, ProcessMessages between_processes)
+      : config(std::move(settings)), processes(std::move(between_processes)) {}
   Local(const Local&) = delete;
 
+  std::vector<LocalGroupPtr> groups() const {
+    std::lock_guard lock(lists_mutex);
+    return groups_now;
+  }
   std::shared_ptr<const AccessLists> access_lists() const {   // second owner: whoever is judging by them
     std::lock_guard lock(lists_mutex);
     return lists;
@@ -51,14 +55,13 @@ struct Local {
   }
 
   GatewayConfig config;
-  std::vector<GroupMembership> groups;
   ProcessMessages processes;
-  std::vector<Bytes> message_heads;  // one a group, and that of messages between processes
-  Admission admission;
+  std::atomic<std::uint64_t> revision = 0;  // how often the groups changed
   NodeIdentity node;
   Log log;
   std::atomic<std::uint64_t> not_member_drops = 0, not_connected_drops = 0;
-  mutable std::mutex lists_mutex;  // of the next three
+  mutable std::mutex lists_mutex;  // of the next four
+  std::vector<LocalGroupPtr> groups_now;
   std::shared_ptr<const AccessLists> lists;
   std::shared_ptr<const net::TlsContext> tls_now;
   std::set<Hash> own_certificates;
@@ -79,8 +82,16 @@ class Session : public std::enable_shared_from_this<Session> {
   void dismiss(const std::string& why);       // any thread: says why, and closes what was open
   void close(std::string why);                // any thread
 
-  // Any thread; false: dropped. An index beyond the groups: a message between the processes.
-  bool send(std::size_t group_index, std::shared_ptr<const net::FrameBody> body);
+  // Any thread; false: dropped. Without a group it is a message between the processes.
+  bool send(const LocalGroup* group, std::shared_ptr<const net::FrameBody> body);
+  std::vector<ProvedGroup> groups() const;
+
+  // From the roster, on its own loop, when the groups of either side have changed.
+  bool prove_groups();  // by the peer's latest hello; false: the session is refused
+  void take_hello(std::uint64_t revision, Hello hello);
+  void take_acknowledgement(std::uint64_t revision);
+  void announce_groups();  // also from time to time: until the peer has acknowledged them
+  bool knows_of(const LocalGroup& group) const { return group.revision <= acknowledged_; }
 
   // Constant once the roster sees the session.
   bool is_dialed() const { return link_->role() == net::TlsRole::dialed; }
@@ -88,7 +99,6 @@ class Session : public std::enable_shared_from_this<Session> {
   const Hash& certificate() const { return link_->peer().certificate_hash; }
   const Hash& own_certificate() const { return link_->own_certificate(); }
   const Instance& instance() const { return instance_; }
-  const std::vector<ProvedGroup>& groups() const { return groups_; }
   const std::string& address() const { return link_->remote(); }
   std::string describe() const;               // "CN=node0 at 127.0.0.1:30300"
   std::string name() const { return link_->peer().name(); }  // "node0"
@@ -103,6 +113,8 @@ class Session : public std::enable_shared_from_this<Session> {
   void on_hello(BytesView body);
   void on_own_certificate(const Instance& instance);
   void on_message(std::string_view group_id, Bytes body);
+  void on_revision(bool is_hello, BytesView body);
+  void read_on();
   void say_hello(std::optional<Refused> then = {});
   SessionView view() const;
 
@@ -112,7 +124,14 @@ class Session : public std::enable_shared_from_this<Session> {
   std::optional<std::size_t> target_;
   State state_ = State::expects_hello;
   Instance instance_;
+  mutable std::mutex groups_mutex_;
   std::vector<ProvedGroup> groups_;
+
+  // The roster's loop owns these from the session's admission on.
+  Hello peer_hello_;
+  std::uint64_t peer_revision_ = 0, announced_ = 0, acknowledged_ = 0;
+  int announcements_ = 0;            // of the revision `announced_`
+  bool peer_has_revisions_ = false;  // else it may be of a release that drops them
 };
 
 }  // namespace hanse::gateway

@@ -29,8 +29,31 @@ class TestNode {
   explicit TestNode(std::string name) : name(std::move(name)) {}
   ~TestNode() { stop(); }
 
-  void join(const std::string& group_id, Suite suite = Suite::standard) { keys.emplace(group_id, KeyPair::generate(suite)); }
+  void join(const std::string& group_id, Suite suite = Suite::standard) {
+    const std::lock_guard lock(mutex);
+    keys.emplace(group_id, KeyPair::generate(suite));
+  }
   NodeId id(const std::string& group_id = "group0") const { return keys.at(group_id).public_key; }
+
+  GroupMembership membership_of(const std::string& group_id) {
+    const KeyPair& key = keys.at(group_id);
+    return {group_id,
+            key.suite,
+            key.public_key,
+            [this, group_id](const NodeId& node) {
+              std::lock_guard lock(mutex);
+              return members[group_id].contains(node);
+            },
+            [this, group_id](const NodeId& from, Bytes message) {
+              note([&] { inboxes[group_id].messages.emplace_back(from, std::move(message)); });
+            },
+            [this, group_id](const NodeId& peer, bool connected) {
+              note([&] {
+                inboxes[group_id].peer_events.push_back(connected);
+                connected ? (void)inboxes[group_id].peers.insert(peer) : (void)inboxes[group_id].peers.erase(peer);
+              });
+            }};
+  }
 
   // `members` by group; asked under this node's lock, so a test may change them.
   Result<void> start(const net::TestCertificates& files, GatewayConfig config) {
@@ -39,21 +62,8 @@ class TestNode {
     config.key_file = files.path(name + ".key");
     if (config.chain_id.empty()) config.chain_id = "chain0";
     std::vector<GroupMembership> groups;
-    for (const auto& [group_id, key] : keys)
-      groups.push_back({group_id, key.suite, key.public_key,
-                        [this, group_id](const NodeId& node) {
-                          std::lock_guard lock(mutex);
-                          return members[group_id].contains(node);
-                        },
-                        [this, group_id](const NodeId& from, Bytes message) {
-                          note([&] { inboxes[group_id].messages.emplace_back(from, std::move(message)); });
-                        },
-                        [this, group_id](const NodeId& peer, bool connected) {
-                          note([&] {
-                            inboxes[group_id].peer_events.push_back(connected);
-                            connected ? (void)inboxes[group_id].peers.insert(peer) : (void)inboxes[group_id].peers.erase(peer);
-                          });
-                        }});
+    groups.reserve(keys.size());
+    for (const auto& entry : keys) groups.push_back(membership_of(entry.first));
     log_file = files.path(name + ".log");
     auto opened = Log::open({.level = LogLevel::debug, .file = log_file});
     CHECK(opened);
@@ -63,8 +73,12 @@ class TestNode {
         [this](const Hash& process, bool connected) {
           note([&] { connected ? (void)processes.insert(process) : (void)processes.erase(process); });
         }};
+    const auto present_keys = [this] {
+      const std::lock_guard lock(mutex);
+      return keys;
+    };
     auto started =
-        Gateway::start(config, identity_of(config.chain_id, keys), std::move(groups), metrics, log, messages);
+        Gateway::start(config, identity_of(config.chain_id, present_keys), std::move(groups), metrics, log, messages);
     if (!started) return pass(started);
     gateway = std::move(*started);
     return {};

@@ -2,9 +2,11 @@
 // Copyright the Hanse authors
 #include "access/net/io.hpp"
 
+#include <pthread.h>
+
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
-#include <pthread.h>
+#include <future>
 
 #include "access/net/io_context.hpp"
 
@@ -25,6 +27,13 @@ void IoLoop::stop() {
 }
 
 void IoLoop::post(Task task) { asio::post(context_->io, std::move(task)); }
+
+void IoLoop::run_and_wait(Task task) {
+  std::packaged_task<void()> awaited(std::move(task));
+  const std::future<void> done = awaited.get_future();
+  post(std::move(awaited));
+  done.wait();
+}
 
 void IoLoop::after(std::chrono::milliseconds delay, Task task) {
   auto timer = std::make_unique<asio::steady_timer>(context_->io, delay);

@@ -25,6 +25,7 @@ class IoLoop {
   ~IoLoop();
 
   void post(Task task);                                       // any thread; runs on the loop's thread
+  void run_and_wait(Task task);                               // from another thread, while the loop runs
   void after(std::chrono::milliseconds delay, Task task);     // any thread; cannot be taken back
   bool is_current() const;                                    // called on the loop's own thread?
   void stop();                                                // joins; tasks that have not run never do

@@ -23,9 +23,10 @@ struct WebSocketMessage {
 // A client that is there. Any thread; once the session has ended nothing happens.
 class WebSocket {
  public:
-  WebSocket(std::weak_ptr<WebSocketSession> session, std::string peer)
-      : session_(std::move(session)), peer_(std::move(peer)) {}
+  WebSocket(std::weak_ptr<WebSocketSession> session, std::string peer, std::string target = {})
+      : session_(std::move(session)), peer_(std::move(peer)), target_(std::move(target)) {}
   const std::string& peer() const { return peer_; }  // address and port
+  const std::string& target() const { return target_; }  // of the request that began the session
   // What it did not ask for, in the order of the calls. `gone`, where there is one, is called on the session's loop
   // once the message has left; not if the session ends first.
   void send(WebSocketMessage message, std::move_only_function<void()> gone = {}) const;
@@ -33,7 +34,7 @@ class WebSocket {
 
  private:
   std::weak_ptr<WebSocketSession> session_;
-  std::string peer_;
+  std::string peer_, target_;
 };
 
 // Answers a message, at most once and from any thread. Dropped: no answer is sent.

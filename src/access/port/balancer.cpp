@@ -36,6 +36,21 @@ Balancer::Balancer(const std::vector<GroupName>& groups, const std::vector<std::
   for (const std::string& name : nodes) nodes_.push_back({name});
 }
 
+std::size_t Balancer::place_of(const GroupName& name) {
+  const std::lock_guard lock(mutex_);
+  const auto place = static_cast<std::size_t>(std::ranges::find(groups_, name, &Group::name) - groups_.begin());
+  if (place == groups_.size()) groups_.push_back({name});
+  return place;
+}
+
+std::optional<bool> Balancer::is_running(std::size_t group) {
+  const std::lock_guard lock(mutex_);
+  std::optional<bool> runs;
+  for (std::size_t node = 0; node < nodes_.size(); ++node)
+    if (const auto target = target_at(node, groups_[group])) runs = runs.value_or(false) || !target->state.is_stopped;
+  return runs;
+}
+
 GroupPorts Balancer::ports(std::size_t group, WithoutNode without_node) {
   return remote([this, group, without_node](EncodedCall encoded, RawReply reply) {
     // A subscription's calls are made for all subscribers, not for the client that came first.
@@ -58,7 +73,8 @@ std::optional<Balancer::Target> Balancer::choose(const Call& call) const {
   std::optional<Target> best;
   for (std::size_t node = 0; node < nodes_.size(); ++node) {
     const auto target = call.lost_at[node] ? std::nullopt : target_at(node, group);
-    if (!target || target->state.number < std::max(call.not_before, node == group.node ? 0 : group.shown)) continue;
+    if (!target || target->state.is_stopped) continue;
+    if (target->state.number < std::max(call.not_before, node == group.node ? 0 : group.shown)) continue;
     if (!best || rank(*target) > rank(*best)) best = target;
   }
   return best;
@@ -67,11 +83,12 @@ std::optional<Balancer::Target> Balancer::choose(const Call& call) const {
 std::optional<Error> Balancer::why_not_held(Call& call) {
   if (is_stopped_) return Error{Code::unreachable, std::string(kStops)};
   const Group& group = groups_[call.group];
-  bool all_up = true, is_hosted = false, is_behind = false;
+  bool all_up = true, is_hosted = false, is_behind = false, runs = false;
   for (std::size_t node = 0; node < nodes_.size(); ++node) {
     const auto target = target_at(node, group);
     all_up &= !nodes_[node].states.empty();
     is_hosted |= target.has_value();
+    runs |= target && !target->state.is_stopped;
     is_behind |= target && !call.lost_at[node] && target->state.is_serving;
   }
   const bool waits = call.without_node == WithoutNode::wait;
@@ -79,6 +96,8 @@ std::optional<Error> Balancer::why_not_held(Call& call) {
     return fail(Code::group_not_found, "no node of this site has a group {} of the {} suite", group.name.id,
                 group.name.suite == Suite::sm ? "sm" : "standard")
         .error();
+  if (all_up && !runs && !waits)
+    return fail(Code::group_not_found, "group {} was stopped at this site", group.name.id).error();
   if (held_.size() >= kHeldMax || (!waits && !is_behind))
     return fail(Code::unreachable, "no node of {} serves at this site: try another site, or again later", group.name.id)
         .error();
@@ -132,8 +151,12 @@ void Balancer::on_answer(CallPtr call, std::size_t node, Result<EncodedReply> re
 
 void Balancer::finish(Call& call, std::string_view node, Result<EncodedReply> result) {
   const Head& head = call.encoded.head;
-  if (!result && call.lost_at.any() && is_submission(head))
-    result = after_lost_submission(groups_[call.group].name.suite, *call.encoded.body, result.error());
+  if (!result && call.lost_at.any() && is_submission(head)) {
+    std::unique_lock lock(mutex_);
+    const Suite suite = groups_[call.group].name.suite;
+    lock.unlock();
+    result = after_lost_submission(suite, *call.encoded.body, result.error());
+  }
   log_.record(head, node, call.began, result);
   if (!result && is_site_failure(result.error().code) && head.port == PortId::node)
     result.error().text += fmt::format(" (call {})", head.id.text);
@@ -154,10 +177,11 @@ void Balancer::node_up(std::size_t node, std::shared_ptr<Channel> channel, std::
   nodes_[node].hosted = std::move(hosted);
 }
 
-void Balancer::set_states(std::size_t node, std::vector<GroupState> states) {
+void Balancer::set_states(std::size_t node, std::vector<GroupState> states, std::vector<GroupName> hosted) {
   {
     const std::lock_guard lock(mutex_);
-    if (!nodes_[node].channel || states.size() != nodes_[node].hosted.size()) return;
+    if (!nodes_[node].channel || states.size() != (hosted.empty() ? nodes_[node].hosted : hosted).size()) return;
+    if (!hosted.empty()) nodes_[node].hosted = std::move(hosted);
     nodes_[node].states = std::move(states);
   }
   dispatch_held();

@@ -29,8 +29,11 @@ struct GroupName {
 struct GroupState {
   BlockNumber number = 0;
   bool is_serving = false;  // neither halted nor catching up
+  bool is_stopped = false;  // by its operator
   bool operator==(const GroupState&) const = default;
-  static void fields(auto& self, auto&& field) { field(1, self.number), field(2, self.is_serving); }
+  static void fields(auto& self, auto&& field) {
+    field(1, self.number), field(2, self.is_serving), field(3, self.is_stopped);
+  }
 };
 
 class Balancer {
@@ -43,11 +46,14 @@ class Balancer {
            Registry& metrics, Log log);
   ~Balancer() { stop(); }
 
+  std::size_t place_of(const GroupName& name);                    // a group that it does not know is added
+  std::optional<bool> is_running(std::size_t group);              // at any node; none: no node that is up has the group
   GroupPorts ports(std::size_t group, WithoutNode without_node);  // they are not used after the balancer has gone
 
   // A node counts once its states are known, which are those of `hosted`, in order.
   void node_up(std::size_t node, std::shared_ptr<Channel> channel, std::vector<GroupName> hosted);
-  void set_states(std::size_t node, std::vector<GroupState> states);
+  void set_states(std::size_t node, std::vector<GroupState> states,
+                  std::vector<GroupName> hosted = {});  // empty: the same
   void node_down(std::size_t node);  // ends its channel
   void advance(TimeMs passed_ms);    // several times a second
   void stop();                       // every call, under way or still to come, hears that the service stops
@@ -92,7 +98,7 @@ class Balancer {
   std::optional<Error> why_not_held(Call& call);
 
   CallLog log_;
-  std::mutex mutex_;  // of all that follows, except the names
+  std::mutex mutex_;  // of all that follows, except the names of nodes
   std::vector<Group> groups_;
   std::vector<Node> nodes_;
   std::vector<CallPtr> held_;

@@ -32,6 +32,11 @@ template <class Context>
 struct Served {
   MethodTable<Context> table;
   std::string open_rpc;
+
+  void dispatch(const Context& context, std::string_view method, Params& params, Reply reply) const {
+    if (method == "rpc.discover") return reply(open_rpc);
+    table.dispatch(context, method, params, std::move(reply));
+  }
 };
 
 template <class Context>
@@ -48,12 +53,20 @@ std::string node_name(const std::string& version, bool is_development) {
 }
 
 template <class Context>
-JsonRpc facade_of(JsonRpcRules rules, std::shared_ptr<const Served<Context>> served, Context context) {
-  return JsonRpc(rules, [served = std::move(served), context = std::move(context)](std::string_view method,
-                                                                                   Params& params, Reply reply) {
-    if (method == "rpc.discover") return reply(served->open_rpc);
-    served->table.dispatch(context, method, params, std::move(reply));
+JsonRpc facade_of(JsonRpcRules rules, std::shared_ptr<const Served<Context>> served, Context context,
+                  std::shared_ptr<ClientTraffic> traffic) {
+  return JsonRpc(rules, [served = std::move(served), context = std::move(context), traffic = std::move(traffic)](
+                            std::string_view method, Params& params, Reply reply) {
+    served->dispatch(context, method, params, counted(traffic, params.bytes(), std::move(reply)));
   });
+}
+
+Listener counting(Listener listener, std::shared_ptr<ClientTraffic> traffic) {
+  listener.tell = [tell = std::move(listener.tell), traffic = std::move(traffic)](std::string message, auto gone) {
+    traffic->bytes_out.add(message.size());
+    tell(std::move(message), std::move(gone));
+  };
+  return listener;
 }
 
 }  // namespace
@@ -71,29 +84,27 @@ Web3Facade web3_facade(const RpcConfig& config, const GroupEndpoint& group, Regi
                             nullptr,
                             std::move(development),
                             config.javascript_tracers};
-  return {facade_of(rules, table, context), [=](Listener listener) {
+  return {facade_of(rules, table, context, group.traffic), [=, traffic = group.traffic](Listener listener) {
             web3::Group own = context;
-            own.subscriber = std::make_shared<web3::Subscriber>(news, std::move(listener));
-            return facade_of(rules, table, std::move(own));
+            own.subscriber = std::make_shared<web3::Subscriber>(news, counting(std::move(listener), traffic));
+            return facade_of(rules, table, std::move(own), traffic);
           }};
 }
 
 NativeFacade native_facade(const RpcConfig& config, const std::vector<GroupEndpoint>& groups, amop::Broker& amop,
                            Registry& metrics, Log log, Neighbours neighbours) {
-  fisco::Groups context{.groups = {}, .neighbours = std::move(neighbours)};
-  std::vector<fisco::ServedGroup> served_groups;
-  for (const GroupEndpoint& group : groups) {
-    const auto news = std::make_shared<fisco::GroupNews>(group);
-    context.groups.push_back(
-        {group, config.receipt_timeout_ms, {.node = group.node, .filters = std::make_shared<web3::Filters>()}, news});
-    served_groups.push_back({news, std::make_shared<fisco::EventNews>(group.node, group.feed)});
-  }
-  const JsonRpc jsonrpc =
-      facade_of({.notifications = false}, served(fisco::methods(), "native", config, metrics), std::move(context));
-  const auto shared = std::make_shared<const fisco::Served>(jsonrpc, std::move(served_groups), amop, std::move(log));
-  return {jsonrpc, [shared](Listener listener, std::string peer) {
-            return std::make_shared<fisco::Session>(shared, std::move(listener), std::move(peer));
-          }};
+  const auto directory = std::make_shared<fisco::GroupDirectory>(config.receipt_timeout_ms, std::move(neighbours));
+  for (const GroupEndpoint& group : groups) directory->add(group);
+  const auto table = served(fisco::methods(), "native", config, metrics);
+  const JsonRpc jsonrpc({.notifications = false},
+                        [table, directory](std::string_view method, Params& params, Reply reply) {
+                          table->dispatch(*directory->snapshot(), method, params, std::move(reply));
+                        });
+  const auto shared = std::make_shared<const fisco::Served>(jsonrpc, directory, amop, std::move(log));
+  const auto session = [shared](Listener listener, std::string peer) {
+    return std::make_shared<fisco::Session>(shared, std::move(listener), std::move(peer));
+  };
+  return {jsonrpc, session, directory};
 }
 
 std::string methods_page() {

@@ -25,6 +25,7 @@ Web3Facade web3_facade(const RpcConfig& config, const GroupEndpoint& group, Regi
 struct NativeFacade {
   JsonRpc http;
   std::function<std::shared_ptr<fisco::Session>(Listener listener, std::string peer)> session;
+  std::shared_ptr<fisco::GroupDirectory> groups;  // shared with the two
 };
 NativeFacade native_facade(const RpcConfig& config, const std::vector<GroupEndpoint>& groups, amop::Broker& amop,
                            Registry& metrics, Log log = {}, Neighbours neighbours = {});

@@ -78,26 +78,41 @@ net::HttpResponse problems(const All& all) {
   return {.body = json.end_array().end_object().take() + "\n"};
 }
 
+std::string traffic_metrics(const std::vector<GroupEndpoint>& groups) {
+  Registry page;
+  for (const GroupEndpoint& group : groups) {
+    if (!group.node) continue;  // a gateway service has no clients
+    const auto show = [&](const char* direction, const Counter& bytes) {
+      page.counter("hanse_client_bytes_total", "Bytes of clients' requests, and of results and notifications for them.",
+                   {{"group", group.group_id}, {"direction", direction}})
+          .add(bytes.value());
+    };
+    show("in", group.traffic->bytes_in);
+    show("out", group.traffic->bytes_out);
+  }
+  return page.render();
+}
+
 }  // namespace
 
-net::HttpHandler monitoring_handler(std::vector<GroupEndpoint> endpoints, Registry& metrics) {
+net::HttpHandler monitoring_handler(std::function<std::vector<GroupEndpoint>()> endpoints, Registry& metrics) {
   metrics.gauge("hanse_build_info", "1: the label names release and commit of the program.", {{"version", kVersion}})
       .set(1);
   const auto now = std::chrono::system_clock::now().time_since_epoch();
   metrics.gauge("process_start_time_seconds", "When this process began to serve.")
       .set(std::chrono::duration<double>(now).count());
-  // Shared with answers that come after the server has gone.
-  const auto groups = std::make_shared<const std::vector<GroupEndpoint>>(std::move(endpoints));
-  return [groups, &metrics](const net::HttpRequest& request, net::HttpReply reply) {
+  return [endpoints = std::move(endpoints), &metrics](const net::HttpRequest& request, net::HttpReply reply) {
     if (request.method != "GET" && request.method != "HEAD") return reply(plain(405, "GET expected\n"));
     const std::string path = request.target.substr(0, request.target.find('?'));
-    if (path == "/metrics") return reply({.content_type = kPrometheusText, .body = metrics.render()});
+    if (path == "/metrics")
+      return reply({.content_type = kPrometheusText, .body = metrics.render() + traffic_metrics(endpoints())});
     const auto page = path == "/healthz"    ? health
                       : path == "/readyz"   ? readiness
                       : path == "/problems" ? problems
                                             : nullptr;
     if (page == nullptr)
       return reply(plain(404, "no such page; there are /metrics, /healthz, /readyz and /problems\n"));
+    const auto groups = std::make_shared<const std::vector<GroupEndpoint>>(endpoints());  // until the last has answered
     ask(*groups, 0, {}, [groups, page, reply = std::move(reply)](const All& all) mutable { reply(page(all)); });
   };
 }

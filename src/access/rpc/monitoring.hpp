@@ -21,6 +21,6 @@ namespace hanse::rpc {
 
 inline constexpr std::size_t kConsoleBodyBytesMax = 4u << 10;  // nothing there takes a body
 
-net::HttpHandler monitoring_handler(std::vector<GroupEndpoint> groups, Registry& metrics);
+net::HttpHandler monitoring_handler(std::function<std::vector<GroupEndpoint>()> endpoints, Registry& metrics);
 
 }  // namespace hanse::rpc

@@ -91,6 +91,40 @@ net::WebSocketHandler native_sessions(const NativeFacade& facade, std::size_t bo
   };
 }
 
+// Which façade of the web3 port serves a request. Any thread.
+class Web3Routes {
+ public:
+  struct Route {
+    net::HttpHandler http;
+    net::WebSocketHandler sessions;
+  };
+  static constexpr std::string_view kGroups = "/groups/";
+
+  // The empty path stands for all outside kGroups, and kGroups itself for the groups that have no route.
+  void add(std::string path, Web3Facade facade, std::size_t body_bytes_max) {
+    const std::lock_guard lock(mutex_);
+    routes_.emplace(std::move(path), Route{jsonrpc_handler(std::move(facade.http), body_bytes_max),
+                                           jsonrpc_sessions(std::move(facade.session))});
+  }
+  const Route& find(std::string_view target) const {
+    target = target.starts_with(kGroups) ? target.substr(0, target.find_first_of("/?", kGroups.size())) : "";
+    const std::lock_guard lock(mutex_);
+    const auto found = routes_.find(target);
+    return (found != routes_.end() ? found : routes_.find(kGroups))->second;
+  }
+
+ private:
+  mutable std::mutex mutex_;
+  std::map<std::string, Route, std::less<>> routes_;  // none is replaced or removed
+};
+
+Web3Facade facade_without_group(const RpcConfig& config) {
+  const JsonRpc refusing({config.batch_count_max}, [](std::string_view, Params&, Reply reply) {
+    reply(refuse(kInvalidRequest, "no such group is served here: [rpc] web3_groups names those that are"));
+  });
+  return {refusing, [refusing](const Listener&) { return refusing; }};
+}
+
 // Most of those who fail at a first try fail here, and what their library tells them does not help.
 auto report_refusals(Log log) {
   struct Lines {
@@ -125,6 +159,11 @@ Result<std::shared_ptr<const net::TlsContext>> read_tls(const RpcConfig& config)
 
 struct Server::Parts {
   RpcConfig config;
+  Registry& metrics;
+  std::vector<GroupEndpoint> monitored;
+  std::mutex monitored_mutex;
+  Web3Routes web3_routes;
+  std::shared_ptr<fisco::GroupDirectory> native_groups;              // second owner: the façade; null: there is none
   net::IoPool io{std::clamp<std::size_t>(core_count() / 3, 2, 16)};  // HTTP and JSON: up to a third of a node's work
   std::unique_ptr<net::HttpServer> web3, native, console;   // end before the threads do
 };
@@ -135,7 +174,7 @@ Server::~Server() = default;
 Result<std::unique_ptr<Server>> Server::start(RpcConfig config, std::vector<GroupEndpoint> groups, amop::Broker& amop,
                                               Registry& metrics, Log log,
                                               port::Caller<port::DevelopmentPort> development, Neighbours neighbours) {
-  auto parts = std::make_unique<Parts>(config);
+  auto parts = std::make_unique<Parts>(config, metrics, groups);
   Error error;
   const auto serve = [&](std::optional<std::uint16_t> port, std::unique_ptr<net::HttpServer>& server,
                          net::HttpHandler handler, net::WebSocketHandler web_socket_handler = {},
@@ -154,22 +193,52 @@ Result<std::unique_ptr<Server>> Server::start(RpcConfig config, std::vector<Grou
     const auto group = std::ranges::find(groups, Suite::standard, &GroupEndpoint::suite);
     if (group == groups.end())
       return fail(Code::bad_config, "web3_port is set, and no group has the standard suite; an sm group has no web3 port");
-    Web3Facade facade = web3_facade(config, *group, metrics, std::move(development));
-    if (!serve(config.web3_port, parts->web3, jsonrpc_handler(std::move(facade.http), config.body_bytes_max),
-               jsonrpc_sessions(std::move(facade.session))))
-      return std::unexpected(error);
+    Web3Routes& routes = parts->web3_routes;
+    routes.add("", web3_facade(config, *group, metrics, std::move(development)), config.body_bytes_max);
+    routes.add(std::string(Web3Routes::kGroups), facade_without_group(config), config.body_bytes_max);
+    const auto http = [&routes](net::HttpRequest request, net::HttpReply reply) {
+      const Web3Routes::Route& route = routes.find(request.target);
+      route.http(std::move(request), std::move(reply));
+    };
+    const auto sessions = [&routes](const net::WebSocket& socket) {
+      return routes.find(socket.target()).sessions(socket);
+    };
+    if (!serve(config.web3_port, parts->web3, http, sessions)) return std::unexpected(error);
   }
   if (config.native_port) {
     net::HttpServerConfig http;
     if (const auto set = set_up_native(config, log, http); !set) return pass(set);
     const NativeFacade facade = native_facade(config, groups, amop, metrics, log, std::move(neighbours));
+    parts->native_groups = facade.groups;
     if (!serve(config.native_port, parts->native, jsonrpc_handler(facade.http, config.body_bytes_max),
                native_sessions(facade, config.body_bytes_max), std::move(http)))
       return std::unexpected(error);
   }
-  if (config.console_port && !serve(config.console_port, parts->console, monitoring_handler(groups, metrics)))
+  const auto monitored = [&all = *parts] {
+    const std::lock_guard lock(all.monitored_mutex);
+    return all.monitored;
+  };
+  if (config.console_port && !serve(config.console_port, parts->console, monitoring_handler(monitored, metrics)))
     return std::unexpected(error);
   return std::unique_ptr<Server>(new Server(std::move(parts)));
+}
+
+void Server::add_group(const GroupEndpoint& group) {
+  if (parts_->native_groups) parts_->native_groups->add(group);
+  const std::lock_guard lock(parts_->monitored_mutex);
+  parts_->monitored.push_back(group);
+}
+
+void Server::remove_group(const std::string& group_id) {
+  if (parts_->native_groups) parts_->native_groups->remove(group_id);
+  const std::lock_guard lock(parts_->monitored_mutex);
+  std::erase_if(parts_->monitored, [&](const GroupEndpoint& one) { return one.group_id == group_id; });
+}
+
+void Server::add_web3_path(const GroupEndpoint& group) {
+  if (!parts_->web3 || group.suite != Suite::standard) return;
+  parts_->web3_routes.add(std::string(Web3Routes::kGroups) + group.group_id,
+                          web3_facade(parts_->config, group, parts_->metrics), parts_->config.body_bytes_max);
 }
 
 Result<void> Server::reload_certificates() {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // What clients call, over three HTTP ports of a process:
-//   web3     Ethereum JSON-RPC of one group, the first standard one (an sm group has no web3 port); also over WebSocket
+//   web3     Ethereum JSON-RPC of the first standard group, and of others at /groups/ID; also over WebSocket
 //   native   what the SDKs of FISCO BCOS speak: JSON-RPC of every group, told apart by the first parameter, and over
 //            WebSocket the binary protocol (fisco/session.hpp); with TLS, or without it for those that may
 //   console  /metrics, /healthz, /readyz, /problems
@@ -19,6 +19,7 @@
 #include "access/gateway/gateway.hpp"
 #include "access/net/http_server.hpp"
 #include "access/port/caller.hpp"
+#include "access/rpc/client_traffic.hpp"
 #include "access/rpc/version.hpp"
 #include "base/log.hpp"
 #include "base/result.hpp"
@@ -38,6 +39,7 @@ struct GroupEndpoint {
   port::Caller<port::HealthPort> health = {};  // for the console's pages
   // For subscriptions: where a node can be away, its calls wait until one is back.
   port::Caller<port::NodePort> feed = node;
+  std::shared_ptr<ClientTraffic> traffic = std::make_shared<ClientTraffic>();  // shared by the copies of an endpoint
 };
 
 using Neighbours = std::function<std::vector<gateway::Neighbour>()>;
@@ -46,6 +48,7 @@ struct RpcConfig {
   std::string listen_host = "127.0.0.1";
   // None: not served. 0: any free port; the server tells which.
   std::optional<std::uint16_t> web3_port, native_port, console_port;
+  std::vector<std::string> web3_groups;  // for which the owner of the server calls add_web3_path()
   // PEM files of the native port (net::TlsContext); none: without TLS only.
   std::string ca_file, cert_file, key_file;
   std::string node_ca_file;  // of the port between nodes, whose revocation lists may stand among those for clients
@@ -70,6 +73,13 @@ class Server {
                                                port::Caller<port::DevelopmentPort> development = {},
                                                Neighbours neighbours = {});
   ~Server();  // before the groups stop
+
+  // Clients of the native port are told of both, and keep their sessions. One thread at a time.
+  void add_group(const GroupEndpoint& group);
+  void remove_group(const std::string& group_id);  // before the group's ports fail
+  // Serves a standard group at /groups/ID of the web3 port. The path stays: the ports of a group that is stopped say
+  // so.
+  void add_web3_path(const GroupEndpoint& group);
 
   // Takes no more requests, and closes each connection once it has its answers. If some are still missing after a
   // second, it calls `give_up`, which is to answer them with an error.

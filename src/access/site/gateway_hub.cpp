@@ -49,7 +49,7 @@ class GatewayHub::GatewayEnd final : public Endpoint {
       hub_.processes_.on_message(received.process, to_bytes(received.message));
   }
   void handle(GatewayReport report) {
-    if (report.groups.size() != hub_.groups_.size()) return;
+    if (report.groups.size() > hub_.groups_.size()) return;
     const std::lock_guard lock(hub_.mutex_);
     if (std::exchange(hub_.gateways_.at(id_).report, std::move(report))) return;
     hub_.handed_over_.clear();
@@ -63,23 +63,47 @@ class GatewayHub::GatewayEnd final : public Endpoint {
 
 GatewayHub::GatewayHub(gateway::GatewayConfig config, std::shared_ptr<const net::TlsContext> tls,
                        gateway::NodeIdentity node, std::vector<RelayedGroup> groups, gateway::ProcessMessages processes)
-    : node_(std::move(node)),
-      groups_(std::move(groups)),
-      processes_(std::move(processes)),
-      config_(std::move(config)),
-      tls_(std::move(tls)),
-      peer_routes_(groups_.size()),
-      resend_(groups_.size()) {
-  for (std::size_t group = 0; group < groups_.size(); ++group) members_.push_back({static_cast<std::uint16_t>(group)});
+    : node_(std::move(node)), processes_(std::move(processes)), config_(std::move(config)), tls_(std::move(tls)) {
+  for (RelayedGroup& group : groups) add_group(std::move(group));
+}
+
+void GatewayHub::add_group(RelayedGroup group) {
+  const std::lock_guard lock(mutex_);
+  members_.push_back({static_cast<std::uint16_t>(groups_.size()), std::vector<NodeId>()});
+  groups_.push_back(std::move(group));
+  peer_routes_.emplace_back();
+  resend_.emplace_back();
+}
+
+void GatewayHub::start_group(const std::string& group_id, const NodeId& node_id) {
+  const std::size_t group = index_of(group_id);
+  tell_members();
+  {
+    const std::lock_guard lock(mutex_);
+    groups_[group].node_id = node_id, groups_[group].is_stopped = false;
+    for (const auto& [id, gateway] : gateways_) {
+      if (gateway.follows_groups) assign(*gateway.channel);
+      else LinkWire::notify(*gateway.channel, Bye{"a group has started, for which this release must link again"});
+    }
+  }
+  // A gateway may not have reported yet that these went with the group's last stop.
+  for (const NodeId& peer : peer_routes_[group].all()) groups_[group].on_peer(peer, true);
+}
+
+void GatewayHub::stop_group(const std::string& group_id) {
+  const std::lock_guard lock(mutex_);
+  groups_[index_of(group_id)].is_stopped = true;
+  for (const auto& [id, gateway] : gateways_)
+    if (gateway.follows_groups) assign(*gateway.channel);
 }
 
 // The assignment comes last: the gateway starts with it.
-std::unique_ptr<Endpoint> GatewayHub::join(std::shared_ptr<port::Channel> channel) {
+std::unique_ptr<Endpoint> GatewayHub::join(std::shared_ptr<port::Channel> channel, bool follows_groups) {
   drop_old_messages();
   tell_members();
   for (const Members& members : members_) ToGatewayWire::notify(*channel, members);
   const std::lock_guard lock(mutex_);
-  const Gateway& joined = gateways_[++last_id_] = {std::move(channel)};
+  const Gateway& joined = gateways_[++last_id_] = {std::move(channel), follows_groups};
   tell_held_elsewhere();
   assign(*joined.channel);
   return std::make_unique<GatewayEnd>(*this, last_id_);
@@ -110,6 +134,7 @@ void GatewayHub::set_peer(GatewayId id, std::size_t group, const NodeId& peer, b
     for (const port::SharedBytes& message : resend_[group].take_for(peer))
       ToGatewayWire::notify(*gateways_.at(*carrier).channel, Send{static_cast<std::uint16_t>(group), {peer}, *message});
   lock.unlock();
+  if (groups_[group].is_stopped) return;
   if (change == Change::gone || change == Change::moved) groups_[group].on_peer(peer, false);
   if (change == Change::came || change == Change::moved) groups_[group].on_peer(peer, true);
 }
@@ -203,14 +228,14 @@ std::size_t GatewayHub::index_of(const std::string& group_id) const {
 
 // One frame for each gateway, which copies the message to its peers. Encoding megabytes holds no lock.
 void GatewayHub::multicast(const std::string& group_id, std::span<const NodeId> to, port::SharedBytes message) {
+  std::unique_lock finding(mutex_);
   const std::size_t group = index_of(group_id);
+  const auto& is_member = groups_[group].is_member;
+  resend_[group].add(to, message);
+  finding.unlock();
   std::vector<std::pair<std::shared_ptr<port::Channel>, Send>> sends;
-  {
-    const std::lock_guard lock(mutex_);
-    resend_[group].add(to, message);
-  }
   for (const NodeId& peer : to) {
-    if (!groups_[group].is_member(peer)) continue;
+    if (!is_member(peer)) continue;
     const std::lock_guard lock(mutex_);
     const auto carrier = peer_routes_[group].carrier_of(peer);
     if (!carrier) continue;
@@ -252,7 +277,10 @@ void GatewayHub::assign(port::Channel& channel) const {
                         .frame_bytes_max = config_.frame_bytes_max,
                         .queue_bytes_max = config_.queue_bytes_max,
                         .peer_bytes_per_second_max = config_.peer_bytes_per_second_max};
-  for (const RelayedGroup& group : groups_) assignment.node_ids.push_back(group.node_id);
+  for (const RelayedGroup& group : groups_) {
+    assignment.node_ids.push_back(group.node_id);
+    assignment.groups.push_back({{group.group_id, group.suite}, group.is_stopped});
+  }
   ToGatewayWire::notify(channel, assignment);
 }
 
@@ -297,7 +325,7 @@ gateway::Outlook GatewayHub::outlook(const std::string& group_id) const {
   gateway::Outlook all;
   const std::lock_guard lock(mutex_);
   for (const auto& [id, gateway] : gateways_) {
-    if (!gateway.report) continue;
+    if (!gateway.report || index_of(group_id) >= gateway.report->groups.size()) continue;
     const GroupOutlook& one = gateway.report->groups[index_of(group_id)];
     all.names.insert(one.names.begin(), one.names.end());
     all.two_processes.insert(one.two_processes.begin(), one.two_processes.end());

@@ -9,6 +9,7 @@
 // It has no socket and no clock. All endpoints are called on one thread; the functions of PeerNetwork on any.
 #pragma once
 
+#include <deque>
 #include <set>
 
 #include "access/site/endpoint.hpp"
@@ -20,6 +21,7 @@ namespace hanse::site {
 
 struct RelayedGroup : gateway::GroupMembership {
   std::function<std::optional<std::vector<NodeId>>()> members;  // all for whom is_member holds; none: everybody
+  bool is_stopped = false;
 };
 
 class GatewayHub final : public gateway::PeerNetwork {
@@ -28,8 +30,14 @@ class GatewayHub final : public gateway::PeerNetwork {
   GatewayHub(gateway::GatewayConfig config, std::shared_ptr<const net::TlsContext> tls, gateway::NodeIdentity node,
              std::vector<RelayedGroup> groups, gateway::ProcessMessages processes);
 
-  std::unique_ptr<Endpoint> join(std::shared_ptr<port::Channel> channel);  // the endpoint goes before the hub
-  std::size_t gateway_count() const;                                       // that listen
+  // The endpoint goes before the hub. A gateway that does not follow the groups has to link again when one starts.
+  std::unique_ptr<Endpoint> join(std::shared_ptr<port::Channel> channel, bool follows_groups = true);
+  std::size_t gateway_count() const;  // that listen
+
+  // On the endpoints' thread. A group keeps its place and its callbacks when it stops.
+  void add_group(RelayedGroup group);
+  void start_group(const std::string& group_id, const NodeId& node_id);
+  void stop_group(const std::string& group_id);
 
   void multicast(const std::string& group_id, std::span<const NodeId> to, port::SharedBytes message) override;
   void broadcast(const std::string& group_id, port::SharedBytes message) override;
@@ -43,6 +51,7 @@ class GatewayHub final : public gateway::PeerNetwork {
   class GatewayEnd;
   struct Gateway {
     std::shared_ptr<port::Channel> channel;
+    bool follows_groups = true;
     std::optional<GatewayReport> report;
     std::vector<Hash> held_elsewhere;  // as it was told
     TimeMs heard_ms = 0;
@@ -67,7 +76,6 @@ class GatewayHub final : public gateway::PeerNetwork {
   void assign(port::Channel& channel) const;  // under the lock
 
   const gateway::NodeIdentity node_;
-  const std::vector<RelayedGroup> groups_;
   const gateway::ProcessMessages processes_;
 
   // Of the endpoints' thread.
@@ -78,10 +86,11 @@ class GatewayHub final : public gateway::PeerNetwork {
   std::optional<Handover> handover_;
   std::set<Hash> handed_over_;  // since a gateway joined: a peer that only one gateway can reach is not moved for ever
 
-  // The endpoints' thread, which alone changes gateways and routes, reads them without the lock.
+  // The endpoints' thread, which alone changes groups, gateways and routes, reads them without the lock.
   mutable std::mutex mutex_;
   gateway::GatewayConfig config_;
   std::shared_ptr<const net::TlsContext> tls_;  // second owner: whoever read it
+  std::deque<RelayedGroup> groups_;
   std::map<GatewayId, Gateway> gateways_;
   std::vector<Routes<NodeId>> peer_routes_;  // by group
   std::vector<ResendBuffer> resend_;         // by group; always under the lock

@@ -125,5 +125,20 @@ TEST_F(TwoGateways, TheNodeHearsNoRemovedMemberEvenBeforeItsGatewaysKnow) {
   EXPECT_EQ(second.heard().members, members);
 }
 
+TEST_F(TwoGateways, AGroupThatStartsAgainHearsOfEachPeerOnce) {
+  RelayedGroup later = group();
+  later.group_id = "later", later.is_stopped = true;
+  hub.add_group(later);
+  hub.start_group("later", {{9}});
+  EXPECT_TRUE(hub.outlook("later").names.empty()) << "the gateways have not reported on it";
+  first.say(PeerChanged{1, {{1}}, true}), first.say(PeerChanged{1, {{2}}, true});
+  hub.stop_group("later");
+  first.say(PeerChanged{1, {{1}}, false});
+  EXPECT_EQ(std::exchange(events, ""), "+1 +2 ");
+  hub.start_group("later", {{9}});
+  first.say(PeerChanged{1, {{2}}, false});
+  EXPECT_EQ(events, "+2 -2 ");
+}
+
 }  // namespace
 }  // namespace hanse::site

@@ -36,7 +36,7 @@ class GatewayService final : public Service {
       if (auto free = net::check_port_is_free(config_.p2p_host, port); !free) return free;
     const auto on_open = [this](std::size_t node, NodeDialer& dialer, const Peer& peer) {
       relays_[node] = std::make_unique<Relay>(net::HostPort{config_.p2p_host, config_.p2p_ports[node]}, peer, dialer,
-                                              metrics_, log_);
+                                              metrics_, relays_.size() > 1, log_);
       return std::make_unique<RelayEnd>(*relays_[node]);
     };
     const std::size_t threads = std::clamp<std::size_t>(core_count() / 4, 1, 8);
@@ -62,7 +62,8 @@ class GatewayService final : public Service {
     net::HttpServerConfig http{.host = config_.rpc.listen_host, .port = *config_.rpc.console_port};
     http.limits.body_bytes_max = rpc::kConsoleBodyBytesMax;
     const rpc::GroupEndpoint all{.group_id = "site", .health = port::local<port::HealthPort>(*this)};
-    auto console = net::HttpServer::start(console_io_, http, rpc::monitoring_handler({all}, metrics_));
+    auto console = net::HttpServer::start(console_io_, http,
+                                          rpc::monitoring_handler([all] { return std::vector{all}; }, metrics_));
     if (!console) return pass(console);
     console_ = std::move(*console);
     return {};

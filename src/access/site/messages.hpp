@@ -21,9 +21,10 @@ struct Hello {
   std::string build, chain_id;
   std::vector<port::GroupName> groups;  // of a node
   amop::Identity amop;                  // of a node
+  bool follows_groups = false;          // of a service: it takes groups that come and go during a link
   static void fields(auto& self, auto&& field) {
     field(1, self.version), field(2, self.oldest_version), field(3, self.build), field(4, self.chain_id);
-    field(5, self.groups), field(6, self.amop);
+    field(5, self.groups), field(6, self.amop), field(7, self.follows_groups);
   }
 };
 struct Bye {
@@ -81,8 +82,9 @@ using AmopWire =
 // ---- to an RPC service
 
 struct GroupStates {
-  std::vector<port::GroupState> states;  // in the order of the hello
-  static void fields(auto& self, auto&& field) { field(1, self.states); }
+  std::vector<port::GroupState> states;  // in the order of `groups`
+  std::vector<port::GroupName> groups;   // those of the hello, then later ones; empty: those of the hello
+  static void fields(auto& self, auto&& field) { field(1, self.states), field(2, self.groups); }
 };
 struct ClientTls {
   static constexpr port::Delivery kDelivery = kOrdered;
@@ -102,7 +104,7 @@ struct Deliver : ClientMessage {  // the reply says that the client has read it
 };
 using ToRpcWire = port::Wire<port::PortId::to_rpc, std::tuple<GroupStates, ClientTls, Neighbours, Deliver>>;
 
-// ---- from a gateway. A group is named by its place in the node's hello.
+// ---- from a gateway. A group is named by its place in the node's hello; later groups follow these.
 
 struct ProveSession {
   using Reply = Bytes;  // the hello for the peer
@@ -155,17 +157,23 @@ using FromGatewayWire =
 
 // ---- to a gateway
 
-struct Assignment {  // the node's [p2p]; a later one changes the lists and TLS
+struct AssignedGroup {
+  port::GroupName name;
+  bool is_stopped = false;
+  static void fields(auto& self, auto&& field) { field(1, self.name), field(2, self.is_stopped); }
+};
+struct Assignment {  // the node's [p2p]; a later one changes the lists, TLS and the groups
   static constexpr port::Delivery kDelivery = kOrdered;
   gateway::Instance instance;
   std::vector<NodeId> node_ids;  // by group
   std::vector<std::string> peers, allow, deny;
   net::TlsFiles tls;
   std::uint64_t frame_bytes_max = 0, queue_bytes_max = 0, peer_bytes_per_second_max = 0;
+  std::vector<AssignedGroup> groups;  // empty: those of the hello, which all run
   static void fields(auto& self, auto&& field) {
     field(1, self.instance), field(2, self.node_ids), field(3, self.peers), field(4, self.allow);
     field(5, self.deny), field(6, self.tls), field(7, self.frame_bytes_max), field(8, self.queue_bytes_max);
-    field(9, self.peer_bytes_per_second_max);
+    field(9, self.peer_bytes_per_second_max), field(10, self.groups);
   }
 };
 struct Members {

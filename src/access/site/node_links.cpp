@@ -17,7 +17,7 @@ Result<void> NodeLinks::open(const ServiceConfig& config, std::size_t threads_pe
     auto address = net::parse_host_port(config.nodes[node]);
     if (!address) return pass(address);
     LinkSide side{
-        {.build = kVersion, .chain_id = config.chain_id},
+        {.build = kVersion, .chain_id = config.chain_id, .follows_groups = true},
         Role::node,
         *link,
         metrics,

@@ -11,13 +11,14 @@ port::SharedBytes copy_of(BytesView message) { return std::make_shared<const Byt
 
 }  // namespace
 
-Relay::Relay(net::HostPort listen_at, Peer node, NodeDialer& dialer, Registry& metrics, Log log)
+Relay::Relay(net::HostPort listen_at, Peer node, NodeDialer& dialer, Registry& metrics, bool shares_metrics, Log log)
     : listen_at_(std::move(listen_at)),
       node_(std::move(node)),
       dialer_(dialer),
       metrics_(metrics),
+      shares_metrics_(shares_metrics),
       log_(std::move(log)),
-      members_(node_.hello.groups.size(), std::set<NodeId>()) {}
+      members_(gateway::kClaimCountMax, std::set<NodeId>()) {}
 
 Relay::~Relay() {
   std::unique_lock lock(start_mutex_);
@@ -41,16 +42,42 @@ void Relay::handle(Assignment assignment) {
 Result<void> Relay::assign(Assignment assignment) {
   auto tls = net::TlsContext::from(std::move(assignment.tls), net::TlsPeers::nodes);
   if (!tls) return pass(tls);
-  if (gateway::Gateway* running = started()) {
-    running->set_tls(*tls);
-    return running->set_lists(assignment.allow, assignment.deny);
-  }
-  if (assignment.node_ids.size() != members_.size())
+  if (assignment.groups.empty())
+    for (const port::GroupName& name : node_.hello.groups) assignment.groups.push_back({name});
+  if (assignment.node_ids.size() != assignment.groups.size() || assignment.groups.size() > members_.size())
     return fail(Code::bad_frame, "the node names other groups than in its hello");
+  std::unique_lock lock(told_mutex_);
+  const std::vector<AssignedGroup> before = std::exchange(groups_, assignment.groups);
+  lock.unlock();
+  gateway::Gateway* running = started();
+  if (!running) return start(std::move(assignment), std::move(*tls));
+  running->set_tls(*tls);
+  if (auto set = running->set_lists(assignment.allow, assignment.deny); !set) return set;
+  return follow_groups(*running, before, assignment);
+}
+
+Result<void> Relay::follow_groups(gateway::Gateway& running, const std::vector<AssignedGroup>& before,
+                                  const Assignment& assignment) {
+  for (std::size_t place = 0; place < assignment.groups.size(); ++place) {
+    const auto& [name, is_stopped] = assignment.groups[place];
+    const bool was_stopped = place >= before.size() || before[place].is_stopped;
+    if (is_stopped == was_stopped) continue;
+    if (is_stopped) running.remove_group(name.id);
+    else if (auto added = running.add_group(membership_of(place, assignment)); !added) return added;
+    if (is_stopped && !shares_metrics_) metrics_.erase("group", name.id);
+  }
+  return {};
+}
+
+std::optional<std::string> Relay::id_of(std::size_t group) {
+  const std::shared_lock lock(told_mutex_);
+  return group < groups_.size() ? std::optional(groups_[group].name.id) : std::nullopt;
+}
+
+Result<void> Relay::start(Assignment assignment, std::shared_ptr<const net::TlsContext> tls) {
   std::vector<gateway::GroupMembership> groups;
-  groups.reserve(members_.size());
-  for (const NodeId& node_id : assignment.node_ids)
-    groups.push_back(membership_of(static_cast<std::uint16_t>(groups.size()), node_id));
+  for (std::size_t place = 0; place < assignment.groups.size(); ++place)
+    if (!assignment.groups[place].is_stopped) groups.push_back(membership_of(place, assignment));
   gateway::GatewayConfig config{.listen_host = listen_at_.host,
                                 .listen_port = listen_at_.port,
                                 .peers = std::move(assignment.peers),
@@ -69,17 +96,18 @@ Result<void> Relay::assign(Assignment assignment) {
   };
   const std::lock_guard lock(start_mutex_);
   auto made = gateway::Gateway::start(std::move(config), {assignment.instance, introduce}, std::move(groups), metrics_,
-                                      log_, process_messages(), {dialer_.io(), std::move(*tls), is_held_elsewhere});
+                                      log_, process_messages(), {dialer_.io(), std::move(tls), is_held_elsewhere});
   if (!made) return pass(made);
   gateway_ = std::move(*made);
   return {};
 }
 
-gateway::GroupMembership Relay::membership_of(std::uint16_t group, const NodeId& node_id) {
+gateway::GroupMembership Relay::membership_of(std::size_t place, const Assignment& assignment) {
+  const auto group = static_cast<std::uint16_t>(place);
   port::Channel& node = *node_.channel;
-  return {.group_id = node_.hello.groups[group].id,
-          .suite = node_.hello.groups[group].suite,
-          .node_id = node_id,
+  return {.group_id = assignment.groups[group].name.id,
+          .suite = assignment.groups[group].name.suite,
+          .node_id = assignment.node_ids[group],
           .is_member =
               [this, group](const NodeId& peer) {
                 const std::shared_lock lock(told_mutex_);
@@ -126,8 +154,8 @@ void Relay::handle(const Release& release) {
 }
 
 void Relay::handle(const Send& send) {
-  if (gateway::Gateway* running = started(); running && send.group < members_.size())
-    running->multicast(node_.hello.groups[send.group].id, send.to, copy_of(send.message));
+  const auto id = id_of(send.group);
+  if (gateway::Gateway* running = started(); running && id) running->multicast(*id, send.to, copy_of(send.message));
 }
 
 void Relay::handle(const ProcessMessage& message) {
@@ -138,8 +166,8 @@ void Relay::report() {
   const gateway::Gateway* running = started();
   if (!running) return;
   GatewayReport now{running->neighbours()};
-  for (const port::GroupName& group : node_.hello.groups) {
-    const auto [names, two_processes] = running->outlook(group.id);
+  while (const auto id = id_of(now.groups.size())) {
+    const auto [names, two_processes] = running->outlook(*id);
     now.groups.push_back({{names.begin(), names.end()}, {two_processes.begin(), two_processes.end()}});
   }
   if (now != reported_) FromGatewayWire::notify(*node_.channel, reported_ = std::move(now));

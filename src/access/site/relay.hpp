@@ -15,7 +15,8 @@ namespace hanse::site {
 class Relay {
  public:
   // `metrics` and `dialer` outlive it. It goes on the dialer's control loop, after the link.
-  Relay(net::HostPort listen_at, Peer node, NodeDialer& dialer, Registry& metrics, Log log);
+  // Unless it `shares_metrics` with the relay of another node, it drops those of a group that stops.
+  Relay(net::HostPort listen_at, Peer node, NodeDialer& dialer, Registry& metrics, bool shares_metrics, Log log);
   ~Relay();
 
   // On the link's loop.
@@ -29,7 +30,11 @@ class Relay {
 
  private:
   Result<void> assign(Assignment assignment);  // on the control loop
-  gateway::GroupMembership membership_of(std::uint16_t group, const NodeId& node_id);
+  Result<void> start(Assignment assignment, std::shared_ptr<const net::TlsContext> tls);
+  Result<void> follow_groups(gateway::Gateway& running, const std::vector<AssignedGroup>& before,
+                             const Assignment& assignment);
+  gateway::GroupMembership membership_of(std::size_t place, const Assignment& assignment);
+  std::optional<std::string> id_of(std::size_t group);
   gateway::ProcessMessages process_messages();
   gateway::Gateway* started();  // null: not yet
 
@@ -37,11 +42,13 @@ class Relay {
   const Peer node_;
   NodeDialer& dialer_;
   Registry& metrics_;
+  const bool shares_metrics_;
   const Log log_;
   GatewayReport reported_;
 
-  std::shared_mutex told_mutex_;                          // of the next two, which the gateway's threads ask
+  std::shared_mutex told_mutex_;                          // of the next three, which the gateway's threads ask
   std::vector<std::optional<std::set<NodeId>>> members_;  // by group; none: everybody
+  std::vector<AssignedGroup> groups_;
   std::set<Hash> held_elsewhere_;
 
   std::mutex start_mutex_;  // the gateway may have sessions before its start has returned

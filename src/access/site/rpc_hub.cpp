@@ -8,8 +8,9 @@ namespace hanse::site {
 
 class RpcHub::RpcEnd final : public Endpoint {
  public:
-  RpcEnd(RpcHub& hub, std::shared_ptr<port::Channel> channel, std::string name)
-      : hub_(hub), channel_(std::move(channel)), name_(std::move(name)) {
+  RpcEnd(RpcHub& hub, std::shared_ptr<port::Channel> channel, std::string name,
+         std::optional<std::size_t> fixed_group_count)
+      : hub_(hub), channel_(std::move(channel)), name_(std::move(name)), fixed_group_count_(fixed_group_count) {
     if (hub.offer_.amop) amop_ = serve_broker(*hub.offer_.amop, channel_);
   }
   ~RpcEnd() override {
@@ -20,13 +21,12 @@ class RpcHub::RpcEnd final : public Endpoint {
   void serve(const port::Head& head, BytesView body, port::RawReply reply) override {
     if (head.port == port::PortId::amop && amop_) return amop_->serve(head, body, std::move(reply));
     if (!reply) return;
-    if (head.group >= hub_.offer_.groups.size())
-      return reply(fail(Code::group_not_found, "the node has no such group"));
-    const ServedGroup& group = hub_.offer_.groups[head.group];
-    port::serve(group.ports, hub_.offer_.runs_scripts, head, body,
-                [&group, &log = hub_.log_, head, name = name_, began = port::CallLog::Clock::now(),
+    const ServedGroup* group = hub_.group_at(head.group);
+    if (group == nullptr) return reply(fail(Code::group_not_found, "the node has no such group"));
+    port::serve(group->ports, hub_.offer_.runs_scripts, head, body,
+                [group, &log = hub_.log_, head, name = name_, began = port::CallLog::Clock::now(),
                  reply = std::move(reply)](Result<port::EncodedReply> result) mutable {
-                  if (result) result->number = group.number();
+                  if (result) result->number = group->number();
                   log.record(head, name, began, result);
                   reply(std::move(result));
                 });
@@ -34,7 +34,11 @@ class RpcHub::RpcEnd final : public Endpoint {
 
   void tick() override {
     GroupStates now;
-    for (const ServedGroup& group : hub_.offer_.groups) now.states.push_back({group.number(), group.is_serving()});
+    while (const ServedGroup* group = hub_.group_at(now.states.size())) {
+      if (now.states.size() == fixed_group_count_) break;
+      now.states.push_back({group->number(), group->is_serving(), group->is_stopped()});
+      if (!fixed_group_count_) now.groups.push_back(group->name);
+    }
     if (now.states != states_.states) ToRpcWire::notify(*channel_, states_ = std::move(now));
     Neighbours around{hub_.offer_.neighbours()};
     if (around.processes != neighbours_.processes) ToRpcWire::notify(*channel_, neighbours_ = std::move(around));
@@ -44,19 +48,31 @@ class RpcHub::RpcEnd final : public Endpoint {
   RpcHub& hub_;
   const std::shared_ptr<port::Channel> channel_;
   const std::string name_;
+  const std::optional<std::size_t> fixed_group_count_;
   std::unique_ptr<Endpoint> amop_;
   GroupStates states_;  // as the service was told
   Neighbours neighbours_;
 };
 
 // TLS comes last: with it the service is ready.
-std::unique_ptr<Endpoint> RpcHub::join(std::shared_ptr<port::Channel> channel, std::string name) {
-  auto end = std::make_unique<RpcEnd>(*this, channel, std::move(name));
+std::unique_ptr<Endpoint> RpcHub::join(std::shared_ptr<port::Channel> channel, std::string name,
+                                       std::optional<std::size_t> fixed_group_count) {
+  auto end = std::make_unique<RpcEnd>(*this, channel, std::move(name), fixed_group_count);
   end->tick();
   const std::lock_guard lock(mutex_);
   ToRpcWire::notify(*channel, client_tls_);
   channels_.push_back(std::move(channel));
   return end;
+}
+
+void RpcHub::add_group(ServedGroup group) {
+  const std::lock_guard lock(mutex_);
+  groups_.push_back(std::move(group));
+}
+
+const ServedGroup* RpcHub::group_at(std::size_t place) const {
+  const std::lock_guard lock(mutex_);
+  return place < groups_.size() ? &groups_[place] : nullptr;
 }
 
 std::size_t RpcHub::service_count() const {

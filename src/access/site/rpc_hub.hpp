@@ -4,6 +4,8 @@
 // of what its façades need without asking. It has no socket. Endpoints may be called on different threads.
 #pragma once
 
+#include <deque>
+
 #include "access/site/endpoint.hpp"
 #include "access/site/messages.hpp"
 
@@ -13,6 +15,8 @@ struct ServedGroup {
   port::GroupPorts ports;
   std::function<BlockNumber()> number;  // of its latest block; asked for each reply
   std::function<bool()> is_serving;
+  std::function<bool()> is_stopped = [] { return false; };
+  port::GroupName name = {};
 };
 
 struct RpcOffer {
@@ -25,18 +29,24 @@ struct RpcOffer {
 // Outlives its endpoints, and the groups' last reply.
 class RpcHub {
  public:
-  RpcHub(RpcOffer offer, Registry& metrics, Log log) : offer_(std::move(offer)), log_(metrics, std::move(log)) {}
+  RpcHub(RpcOffer offer, Registry& metrics, Log log)
+      : offer_(std::move(offer)), log_(metrics, std::move(log)), groups_(offer_.groups.begin(), offer_.groups.end()) {}
 
-  std::unique_ptr<Endpoint> join(std::shared_ptr<port::Channel> channel, std::string name);
+  // A service that does not follow the groups hears only of the first `fixed_group_count`: those of the node's hello.
+  std::unique_ptr<Endpoint> join(std::shared_ptr<port::Channel> channel, std::string name,
+                                 std::optional<std::size_t> fixed_group_count = {});
+  void add_group(ServedGroup group);  // it keeps its place when it stops
   std::size_t service_count() const;
   void set_client_tls(net::TlsFiles files);  // for the port of FISCO BCOS's clients
 
  private:
   class RpcEnd;
+  const ServedGroup* group_at(std::size_t place) const;  // null: none
 
   const RpcOffer offer_;
   port::CallLog log_;
-  mutable std::mutex mutex_;  // of the next two
+  mutable std::mutex mutex_;  // of the next three
+  std::deque<ServedGroup> groups_;
   std::vector<std::shared_ptr<port::Channel>> channels_;
   ClientTls client_tls_;
 };

@@ -11,13 +11,6 @@ namespace {
 
 using port::Balancer;
 
-std::vector<port::GroupName> groups_of(const ServiceConfig& config) {
-  std::vector<port::GroupName> groups;
-  groups.reserve(config.groups.size());
-  for (const auto& [id, suite] : config.groups) groups.push_back({id, suite});
-  return groups;
-}
-
 // The problems of a group's node, and those of the way to it. None of them is mended by a restart of this process, so
 // none is worse than not_ready.
 struct GroupHealth {
@@ -41,9 +34,7 @@ struct GroupHealth {
 class RpcService final : public Service {
  public:
   RpcService(const ServiceConfig& config, const Log& log)
-      : config_(config),
-        log_(log),
-        balancer_(groups_of(config), config.nodes, std::random_device()(), metrics_, log.with("site")) {}
+      : config_(config), log_(log), balancer_({}, config.nodes, std::random_device()(), metrics_, log.with("site")) {}
   ~RpcService() override {
     if (server_) server_->drain([this] { balancer_.stop(); });
     timer_.stop();
@@ -58,18 +49,20 @@ class RpcService final : public Service {
     };
     if (auto opened = links_.open(config_, 1, metrics_, log_, {on_open}); !opened) return opened;
     links_.start();  // first: a client that finds the port open is served
+    const std::lock_guard lock(server_mutex_);
+    list_groups(config_);
     std::vector<rpc::GroupEndpoint> groups;
-    for (const auto& [id, suite] : config_.groups) {
-      const port::GroupPorts ports = balancer_.ports(groups.size(), Balancer::WithoutNode::fail);
-      groups.push_back({id, suite, ports.node, port::owning<port::HealthPort>(GroupHealth{ports.health, links_}),
-                        balancer_.ports(groups.size(), Balancer::WithoutNode::wait).node});
+    for (Group& group : groups_) {
+      group.is_served = true;
+      groups.push_back(group.endpoint);
     }
-    const std::lock_guard lock(tls_mutex_);
     auto server = rpc::Server::start(config_.rpc, std::move(groups), *broker_, metrics_, log_, {},
                                      [this] { return neighbours(); });
     if (!server) return pass(server);
     server_ = std::move(*server);
     use_tls_of_first_node();
+    add_web3_paths(config_);
+    follow_groups();
     tick();
     return {};
   }
@@ -82,7 +75,19 @@ class RpcService final : public Service {
     else log_.error("the certificates stay as they are: {}", taken.error().text);
   }
 
+  void add_groups(const ServiceConfig& config) override {
+    const std::lock_guard lock(server_mutex_);
+    list_groups(config);
+    add_web3_paths(config);
+    follow_groups();
+  }
+
  private:
+  struct Group {
+    rpc::GroupEndpoint endpoint;
+    bool is_served = false;
+  };
+
   class NodeEnd final : public Endpoint {
    public:
     NodeEnd(RpcService& service, std::size_t node, NodeDialer& dialer, const Peer& peer)
@@ -94,7 +99,7 @@ class RpcService final : public Service {
       service_.broker_->node_down(node_);
       service_.balancer_.node_down(node_);
       handle(Neighbours());
-      const std::lock_guard lock(service_.tls_mutex_);
+      const std::lock_guard lock(service_.server_mutex_);
       service_.client_tls_.erase(node_);
       service_.use_tls_of_first_node();
     }
@@ -102,7 +107,11 @@ class RpcService final : public Service {
       ToRpcWire::serve(*this, head, body, std::move(reply));
     }
 
-    void handle(GroupStates told) { service_.balancer_.set_states(node_, std::move(told.states)); }
+    void handle(GroupStates told) {
+      service_.balancer_.set_states(node_, std::move(told.states), std::move(told.groups));
+      const std::lock_guard lock(service_.server_mutex_);
+      service_.follow_groups();
+    }
     void handle(const Deliver& delivery, port::ReplyTo<Deliver> read) {
       service_.broker_->deliver(delivery, std::move(read));
     }
@@ -112,7 +121,7 @@ class RpcService final : public Service {
     }
     void handle(ClientTls told) {
       if (auto tls = net::TlsContext::from(std::move(told.files), net::TlsPeers::clients)) {
-        const std::lock_guard lock(service_.tls_mutex_);
+        const std::lock_guard lock(service_.server_mutex_);
         service_.client_tls_[node_] = std::move(*tls);
         service_.use_tls_of_first_node();
       } else {
@@ -127,7 +136,35 @@ class RpcService final : public Service {
     NodeDialer& dialer_;
   };
 
-  // Under tls_mutex_. Without a node the last ones stay.
+  // This and the next three run under server_mutex_.
+  void list_groups(const ServiceConfig& config) {
+    for (const auto& [id, suite] : config.groups) {
+      const std::size_t place = balancer_.place_of({id, suite});
+      if (place < groups_.size()) continue;
+      const port::GroupPorts ports = balancer_.ports(place, Balancer::WithoutNode::fail);
+      groups_.push_back({{id, suite, ports.node, port::owning<port::HealthPort>(GroupHealth{ports.health, links_}),
+                          balancer_.ports(place, Balancer::WithoutNode::wait).node}});
+    }
+  }
+
+  void add_web3_paths(const ServiceConfig& config) {
+    for (const Group& group : groups_)
+      if (std::ranges::count(config.rpc.web3_groups, group.endpoint.group_id) != 0)
+        server_->add_web3_path(group.endpoint);
+  }
+
+  // A group whose nodes are away stays as it was.
+  void follow_groups() {
+    for (std::size_t place = 0; server_ && place < groups_.size(); ++place) {
+      Group& group = groups_[place];
+      const bool runs = balancer_.is_running(place).value_or(group.is_served);
+      if (std::exchange(group.is_served, runs) == runs) continue;
+      if (runs) server_->add_group(group.endpoint);
+      else server_->remove_group(group.endpoint.group_id);
+    }
+  }
+
+  // Without a node the last ones stay.
   void use_tls_of_first_node() {
     if (server_ && config_.rpc.ca_file.empty() && !client_tls_.empty()) server_->set_tls(client_tls_.begin()->second);
   }
@@ -160,7 +197,8 @@ class RpcService final : public Service {
   std::map<std::size_t, std::vector<gateway::Neighbour>> neighbours_;  // by node
   NodeLinks links_;
   net::IoLoop timer_;
-  std::mutex tls_mutex_;  // of the next one, and of the server's start
+  std::mutex server_mutex_;    // of the next two, and of the server's start
+  std::vector<Group> groups_;  // by their places in the balancer
   std::map<std::size_t, std::shared_ptr<const net::TlsContext>> client_tls_;  // by node; second owner: the server
   std::unique_ptr<rpc::Server> server_;
 };

@@ -18,6 +18,8 @@ class Service {
   // Reads the files of TLS again, and goes on in a new log file if the present one was moved away. An error is logged
   // and changes nothing.
   virtual void reload() = 0;
+  // An RPC service serves the groups of `config` from now on, beside those that it has.
+  virtual void add_groups(const ServiceConfig& /*config*/) {}
 };
 
 }  // namespace hanse::site

@@ -20,6 +20,7 @@ class ServiceListener {
   ~ServiceListener();  // ends every link and its endpoint
 
   void set_tls(const std::shared_ptr<const net::TlsContext>& tls);  // ends the links that it does not admit
+  net::IoLoop& first_loop() { return io_.at(0); }
   std::uint16_t port() const { return listener_->port(); }
 
  private:

@@ -24,7 +24,10 @@ class SiteLink : public std::enable_shared_from_this<SiteLink> {
 
   void start(std::function<void(const Error&, bool)> on_closed) {
     const std::string name = link_->peer().name();
-    if (name.starts_with(name_of(side_.peer_role))) LinkWire::notify(*channel_, side_.hello);
+    Hello own = side_.hello;
+    if (side_.groups) own.groups = side_.groups();
+    groups_told_ = own.groups.size();
+    if (name.starts_with(name_of(side_.peer_role))) LinkWire::notify(*channel_, own);
     else refuse(fmt::format("{} has not the role {}, which is expected at this port", name, name_of(side_.peer_role)));
     tick_later();
     link_->start({[self = shared_from_this()](net::Frame frame) { self->receive(std::move(frame)); },
@@ -45,7 +48,7 @@ class SiteLink : public std::enable_shared_from_this<SiteLink> {
     link_->set_body_bytes_max(port::kBodyBytesMax);
     side_.log.info("linked to {} at {}, build {}", link_->peer().name(), link_->remote(), hello.build);
     meters_.emplace(side_.metrics, label_);
-    endpoint_ = side_.on_open({link_->peer().name(), std::move(hello), channel_});
+    endpoint_ = side_.on_open({link_->peer().name(), std::move(hello), channel_, groups_told_});
     link_up_metric(side_.metrics, label_).add(1);
   }
 
@@ -131,6 +134,7 @@ class SiteLink : public std::enable_shared_from_this<SiteLink> {
       std::make_shared<port::Channel>(std::bind_front(&SiteLink::write, this));
   std::optional<Meters> meters_;  // from the hello on, before any other thread knows the channel
   std::unique_ptr<Endpoint> endpoint_;
+  std::size_t groups_told_ = 0;
   TimeMs age_ms_ = 0;
 };
 

@@ -15,6 +15,7 @@ struct Peer {
   std::string name;  // in its certificate
   Hello hello;
   std::shared_ptr<port::Channel> channel;
+  std::size_t groups_told = 0;  // by our own hello
 };
 
 struct LinkSide {
@@ -24,6 +25,7 @@ struct LinkSide {
   Registry& metrics;  // outlives the links
   Log log;
   std::function<std::unique_ptr<Endpoint>(const Peer& peer)> on_open;
+  std::function<std::vector<port::GroupName>()> groups = {};  // for the hello, where they change; any thread
 };
 
 // Errors: those of net::TlsContext, and bad_certificate for a certificate of another role than `own`.

@@ -150,6 +150,12 @@ Result<BackedUpGroup> restore(ConfigFile& facts, const fs::path& from, const Nod
   return out;
 }
 
+std::vector<GroupFolder> kept_groups(const NodeConfig& config) {
+  std::vector<GroupFolder> groups = config.groups;
+  std::erase_if(groups, [](const GroupFolder& group) { return group.status == GroupStatus::removed; });
+  return groups;
+}
+
 }  // namespace
 
 Result<void> copy_closed_store(const GroupFolder& group) {
@@ -169,8 +175,10 @@ Result<BackedUpGroups> write_backup(const NodeConfig& config, const std::string&
     BackedUpGroups out;
     std::string facts = fmt::format("# What `hanse backup` wrote; `sha256sum -c {}` checks it.\n[backup]\nchain = {}\n",
                                     kSums, config.chain_id);
-    for (const GroupFolder& group : config.groups) {
-      if (const auto copied = copy_store(group); !copied) return pass(copied);
+    for (const GroupFolder& group : kept_groups(config)) {
+      if (const auto copied = group.status == GroupStatus::running ? copy_store(group) : copy_closed_store(group);
+          !copied)
+        return pass(copied);
       const auto one = back_up(config, group, fs::path(to) / "groups" / group.id, facts);
       fs::remove_all(copy_folder(group.data_folder), error);
       if (!one) return pass(one);
@@ -194,7 +202,7 @@ Result<BackedUpGroups> restore_backup(const std::string& from, const NodeConfig&
   if (!facts) return pass(facts);
   const auto restore_all = [&]() -> Result<BackedUpGroups> {
     BackedUpGroups out;
-    for (const GroupFolder& group : config.groups) {
+    for (const GroupFolder& group : kept_groups(config)) {
       auto one = restore(*facts, from, config, group, votes);
       if (!one) return pass(one);
       out.push_back(std::move(*one));
@@ -203,7 +211,7 @@ Result<BackedUpGroups> restore_backup(const std::string& from, const NodeConfig&
   };
   auto restored = restore_all();
   std::error_code error, ignored;
-  for (const GroupFolder& group : config.groups) {
+  for (const GroupFolder& group : kept_groups(config)) {
     if (!restored) {
       fs::remove_all(unfinished(group), ignored);
       continue;

@@ -78,6 +78,14 @@ inline constexpr List kAddresses{"host:port",
 inline constexpr List kNodeIds{"node ids of 128 hex digits",
                                [](const std::string& item) { return fixed_from_hex<NodeId::kSize>(item).has_value(); }};
 
+// An empty one is left out, so that earlier releases still read the file.
+struct GroupList : List {
+  std::optional<std::string> write(const std::vector<std::string>& all) const {
+    return all.empty() ? std::nullopt : List::write(all);
+  }
+};
+inline constexpr GroupList kGroupIds{{"group ids", [](const std::string&) { return true; }}};
+
 // One of the names of an enum's values, which stand in the order of the enum.
 struct Choice {
   std::string_view names;
@@ -193,6 +201,7 @@ void rpc_keys(rpc::RpcConfig& rpc, const Path& path, auto&& key) {
   key("rpc", "listen_host", rpc.listen_host, Text(), "the address on which the node listens for clients, on the three ports below");
   key("rpc", "native_port", rpc.native_port, kPort, "the port for FISCO BCOS's clients; 0 takes any free one, and without this key it is closed");
   key("rpc", "web3_port", rpc.web3_port, kPort, "the port for Ethereum's clients; 0 takes any free one, and without this key it is closed");
+  key("rpc", "web3_groups", rpc.web3_groups, kGroupIds, "standard groups that this port serves at `/groups/ID`; at other paths it serves the first standard group");
   key("rpc", "console_port", rpc.console_port, kPort, "the port for metrics and health; 0 takes any free one, and without this key it is closed");
   key("rpc", "ca", rpc.ca_file, path, "the authority that certifies FISCO BCOS's clients; without this key that of `[p2p]`");
   key("rpc", "certificate", rpc.cert_file, path, "the certificate that FISCO BCOS's clients are shown; without this key that of `[p2p]`");

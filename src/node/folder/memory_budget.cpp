@@ -18,6 +18,16 @@ constexpr std::size_t kShareMin = 64 * kMiB;         // of a group: 16 MiB a par
 constexpr std::size_t kMemoryOfTransaction = 1024;   // decoded, in the pool's orders and among the bodies, encoded form aside
 constexpr std::size_t kFormsOfBytes = 2;             // the bytes of a transaction stand there encoded and decoded
 constexpr std::size_t kFromPeers = 2;                // peers may bring that many times what clients may (txpool.hpp)
+constexpr std::size_t kRounding = 2 * kMiB;          // budgets are whole MiB
+
+MemoryShare share_of(std::size_t bytes) {
+  const std::size_t part = bytes / 4;
+  return {.store = {.cache_bytes = part, .write_buffer_bytes = part},
+          .pool = part,
+          .spare_bodies = part - part / 4,
+          .latest_rows = part / 4};
+}
+std::size_t bytes_of(const MemoryShare& share) { return 4 * share.pool; }
 
 }  // namespace
 
@@ -33,12 +43,16 @@ MemoryBudget MemoryBudget::divide(std::size_t total_mb, std::size_t group_count)
   MemoryBudget budget{.total = total_mb * kMiB, .group_count = group_count};
   budget.rest = kRestOfProcess + group_count * kRestOfGroup;
   budget.code = budget.total / kCodePart;
-  const std::size_t part = (budget.total - budget.rest - budget.code) / group_count / 4;
-  budget.of_group = {.store = {.cache_bytes = part, .write_buffer_bytes = part},
-                     .pool = part,
-                     .spare_bodies = part - part / 4,
-                     .latest_rows = part / 4};
+  budget.of_group = share_of((budget.total - budget.rest - budget.code) / group_count);
   return budget;
+}
+
+std::optional<MemoryShare> MemoryBudget::share_beside(std::span<const MemoryShare> running) const {
+  CHECK(running.size() < group_count);
+  std::size_t taken = rest + code + (group_count - running.size() - 1) * kShareMin;
+  for (const MemoryShare& share : running) taken += bytes_of(share);
+  if (taken + kShareMin > total + kRounding) return std::nullopt;
+  return share_of(std::max(kShareMin, std::min(total - taken, bytes_of(of_group))));
 }
 
 txpool::PoolLimits bounded(txpool::PoolLimits limits, const MemoryShare& share) {

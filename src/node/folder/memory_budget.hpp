@@ -44,6 +44,9 @@ struct MemoryBudget {
 
   // `total_mb` is memory_budget_mb_min(group_count) at least, and a group there is.
   static MemoryBudget divide(std::size_t total_mb, std::size_t group_count);
+  // For a group that starts while others keep their shares: no more than `of_group`, and so little that each group that
+  // does not run can still have the least. None: too little is left.
+  std::optional<MemoryShare> share_beside(std::span<const MemoryShare> running) const;
 };
 
 // No more than `limits`, and no more than fits into the pool's share when it is full of the smallest or of the largest.

@@ -57,5 +57,17 @@ TEST(MemoryBudget, OnlyLowersWhatTheConfigurationAllows) {
   EXPECT_EQ(few.bytes_max, 1'000u);
 }
 
+TEST(MemoryBudget, AGroupThatStartsLaterTakesOnlyWhatIsLeft) {
+  std::vector running{MemoryBudget::divide(384, 1).of_group};
+  EXPECT_FALSE(MemoryBudget::divide(384, 2).share_beside(running));
+  for (std::size_t count = 2; count <= 128; ++count) {
+    const auto budget = MemoryBudget::divide(384 + memory_budget_mb_min(count) - memory_budget_mb_min(1), count);
+    running.push_back(budget.share_beside(running).value());
+    EXPECT_EQ(running.back().pool >> 20, 16u);
+  }
+  const auto roomy = MemoryBudget::divide(4'096, 2);
+  EXPECT_EQ(roomy.share_beside(std::span(running).first(1)).value().pool, roomy.of_group.pool);
+}
+
 }  // namespace
 }  // namespace hanse::node

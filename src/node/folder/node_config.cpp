@@ -3,6 +3,7 @@
 #include "node/folder/node_config.hpp"
 
 #include "node/folder/config_keys.hpp"
+#include "node/folder/group_status.hpp"
 #include "node/folder/memory_budget.hpp"
 #include "node/folder/service_config.hpp"
 #include "storage/ledger/state_history.hpp"
@@ -56,11 +57,6 @@ void for_each_key(auto& config, auto&& key) {
 }
 // clang-format on
 
-GroupFolder group_in(const std::string& id, const std::string& folder) {
-  return {
-      .id = id, .genesis_file = folder + "/genesis", .key_file = folder + "/node.key", .data_folder = folder + "/data"};
-}
-
 Result<NodeConfig> read_config(ConfigFile& file, const std::string& folder) {
   NodeConfig config{.folder = folder};
   if (const auto role = file.find("service", "role")) {
@@ -70,13 +66,18 @@ Result<NodeConfig> read_config(ConfigFile& file, const std::string& folder) {
                 *role);
   }
   Reader reader{file};
-  for (const std::string& id : file.keys("groups"))
-    config.groups.push_back(group_in(id, absolute(folder, *file.find("groups", id))));
-  const std::size_t count = config.groups.size();
+  for (const std::string& id : file.keys("groups")) {
+    GroupFolder& group = config.groups.emplace_back(group_in(id, absolute(folder, *file.find("groups", id))));
+    const auto status = read_status(group);
+    if (!status) return pass(status);
+    group.status = *status;
+  }
+  const std::size_t count = kept_group_count(config);
   config.memory_budget_mb = memory_budget_mb_default(count);
   for_each_key(config, reader);
   reader.refuse_unknown_keys();
-  if (count == 0) reader.refuse("groups", "", "no group is listed; write one line `<id> = <folder>` for each");
+  if (config.groups.empty())
+    reader.refuse("groups", "", "no group is listed; write one line `<id> = <folder>` for each");
   reader.require_tls("p2p", config.gateway);
   if (config.site.has_services()) reader.require_tls("site", config.site.link);
   if (const std::size_t mb = *config.memory_budget_mb, min = memory_budget_mb_min(count); mb < min)
@@ -87,6 +88,11 @@ Result<NodeConfig> read_config(ConfigFile& file, const std::string& folder) {
 }
 
 }  // namespace
+
+GroupFolder group_in(const std::string& id, const std::string& folder) {
+  return {
+      .id = id, .genesis_file = folder + "/genesis", .key_file = folder + "/node.key", .data_folder = folder + "/data"};
+}
 
 Result<NodeConfig> parse_node_config(std::string_view text, const std::string& folder) {
   auto file = ConfigFile::parse(text, folder + "/config.ini");
@@ -139,7 +145,7 @@ std::string config_page() {
       "# config.ini\n\nEvery key that a node's `config.ini` may have; `OPERATIONS.md` says how to use it. A key that "
       "is "
       "left out has its default.\n\n## `[groups]`\n\nOne line `<id> = <folder>` for each group of the node. The folder "
-      "holds `genesis`, `node.key` and the group's `data`.\n";
+      "holds `genesis`, `node.key`, the group's `data`, and its `status` (`GROUPS.md`).\n";
   Describer describer{std::move(text)};
   for_each_key(config, describer);
   return describer.text + service_config_page();

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a node reads from its folder's config.ini. A value: nothing is opened here. Relative
+// What a node reads from its folder's config.ini. A value: no store is opened here. Relative
 // paths in the file are relative to the folder; the paths in this struct are ready to open. The keys stand in one
 // table, for_each_key() in node_config.cpp, from which docs/CONFIG.md is written too. A key that is not there is
 // refused, so that a misspelt one is noticed.
@@ -20,11 +20,15 @@ namespace hanse::node {
 
 enum class StorageEngine : std::uint8_t { rocksdb, memory };
 
+// What the operator wants of a group on this node (group_status.hpp).
+enum class GroupStatus : std::uint8_t { running, stopped, removed };
+
 struct GroupFolder {
   std::string id;
   std::string genesis_file;  // protocol/genesis.hpp
   std::string key_file;      // the consensus key, PEM (crypto/key_file.hpp)
   std::string data_folder;   // of the key-value store; made by the node
+  GroupStatus status = GroupStatus::running;
 };
 
 struct NodeConfig {
@@ -42,9 +46,11 @@ struct NodeConfig {
   group::GroupLimits limits;
 };
 
-// Reads folder/config.ini. Errors (io, bad_config) name file, line and key.
+// Reads folder/config.ini and the status of each group. Errors (io, bad_config) name file, line and key.
 Result<NodeConfig> load_node_config(const std::string& folder);
 Result<NodeConfig> parse_node_config(std::string_view text, const std::string& folder);
+
+GroupFolder group_in(const std::string& id, const std::string& folder);
 
 // The text that parse_node_config reads back; paths inside the folder are written relative to it, so that the folder
 // can be moved.

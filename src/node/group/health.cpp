@@ -100,8 +100,8 @@ void judge_membership(const HealthFacts& facts, std::vector<Problem>& out) {
 void judge_key(const HealthFacts& facts, std::vector<Problem>& out) {
   if (!facts.core.misconduct.empty())
     out.push_back({ProblemKind::misconduct, Severity::error, facts.core.misconduct,
-                   "Raft does not tolerate that: stop that node, remove it from the group, and compare the members' "
-                   "last blocks"});
+                   "Raft does not tolerate that: compare what the members report and their last blocks, then stop the "
+                   "node at fault and remove it from the group"});
   for (const auto& [node, where] : facts.network.two_processes) {
     if (node == facts.self)
       out.push_back(
@@ -140,6 +140,11 @@ void judge_clock(const HealthFacts& facts, std::vector<Problem>& out) {
 }
 
 void judge_surroundings(const HealthFacts& facts, std::vector<Problem>& out) {
+  for (const auto& [node, difference] : facts.network.other_genesis)
+    out.push_back({ProblemKind::other_genesis, Severity::error,
+                   fmt::format("{} has another genesis and is not heard: {}", name_of(node, facts.network), difference),
+                   "compare the digits of `hanse group list` with the other members; whoever has the wrong genesis "
+                   "removes the group, deletes its folder and its line in config.ini, and joins again"});
   for (const std::string& role : facts.network.missing_services)
     out.push_back({ProblemKind::site_link, Severity::error,
                    fmt::format("no {} service is connected to this node", role),

@@ -35,6 +35,7 @@ struct NetworkFacts {
   std::vector<Certificate> certificates;        // what the sessions of this process rest on
   std::string certificates_refused;           // why the files that the operator wants in force are not; empty: they are
   std::vector<std::string> missing_services;  // roles of which the node expects a service and has none: "gateway"
+  std::map<NodeId, std::string> other_genesis;  // members that began from another genesis, and how theirs differs
 };
 
 struct Network {

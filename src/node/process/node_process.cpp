@@ -4,74 +4,42 @@
 
 #include "access/amop/amop.hpp"
 #include "computing/executor/code_caches.hpp"
-#include "crypto/key_file.hpp"
 #include "crypto/x509.hpp"
 #include "node/development/development.hpp"
 #include "node/folder/certificates.hpp"
-#include "node/folder/copy_request.hpp"
 #include "node/folder/folder_access.hpp"
-#include "node/folder/memory_budget.hpp"
-#include "node/folder/open_store.hpp"
-#include "node/group/group_host.hpp"
+#include "node/folder/group_status.hpp"
+#include "node/process/group_slot.hpp"
 #include "node/process/site_ports.hpp"
-#include "node/queries/node_service.hpp"
-#include "node/runtime/lifetime_guard.hpp"
 #include "node/runtime/threads.hpp"
 
 namespace hanse::node {
-namespace {
-
-Result<Genesis> read_genesis(const NodeConfig& config, const GroupFolder& group) {
-  auto genesis = Genesis::load(group.genesis_file);
-  if (!genesis) return genesis;
-  if (genesis->config.group_id != group.id)
-    return fail(Code::bad_config, "{} is the genesis of {}, the configuration calls the group {}", group.genesis_file,
-                genesis->config.group_id, group.id);
-  if (genesis->config.chain_id != config.chain_id)
-    return fail(Code::bad_config, "{} is a genesis of chain {}, the configuration says {}", group.genesis_file,
-                genesis->config.chain_id, config.chain_id);
-  return genesis;
-}
-
-}  // namespace
 
 struct NodeProcess::Impl {
-  struct Group {
-    std::string id;
-    std::string data_folder;  // empty: in memory
-    Suite suite = Suite::standard;
-    std::unique_ptr<GroupHost> host;
-    std::unique_ptr<NodeService> service;
-    std::unique_ptr<Development> development;  // instead of the two
-    std::optional<Epoch> kept_epoch;           // whose configuration stands beside the store
-
-    StorePlace place() const { return {data_folder, host->config().genesis, host->config().key.public_key}; }
-  };
-
   ~Impl() {
     if (rpc)
       rpc->drain([this] {
-        for (Group& group : groups)
-          if (group.host) group.host->dismiss_clients();
+        for (GroupSlot& group : groups) group.dismiss_clients();
       });
     rpc.reset();
     if (site_ports) site_ports->close();
     to_gateway.close();  // the hosts still run and send: none of them may be inside when it goes
     gateway.reset();
     amop.reset();
-    for (Group& group : groups)
-      if (group.host) group.host->stop();
+    for (GroupSlot& group : groups) group.close();
+    if (answered_token) remove_groups_report(settings.folder);
     log.info("stopped");
   }
 
   Result<void> open_all(const NodeConfig& config);
   Result<void> divide_memory(const NodeConfig& config);
-  Result<void> open_group(const NodeConfig& config, const GroupFolder& group);
-  Result<void> open_development(const NodeConfig& config, const GroupFolder& group, const GroupHostConfig& of_host);
-  Result<std::unique_ptr<GroupHost>> open_host(const NodeConfig& config, const GroupFolder& group,
-                                               const GroupHostConfig& of_host);
-  void keep_newest_config(Group& group);
-  bool give_up(const Group& group, const std::string& why);
+  Result<void> open_development(const GroupFolder& group);
+  Result<GroupSlot*> slot_for(const GroupFolder& group);
+  Result<void> start_group(const GroupFolder& group);
+  void stop_group(GroupSlot& group);
+  Result<void> follow_folder(GroupsReport& report);
+  gateway::NodeKeys node_keys();
+  void add_web3_paths();
   void start_amop(const NodeConfig& config);
   Result<void> start_gateway(const NodeConfig& config);
   Result<void> start_rpc(const NodeConfig& config);
@@ -81,7 +49,6 @@ struct NodeProcess::Impl {
   void reload_lists();
   void reload_certificates();
   Network network_of(std::string group_id);
-  site::RelayedGroup membership_of(GroupHost& host, std::string group_id);
 
   NodeConfig settings;
   std::optional<DevelopmentPlan> development;
@@ -94,15 +61,19 @@ struct NodeProcess::Impl {
   std::optional<SitePorts> site_ports;
   site::Hello hello{.build = kVersion};  // to its services
   Threads threads;
-  std::vector<Group> groups;
+  std::mutex groups_mutex;  // for adding to the next one, and for reading it on other threads
+  std::deque<GroupSlot> groups;
+  std::vector<std::pair<port::GroupName, std::unique_ptr<Development>>> development_groups;  // instead of those
+  std::optional<std::string> answered_token;
   LifetimeGuard<gateway::PeerNetwork> to_gateway;
   std::optional<amop::Amop> amop;
   std::unique_ptr<gateway::PeerNetwork> gateway;
+  gateway::Gateway* own_gateway = nullptr;  // the same, unless it has gateway services
   std::unique_ptr<rpc::Server> rpc;
 };
 
 Result<void> NodeProcess::Impl::divide_memory(const NodeConfig& config) {
-  const std::size_t count = config.groups.size(),
+  const std::size_t count = kept_group_count(config),
                     total_mb = config.memory_budget_mb.value_or(memory_budget_mb_default(count));
   if (total_mb < memory_budget_mb_min(count))
     return fail(Code::bad_config, "memory_budget_mb = {}: {} group(s) need {} at least", total_mb, count,
@@ -118,64 +89,100 @@ Result<void> NodeProcess::Impl::divide_memory(const NodeConfig& config) {
   return {};
 }
 
-Result<void> NodeProcess::Impl::open_group(const NodeConfig& config, const GroupFolder& group) {
-  auto genesis = read_genesis(config, group);
-  if (!genesis) return pass(genesis);
-  const auto key = load_key_file(group.key_file);
-  if (!key) return pass(key);
-  const Suite suite = genesis->config.suite;
-  if (key->suite != suite)
-    return fail(Code::bad_config, "{} is a key of the other suite than {}", group.key_file, group.genesis_file);
-  group::GroupLimits limits = config.limits;
-  limits.pool = bounded(limits.pool, memory.of_group);
-  const GroupHostConfig of_host{.key = *key,
-                                .genesis = std::move(*genesis),
-                                .limits = limits,
-                                .history_blocks = config.history_blocks,
-                                .spare_bodies_bytes_max = memory.of_group.spare_bodies,
-                                .latest_rows_bytes_max = memory.of_group.latest_rows};
-  if (development) return open_development(config, group, of_host);
-  auto host = open_host(config, group, of_host);
-  if (!host) return pass(host);
-  if (!(*host)->view()->config().features.has(Feature::governance))
-    log.with("group", group.id).warn("{}; `hanse committee new` makes one", kOpenGroup);
-  auto service = std::make_unique<NodeService>(**host, config.name);
-  (*host)->start(network_of(group.id));
-  const bool on_disk = config.storage != StorageEngine::memory;
-  groups.push_back({group.id, on_disk ? group.data_folder : "", suite, std::move(*host), std::move(service), {}, {}});
-  return {};
-}
-
-Result<void> NodeProcess::Impl::open_development(const NodeConfig& config, const GroupFolder& group,
-                                                 const GroupHostConfig& of_host) {
+Result<void> NodeProcess::Impl::open_development(const GroupFolder& group) {
+  const auto of_host = read_host_config(settings, group, memory.of_group);
+  if (!of_host) return pass(of_host);
   const Log of_group = log.with("group", group.id);
-  auto chain = DevelopmentChain::open(of_host, config.name, *development, threads, metrics, of_group);
+  auto chain = DevelopmentChain::open(*of_host, settings.name, *development, threads, metrics, of_group);
   if (!chain) return pass(chain);
-  groups.push_back({group.id,
-                    "",
-                    of_host.genesis.config.suite,
-                    {},
-                    {},
-                    std::make_unique<Development>(std::move(*chain), threads, of_group, development->block_interval_ms),
-                    {}});
+  development_groups.emplace_back(
+      port::GroupName{group.id, of_host->key.suite},
+      std::make_unique<Development>(std::move(*chain), threads, of_group, development->block_interval_ms));
   return {};
 }
 
-// A store may open and still hold rows that cannot be read: it is given up like one that does not open.
-Result<std::unique_ptr<GroupHost>> NodeProcess::Impl::open_host(const NodeConfig& config, const GroupFolder& group,
-                                                                const GroupHostConfig& of_host) {
-  const Log of_group = log.with("group", group.id);
-  if (config.storage == StorageEngine::memory)
-    return GroupHost::open(of_host, kv::open_memory(), threads, metrics, of_group);
-  const StorePlace place{group.data_folder, of_host.genesis, of_host.key.public_key, memory.of_group.store};
-  for (bool again = false;; again = true) {
-    auto store = open_store(place, of_group);
-    if (!store) return pass(store);
-    auto host = GroupHost::open(of_host, std::move(*store), threads, metrics, of_group);
-    if (host || again || host.error().code != Code::corrupt || !can_fetch_again(place)) return host;
-    of_group.error("{}: {}", place.folder, host.error().text);
-    if (const auto given = give_up_store(place.folder, host.error().text); !given) return pass(given);
+Result<GroupSlot*> NodeProcess::Impl::slot_for(const GroupFolder& group) {
+  for (GroupSlot& slot : groups)
+    if (slot.name().id == group.id) return &slot;
+  if (groups.size() == gateway::kClaimCountMax)
+    return fail(Code::bad_config, "more than {} groups: take removed ones out of [groups] and restart the node",
+                gateway::kClaimCountMax);
+  const auto genesis = Genesis::load(group.genesis_file);
+  if (!genesis) return pass(genesis);
+  std::unique_lock lock(groups_mutex);
+  GroupSlot& slot = groups.emplace_back(port::GroupName{group.id, genesis->config.suite}, threads, metrics, log);
+  lock.unlock();
+  site_ports->add_group(slot.for_gateway(), slot.for_rpc_services());
+  return &slot;
+}
+
+// Also at the start of the process, before there is a gateway or an RPC server.
+Result<void> NodeProcess::Impl::start_group(const GroupFolder& group) {
+  const auto found = slot_for(group);
+  if (!found) return pass(found);
+  GroupSlot& slot = **found;
+  if (slot.runs()) return {};
+  std::vector<MemoryShare> taken;
+  for (const GroupSlot& other : groups)
+    if (other.runs()) taken.push_back(other.memory());
+  const auto share = memory.share_beside(taken);
+  if (!share)
+    return fail(Code::bad_config,
+                "the other groups hold the memory budget: raise [limits] memory_budget_mb, or restart the node, which "
+                "divides it anew");
+  auto started = slot.start(settings, group, *share, network_of(group.id));
+  if (started && own_gateway) started = own_gateway->add_group(slot.for_gateway());
+  if (!started) return slot.stop(), started;
+  site_ports->with_gateway_hub([&](site::GatewayHub& hub) { hub.start_group(group.id, slot.for_gateway().node_id); });
+  if (!rpc) return {};
+  rpc->add_group(slot.for_rpc());
+  log.info("group {} has started", group.id);
+  return {};
+}
+
+// The host ends before the gateway hears of it, so that the next hello has no claim for the group.
+void NodeProcess::Impl::stop_group(GroupSlot& group) {
+  const std::string& id = group.name().id;
+  rpc->remove_group(id);
+  group.stop();
+  if (own_gateway) own_gateway->remove_group(id);
+  site_ports->with_gateway_hub([&](site::GatewayHub& hub) { hub.stop_group(id); });
+  metrics.erase("group", id);
+  log.info("group {} has stopped", id);
+}
+
+Result<void> NodeProcess::Impl::follow_folder(GroupsReport& report) {
+  auto read = load_node_config(settings.folder);
+  if (!read) return pass(read);
+  if (auto divided = divide_memory(*read); !divided) return divided;
+  settings.groups = std::move(read->groups);
+  settings.memory_budget_mb = read->memory_budget_mb;
+  settings.rpc.web3_groups = std::move(read->rpc.web3_groups);
+  for (GroupSlot& group : groups)
+    if (group.runs() && !runs_group(settings, group.name().id)) stop_group(group);
+  for (GroupFolder& group : settings.groups) {
+    const auto started = group.status == GroupStatus::running ? start_group(group) : Result<void>();
+    if (started) continue;
+    group.status = GroupStatus::stopped;
+    metrics.erase("group", group.id);
+    report.groups[group.id] = started.error().text;
+    log.error("group {} cannot start: {}", group.id, started.error().text);
   }
+  add_web3_paths();
+  return {};
+}
+
+gateway::NodeKeys NodeProcess::Impl::node_keys() {
+  gateway::NodeKeys keys;
+  const std::lock_guard lock(groups_mutex);
+  for (GroupSlot& group : groups)
+    if (const auto key = group.key()) keys.emplace(group.name().id, *key);
+  return keys;
+}
+
+void NodeProcess::Impl::add_web3_paths() {
+  for (const GroupSlot& group : groups)
+    if (std::ranges::count(settings.rpc.web3_groups, group.name().id) != 0) rpc->add_web3_path(group.for_rpc());
 }
 
 // As the process reads them. One that cannot be read keeps the gateway from starting.
@@ -217,21 +224,6 @@ Network NodeProcess::Impl::network_of(std::string id) {
           }};
 }
 
-site::RelayedGroup NodeProcess::Impl::membership_of(GroupHost& host, std::string group_id) {
-  site::RelayedGroup membership;
-  membership.group_id = std::move(group_id);
-  membership.suite = host.config().key.suite;
-  membership.node_id = host.config().key.public_key;
-  membership.members = [&host] { return host.members(); };
-  membership.is_member = [&host](const NodeId& node) { return host.is_member(node); };
-  membership.on_message = [&host](const NodeId& from, Bytes message) {
-    const RunInline here;
-    host.on_message(from, std::move(message));
-  };
-  membership.on_peer = [&host](const NodeId& peer, bool connected) { host.on_peer(peer, connected); };
-  return membership;
-}
-
 // Other nodes close a session on which a longer frame comes than they take: a client's message must not be one.
 void NodeProcess::Impl::start_amop(const NodeConfig& config) {
   constexpr std::size_t kDataBytesMax = 16u << 20, kBesideData = 64u << 10;
@@ -251,13 +243,10 @@ void NodeProcess::Impl::start_amop(const NodeConfig& config) {
 
 Result<void> NodeProcess::Impl::start_gateway(const NodeConfig& config) {
   std::vector<site::RelayedGroup> memberships;
-  gateway::NodeKeys keys;
-  for (Group& group : groups) {
-    memberships.push_back(membership_of(*group.host, group.id));
-    keys.emplace(group.id, group.host->config().key);
-  }
+  for (GroupSlot& group : groups)
+    if (group.runs() || config.site.gateway_port) memberships.push_back(group.for_gateway());
   const gateway::GatewayConfig p2p = served_gateway(config);
-  const gateway::NodeIdentity self = gateway::identity_of(config.chain_id, std::move(keys));
+  const gateway::NodeIdentity self = gateway::identity_of(config.chain_id, [this] { return node_keys(); });
   const gateway::ProcessMessages processes{
       [this](const Hash& from, Bytes message) { amop->on_message(from, std::move(message)); },
       [this](const Hash& process, bool connected) { amop->on_peer(process, connected); }};
@@ -272,6 +261,7 @@ Result<void> NodeProcess::Impl::start_gateway(const NodeConfig& config) {
   auto started = gateway::Gateway::start(p2p, self, {memberships.begin(), memberships.end()}, metrics,
                                          log.with("gateway"), processes);
   if (!started) return pass(started);
+  own_gateway = started->get();
   to_gateway.open(*(gateway = std::move(*started)));
   return {};
 }
@@ -285,44 +275,28 @@ std::vector<gateway::Neighbour> NodeProcess::Impl::neighbours() {
 Result<void> NodeProcess::Impl::serve_rpc_services(const NodeConfig& config) {
   site::RpcOffer offer{
       .amop = &*amop, .neighbours = [this] { return neighbours(); }, .runs_scripts = config.rpc.javascript_tracers};
-  for (Group& group : groups)
-    offer.groups.push_back(
-        {{port::local<port::NodePort>(*group.service), port::local<port::HealthPort>(*group.service)},
-         [&host = *group.host] { return host.view()->head().number; },
-         [&host = *group.host] { return host.is_serving(); }});
+  for (GroupSlot& group : groups) offer.groups.push_back(group.for_rpc_services());
   return site_ports->listen_for_rpc(hello, std::move(offer));
 }
 
 Result<void> NodeProcess::Impl::start_rpc(const NodeConfig& config) {
   std::vector<rpc::GroupEndpoint> endpoints;
   port::Caller<port::DevelopmentPort> development;
-  for (Group& group : groups) {
-    if (group.development) development = port::local<port::DevelopmentPort>(*group.development);
-    endpoints.push_back({group.id, group.suite,
-                         group.development ? port::local<port::NodePort>(*group.development)
-                                           : port::local<port::NodePort>(*group.service),
-                         group.development ? port::local<port::HealthPort>(*group.development)
-                                           : port::local<port::HealthPort>(*group.service)});
+  for (const auto& [name, group] : development_groups) {
+    development = port::local<port::DevelopmentPort>(*group);
+    endpoints.push_back(
+        {name.id, name.suite, port::local<port::NodePort>(*group), port::local<port::HealthPort>(*group)});
   }
+  // With those that do not run: the web3 port must not pass to another ledger while its own is stopped.
+  for (const GroupSlot& group : groups) endpoints.push_back(group.for_rpc());
   auto started = rpc::Server::start(served_rpc(config), std::move(endpoints), *amop, metrics, log.with("rpc"),
                                     std::move(development), [this] { return neighbours(); });
   if (!started) return pass(started);
   rpc = std::move(*started);
+  for (const GroupSlot& group : groups)
+    if (!group.runs()) rpc->remove_group(group.name().id);
+  add_web3_paths();
   return {};
-}
-
-void NodeProcess::Impl::keep_newest_config(Group& group) {
-  const auto view = group.host->view();
-  if (group.kept_epoch == view->config().epoch) return;
-  const auto kept = keep_config(group.place(), view->config());
-  if (kept) group.kept_epoch = view->config().epoch;
-  else log.error("{}", kept.error().text);
-}
-
-bool NodeProcess::Impl::give_up(const Group& group, const std::string& why) {
-  const auto given = give_up_store(group.data_folder, why);
-  if (!given) log.error("{}", given.error().text);
-  return given.has_value();
 }
 
 NodeProcess::NodeProcess(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
@@ -333,10 +307,15 @@ Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
   if (const auto divided = divide_memory(config); !divided) return divided;
   site_ports.emplace(settings, metrics, log);
   if (!development) look_at_certificates();
-  for (const GroupFolder& group : config.groups)
-    if (const auto opened = open_group(config, group); !opened) return opened;
+  for (const GroupFolder& group : config.groups) {
+    if (group.status == GroupStatus::running) {
+      if (auto opened = development ? open_development(group) : start_group(group); !opened) return opened;
+    } else {
+      const auto slot = slot_for(group);
+      log.info("group {} is {}{}", group.id, name_of(group.status), slot ? "" : "; " + slot.error().text);
+    }
+  }
   hello.chain_id = config.chain_id;
-  for (const Group& group : groups) hello.groups.push_back({group.id, group.suite});
   start_amop(config);
   if (!development)  // else it is alone
     if (const auto started = start_gateway(config); !started) return started;
@@ -357,7 +336,8 @@ Result<std::unique_ptr<NodeProcess>> NodeProcess::start(NodeConfig config, std::
     impl->log.error("cannot start: {}", why.text);
     return std::unexpected(why);
   }
-  impl->log.info("{} serves {} group(s) with {}: web3 {}, native {}, console {}", config.name, config.groups.size(),
+  impl->log.info("{} serves {} group(s) with {}: web3 {}, native {}, console {}", config.name,
+                 std::ranges::count(config.groups, GroupStatus::running, &GroupFolder::status),
                  config.rpc.client_version, impl->rpc->web3_port(), impl->rpc->native_port(),
                  impl->rpc->console_port());
   return std::unique_ptr<NodeProcess>(new NodeProcess(std::move(impl)));
@@ -391,27 +371,27 @@ void NodeProcess::reload() {
 
 bool NodeProcess::must_begin_again() {
   bool must = false;
-  for (Impl::Group& group : impl_->groups) {
-    if (group.data_folder.empty()) continue;
-    impl_->keep_newest_config(group);
-    const auto broken = group.host->broken_store();
-    if (!broken || (broken->code == Code::corrupt && !can_fetch_again(group.place()))) continue;
-    if (!takes_writes(group.data_folder)) continue;  // neither a new store nor the old one would open
-    must |= broken->code != Code::corrupt || impl_->give_up(group, broken->text);
-  }
+  for (GroupSlot& group : impl_->groups) must |= group.must_begin_again();
   return must;
 }
 
 void NodeProcess::answer_copy_requests() {
-  for (const Impl::Group& group : impl_->groups) {
-    if (group.data_folder.empty()) continue;
-    const auto copy = [&](const std::string& to) { return group.host->copy_store(to); };
-    if (const auto answered = answer_copy_request(group.data_folder, copy); !answered)
-      impl_->log.error("no copy for a backup: {}", answered.error().text);
-  }
+  for (GroupSlot& group : impl_->groups) group.answer_copy_request();
 }
 
-Result<std::string> NodeProcess::dump_state() { return impl_->groups.front().development->dump(); }
+void NodeProcess::answer_group_request() {
+  GroupsReport report{.token = requested_token(config().folder)};
+  if (std::exchange(impl_->answered_token, report.token) == report.token) return;
+  if (const auto followed = impl_->follow_folder(report); !followed) report.error = followed.error().text;
+  for (const GroupSlot& group : impl_->groups)
+    if (group.runs()) report.groups.try_emplace(group.name().id);
+  if (const auto written = write_groups_report(config().folder, report); !written)
+    impl_->log.warn("`hanse group` gets no answer: {}", written.error().text);
+}
+
+const NodeConfig& NodeProcess::config() const { return impl_->settings; }
+
+Result<std::string> NodeProcess::dump_state() { return impl_->development_groups.front().second->dump(); }
 
 std::uint16_t NodeProcess::native_port() const { return impl_->rpc->native_port(); }
 std::uint16_t NodeProcess::web3_port() const { return impl_->rpc->web3_port(); }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A node process: every group of the configuration with its store. In the Air form the gateway and the RPC server are
+// A node process: the groups of its folder with their stores. In the Air form the gateway and the RPC server are
 // in it too, joined by local calls; in the Pro form they are services that dial in (site_ports.hpp). Several nodes can
 // live in one process (`hanse dev`). Signals and waiting are the caller's.
 #pragma once
@@ -22,10 +22,10 @@ class NodeProcess {
   static Result<std::unique_ptr<NodeProcess>> start(NodeConfig config, std::optional<DevelopmentPlan> development = {});
   ~NodeProcess();  // stops RPC, gateway, groups, stores, in this order; what was acknowledged is durable
 
-  // Reads the folder's config.ini again and takes its allow and deny lists; everything else there needs a restart.
-  // Reads the files of TLS again: certificates, authorities, revocation lists. Sessions that the new ones do not let in
-  // end at once. A file with an error is logged and changes nothing. The log goes on in a new file when somebody has
-  // moved the present one away.
+  // Reads the folder's config.ini again and takes its allow and deny lists; all but these and the groups needs a
+  // restart. Reads the files of TLS again: certificates, authorities, revocation lists. Sessions that the new ones do
+  // not let in end at once. A file with an error is logged and changes nothing. The log goes on in a new file when
+  // somebody has moved the present one away.
   void reload();
 
   // True when a store cannot go on as it is and can once the node begins again, in this process: one that turned out
@@ -35,6 +35,10 @@ class NodeProcess {
 
   // Copies stores for who asked for it (copy_request.hpp). From time to time.
   void answer_copy_requests();
+
+  // Starts and stops groups as the folder says, if a command has asked for it (group_status.hpp). From time to time.
+  void answer_group_request();
+  const NodeConfig& config() const;  // with the groups as they are now
 
   Result<std::string> dump_state();  // of a developer's node (state_file.hpp)
 

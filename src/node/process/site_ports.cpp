@@ -43,9 +43,13 @@ Result<void> SitePorts::listen(Role role, std::uint16_t port, std::size_t thread
                                Join join) {
   auto link = read_link_config(config_, role);
   if (!link) return pass(link);
-  auto on_open = [join = std::move(join)](const site::Peer& peer) { return join(peer.channel, peer.name); };
-  auto listener = site::ServiceListener::start(config_.site.listen_host, port, thread_count,
-                                               {hello, role, std::move(*link), metrics_, log_, std::move(on_open)});
+  const auto groups = [this] {
+    const std::lock_guard lock(mutex_);
+    return groups_;
+  };
+  auto listener =
+      site::ServiceListener::start(config_.site.listen_host, port, thread_count,
+                                   {hello, role, std::move(*link), metrics_, log_, std::move(join), groups});
   if (!listener) return pass(listener);
   log_.info("listens for {} services at port {}", name_of(role), (*listener)->port());
   listeners_.push_back(std::move(*listener));
@@ -57,9 +61,8 @@ Result<void> SitePorts::listen_for_gateways(const site::Hello& hello, site::Gate
     const std::lock_guard lock(mutex_);
     gateway_hub_ = &hub;
   }
-  return listen(
-      Role::gateway, *config_.site.gateway_port, 1, hello,
-      [&hub](std::shared_ptr<port::Channel> channel, const std::string&) { return hub.join(std::move(channel)); });
+  return listen(Role::gateway, *config_.site.gateway_port, 1, hello,
+                [&hub](const site::Peer& peer) { return hub.join(peer.channel, peer.hello.follows_groups); });
 }
 
 Result<void> SitePorts::listen_for_rpc(const site::Hello& hello, site::RpcOffer offer) {
@@ -69,7 +72,22 @@ Result<void> SitePorts::listen_for_rpc(const site::Hello& hello, site::RpcOffer 
   }
   if (auto read = read_client_tls(); !read) return read;
   return listen(Role::rpc, *config_.site.rpc_port, std::clamp<std::size_t>(core_count() / 4, 2, 8), hello,
-                std::bind_front(&site::RpcHub::join, rpc_hub_.get()));
+                [this](const site::Peer& peer) {
+                  return rpc_hub_->join(peer.channel, peer.name,
+                                        peer.hello.follows_groups ? std::nullopt : std::optional(peer.groups_told));
+                });
+}
+
+void SitePorts::add_group(site::RelayedGroup relayed, site::ServedGroup served) {
+  const port::GroupName name = served.name;
+  with_gateway_hub([&](site::GatewayHub& hub) { hub.add_group(std::move(relayed)); });
+  if (rpc_hub_) rpc_hub_->add_group(std::move(served));
+  const std::lock_guard lock(mutex_);
+  groups_.push_back(name);
+}
+
+void SitePorts::with_gateway_hub(const std::function<void(site::GatewayHub&)>& change) {
+  if (gateway_hub_) listeners_.front()->first_loop().run_and_wait([&] { change(*gateway_hub_); });
 }
 
 void SitePorts::close() {

@@ -9,6 +9,7 @@
 
 namespace hanse::site {
 class ServiceListener;
+struct Peer;
 }
 
 namespace hanse::node {
@@ -24,11 +25,15 @@ class SitePorts {
   Result<void> listen_for_rpc(const site::Hello& hello, site::RpcOffer offer);
   void close();
 
+  // A group keeps its place among those of the hello when it stops. Both may be called before it listens.
+  void add_group(site::RelayedGroup relayed, site::ServedGroup served);
+  void with_gateway_hub(const std::function<void(site::GatewayHub&)>& change);  // on the hub's thread, if there is one
+
   Result<void> reload_certificates();                 // of the site, and those that RPC services show to clients
   std::vector<std::string> missing_services() const;  // their roles; any thread
 
  private:
-  using Join = std::function<std::unique_ptr<site::Endpoint>(std::shared_ptr<port::Channel>, const std::string& name)>;
+  using Join = std::function<std::unique_ptr<site::Endpoint>(const site::Peer&)>;
   Result<void> listen(site::Role role, std::uint16_t port, std::size_t thread_count, const site::Hello& hello,
                       Join join);
   Result<void> read_client_tls();
@@ -36,10 +41,11 @@ class SitePorts {
   const NodeConfig& config_;
   Registry& metrics_;
   const Log log_;
-  mutable std::mutex mutex_;  // of the two pointers
-  const site::GatewayHub* gateway_hub_ = nullptr;
+  mutable std::mutex mutex_;  // of the next three
+  std::vector<port::GroupName> groups_;
+  site::GatewayHub* gateway_hub_ = nullptr;
   std::unique_ptr<site::RpcHub> rpc_hub_;
-  std::vector<std::unique_ptr<site::ServiceListener>> listeners_;
+  std::vector<std::unique_ptr<site::ServiceListener>> listeners_;  // that for gateways first
 };
 
 }  // namespace hanse::node

@@ -34,9 +34,11 @@ port::GetLogs all_logs_of(BlockNumber number) { return {.first = number, .last =
 
 }  // namespace
 
-EventNews::EventNews(port::Caller<port::NodePort> node, port::Caller<port::NodePort> feed)
+EventNews::EventNews(port::Caller<port::NodePort> node, port::Caller<port::NodePort> feed,
+                     std::shared_ptr<ClientTraffic> traffic)
     : node_(std::move(node)),
       feed_(std::move(feed)),
+      traffic_(std::move(traffic)),
       blocks_({.ask = ask_for_blocks(feed_),
                .tell = [this](const Hash&, FeedDone done) { tell_of_next(std::move(done)); },
                .goes_on = [this] { return has_subscriptions(); },
@@ -57,6 +59,7 @@ void EventNews::begin(const SubscriptionPtr& one, BlockNumber head, Answer answe
   bool begins;
   {
     const std::lock_guard lock(mutex_);
+    if (is_stopped_) return answer(EventStatus::group_not_exist);
     forget_ended();
     const auto before = find(one->client, one->id);
     std::size_t bytes = bytes_of(one->wanted);
@@ -78,6 +81,12 @@ EventStatus EventNews::unsubscribe(const Client& client, std::string_view id) {
   const std::lock_guard lock(mutex_);
   const auto one = find(client, id);
   return one && !one->ended.exchange(true) ? EventStatus::ok : EventStatus::not_subscribed;
+}
+
+void EventNews::stop() {
+  const std::lock_guard lock(mutex_);
+  is_stopped_ = true;
+  for (const SubscriptionPtr& one : std::exchange(subscriptions_, {})) end(one, EventStatus::group_not_exist);
 }
 
 EventNews::SubscriptionPtr EventNews::find(const Client& client, std::string_view id) const {
@@ -118,6 +127,7 @@ void EventNews::end(const SubscriptionPtr& one, EventStatus status) {
 
 void EventNews::tell(const Listener& client, Subscription& one, const std::string& news,
                      std::move_only_function<void()> gone) {
+  traffic_->bytes_out.add(news.size());
   (one.told.exchange(true) ? client.tell : apart(client))(news_message(news), std::move(gone));
 }
 
@@ -195,8 +205,7 @@ void EventNews::search(const SubscriptionPtr& one) {
       one->wanted.first = last + 1, one->blocks_at_once = std::min(kBlocksAtOnce, 2 * one->blocks_at_once);
     } else if (entries.error().code == Code::too_large && first < last) {
       one->blocks_at_once = (last - first + 1) / 2;
-    } else {
-      one->ended = true;
+    } else if (!one->ended.exchange(true)) {
       if (const auto client = one->client.lock()) client->close();
     }
     self->step_done(one);
@@ -216,7 +225,7 @@ void EventNews::tell_found(const SubscriptionPtr& one) {
     }
     const std::string news = event_news(one->id, BlockLogs(std::move(*entries)), one->wanted);
     if (news.empty()) return self->step_done(one);
-    tell(*client, *one, news, [weak = self->weak_from_this(), one] {
+    self->tell(*client, *one, news, [weak = self->weak_from_this(), one] {
       if (const auto self = weak.lock()) self->come_again(one);
     });
     self->step_done(nullptr);

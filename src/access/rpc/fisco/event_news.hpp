@@ -12,6 +12,7 @@
 #include <mutex>
 #include <vector>
 
+#include "access/rpc/client_traffic.hpp"
 #include "access/rpc/feed.hpp"
 #include "access/rpc/fisco/event_request.hpp"
 #include "access/rpc/listener.hpp"
@@ -23,11 +24,13 @@ class EventNews : public std::enable_shared_from_this<EventNews> {
   using Client = std::weak_ptr<const Listener>;  // its subscriptions end with it
   using Answer = std::move_only_function<void(EventStatus)>;
 
-  EventNews(port::Caller<port::NodePort> node, port::Caller<port::NodePort> feed);  // as in GroupEndpoint
+  EventNews(port::Caller<port::NodePort> node, port::Caller<port::NodePort> feed,
+            std::shared_ptr<ClientTraffic> traffic);  // as in GroupEndpoint
 
   // Instead of one of the same id that the client has.
   void subscribe(Client client, EventRequest request, Answer answer);
   EventStatus unsubscribe(const Client& client, std::string_view id);
+  void stop();  // for good: each subscription ends with group_not_exist, and its client keeps the session
 
  private:
   struct Subscription {
@@ -48,8 +51,8 @@ class EventNews : public std::enable_shared_from_this<EventNews> {
   bool has_subscriptions();
   void give_up();
   void end(const SubscriptionPtr& one, EventStatus status);
-  static void tell(const Listener& client, Subscription& one, const std::string& news,
-                   std::move_only_function<void()> gone = {});
+  void tell(const Listener& client, Subscription& one, const std::string& news,
+            std::move_only_function<void()> gone = {});
 
   void tell_of_next(FeedDone done);
   void tell_all(BlockNumber number, const BlockLogs& block);
@@ -63,10 +66,11 @@ class EventNews : public std::enable_shared_from_this<EventNews> {
   void come_again(const SubscriptionPtr& one);
 
   const port::Caller<port::NodePort> node_, feed_;
+  const std::shared_ptr<ClientTraffic> traffic_;
   std::mutex mutex_;  // of what follows, but for the last two
   std::vector<SubscriptionPtr> subscriptions_;
   std::deque<SubscriptionPtr> behind_;
-  bool followed_ = false, asks_ = false;
+  bool followed_ = false, asks_ = false, is_stopped_ = false;
   BlockNumber told_ = 0;  // to those in step
   Steps steps_;
   Feed blocks_;

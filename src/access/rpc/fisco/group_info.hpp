@@ -10,5 +10,6 @@
 namespace hanse::rpc::fisco {
 
 std::string group_json(const port::GetGroupInfo::Reply& info);
+std::string without_nodes(std::string_view json);  // of group_json(): how clients learn that a group has gone
 
 }  // namespace hanse::rpc::fisco

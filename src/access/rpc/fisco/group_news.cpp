@@ -39,6 +39,10 @@ GroupNews::GroupNews(GroupEndpoint group)
 void GroupNews::join(std::weak_ptr<const Listener> client, const Introduced& known) {
   {
     const std::lock_guard lock(mutex_);
+    if (is_stopped_) {
+      if (const auto listener = client.lock()) listener->tell(group_message(without_nodes(known.json)), {});
+      return;
+    }
     clients_.push_back({client, known.number});
     if (std::exchange(followed_, true)) {  // it may have gone on since the client was told
       const auto listener = client.lock();
@@ -87,6 +91,14 @@ void GroupNews::join_later(std::weak_ptr<const Listener> client) {
   });
 }
 
+void GroupNews::stop() {
+  const std::lock_guard lock(mutex_);
+  is_stopped_ = true;
+  late_.clear();
+  for (const Client& client : std::exchange(clients_, {}))
+    if (const auto listener = client.listener.lock()) listener->tell(group_message(without_nodes(json_)), {});
+}
+
 bool GroupNews::has_clients() {
   const std::lock_guard lock(mutex_);
   std::erase_if(clients_, [](const Client& client) { return client.listener.expired(); });
@@ -115,7 +127,10 @@ void GroupNews::tell_of_blocks(BlockNumber last) {
   while (told_ < last) {
     const std::string block = block_message(group_.group_id, node_name_, ++told_);
     for (const Client& client : clients_)
-      if (const auto listener = client.listener.lock(); listener && told_ > client.known) listener->tell(block, {});
+      if (const auto listener = client.listener.lock(); listener && told_ > client.known) {
+        group_.traffic->bytes_out.add(block.size());
+        listener->tell(block, {});
+      }
   }
 }
 

@@ -28,7 +28,7 @@ class GroupNews : public std::enable_shared_from_this<GroupNews> {
   // Of every block up to this one, before an answer that shows it: an SDK asks next one of those nodes that told of the
   // latest block, and finds there what it has written.
   void tell_up_to(BlockNumber number);
-  const GroupEndpoint& group() const { return group_; }
+  void stop();  // for good: the clients hear that the group has no node here, and keep their sessions
 
  private:
   struct Client {
@@ -45,7 +45,7 @@ class GroupNews : public std::enable_shared_from_this<GroupNews> {
   std::mutex mutex_;  // of what follows
   std::vector<Client> clients_;
   std::vector<std::weak_ptr<const Listener>> late_;
-  bool followed_ = false;
+  bool followed_ = false, is_stopped_ = false;
   // Outside the group a node tells of no blocks: an SDK sends transactions to the nodes that told of the latest one.
   bool is_member_ = true;
   BlockNumber followed_to_ = 0, told_ = 0;  // an answer may be ahead of the feed

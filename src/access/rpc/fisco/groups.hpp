@@ -13,6 +13,7 @@
 
 namespace hanse::rpc::fisco {
 
+class EventNews;
 class GroupNews;
 using Node = port::Caller<port::NodePort>;
 
@@ -20,6 +21,7 @@ struct Group : GroupEndpoint {
   std::uint32_t receipt_timeout_ms = 0;
   web3::Group as_web3;  // for what both kinds of client ask alike: logs and filters
   std::shared_ptr<GroupNews> news;
+  std::shared_ptr<EventNews> events;
 };
 
 struct Groups {

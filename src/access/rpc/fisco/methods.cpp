@@ -14,8 +14,8 @@ const Group* named_group(const Groups& groups, Params& params, Reply& reply) {
   const std::string group_id = params.text(0, "group");
   if (!params.ok()) return reply(params.refusal()), nullptr;
   const Group* group = groups.find(group_id);
-  if (!group)
-    reply(refuse(kGroupNotExist, fmt::format("group {} does not exist on this node", group_id.substr(0, 100))));
+  if (group) reply = counted(group->traffic, params.bytes(), std::move(reply));
+  else reply(refuse(kGroupNotExist, fmt::format("group {} does not exist on this node", group_id.substr(0, 100))));
   return group;
 }
 

@@ -17,6 +17,7 @@ struct Session::Greeting {
   std::vector<Introduced> groups;
   MessageReply reply;
   bool joins = true;
+  GroupDirectory::Snapshot listed;
   std::size_t asked = 0;  // groups
 };
 
@@ -65,15 +66,16 @@ void Session::shake_hands(const WireMessage& message, MessageReply reply) {
   const auto version = agree_on_version(message.payload);
   if (!version) return close(version.error());
   introduce_next(std::make_shared<Greeting>(message.sequence, message.extension, *version, std::vector<Introduced>(),
-                                            std::move(reply), !std::exchange(greeted_, true)));
+                                            std::move(reply), !std::exchange(greeted_, true),
+                                            served_->groups->snapshot()));
 }
 
 // A group whose node is away is left out while another one is there, and the client hears of it once it is back.
 void Session::introduce_next(std::shared_ptr<Greeting> greeting) {
-  if (greeting->asked == served_->groups.size()) return greet(*greeting);
-  const GroupEndpoint& group = served_->groups[greeting->asked++].news->group();
+  if (greeting->asked == greeting->listed->groups.size()) return greet(*greeting);
+  const GroupEndpoint& group = greeting->listed->groups[greeting->asked++];
   introduce(group.node, group.group_id, [self = shared_from_this(), greeting](Result<Introduced> one) {
-    const bool is_last_chance = greeting->groups.empty() && greeting->asked == self->served_->groups.size();
+    const bool is_last_chance = greeting->groups.empty() && greeting->asked == greeting->listed->groups.size();
     if (one) greeting->groups.push_back(std::move(*one));
     else if (is_last_chance || !is_away(one.error())) return self->close(one.error());
     self->introduce_next(greeting);
@@ -85,17 +87,21 @@ void Session::greet(Greeting& greeting) {
   const WireMessage request{.sequence = std::move(greeting.sequence), .extension = greeting.extension};
   greeting.reply(encode_answer(request, WireType::handshake, handshake_json(greeting.version, greeting.groups)));
   if (!greeting.joins) return;
-  for (const auto& [news, events] : served_->groups) {
-    const auto known = std::ranges::find(greeting.groups, news->group().group_id, &Introduced::id);
-    if (known != greeting.groups.end()) news->join(listener_, *known);
-    else news->join_later(listener_);
+  std::vector<const GroupNews*> joined;
+  for (const Introduced& known : greeting.groups) {
+    GroupNews& news = *greeting.listed->find(known.id)->news;
+    news.join(listener_, known);
+    joined.push_back(&news);
   }
+  const GroupDirectory::Snapshot present = served_->groups->follow(listener_);
+  for (const Group& group : present->groups)
+    if (std::ranges::count(joined, group.news.get()) == 0) group.news->join_later(listener_);
 }
 
-const ServedGroup* Session::find(std::string_view group_id) const {
-  const auto found =
-      std::ranges::find(served_->groups, group_id, [](const ServedGroup& one) { return one.news->group().group_id; });
-  return found == served_->groups.end() ? nullptr : &*found;
+std::shared_ptr<EventNews> Session::events_of(std::string_view group_id) const {
+  const GroupDirectory::Snapshot present = served_->groups->snapshot();
+  const Group* group = present->find(group_id);
+  return group ? group->events : nullptr;
 }
 
 void Session::subscribe(const WireMessage& message, MessageReply reply) {
@@ -104,18 +110,18 @@ void Session::subscribe(const WireMessage& message, MessageReply reply) {
                  reply = std::move(reply)](EventStatus status) mutable {
     reply(encode_answer(head, WireType::event_subscribe, event_answer(id, status)));
   };
-  const ServedGroup* group = find(request.group_id);
+  const auto events = events_of(request.group_id);
   if (request.status != EventStatus::ok) return answer(request.status);
-  if (!group) return answer(EventStatus::group_not_exist);
-  group->events->subscribe(listener_, std::move(request), std::move(answer));
+  if (!events) return answer(EventStatus::group_not_exist);
+  events->subscribe(listener_, std::move(request), std::move(answer));
 }
 
 void Session::unsubscribe(const WireMessage& message, MessageReply reply) {
   const EventRequest request = parse_unsubscribe(message.payload);
-  const ServedGroup* group = find(request.group_id);
+  const auto events = events_of(request.group_id);
   EventStatus status = request.status;
   if (status == EventStatus::ok)
-    status = group ? group->events->unsubscribe(listener_, request.id) : EventStatus::group_not_exist;
+    status = events ? events->unsubscribe(listener_, request.id) : EventStatus::group_not_exist;
   reply(encode_answer(message, WireType::event_unsubscribe, event_answer(request.id, status)));
 }
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "access/rpc/fisco/event_news.hpp"
+#include "access/rpc/fisco/group_directory.hpp"
 #include "access/rpc/fisco/group_news.hpp"
 #include "access/rpc/fisco/mailbox.hpp"
 #include "access/rpc/fisco/wire_message.hpp"
@@ -16,13 +17,9 @@
 namespace hanse::rpc::fisco {
 
 // What the sessions of a port share.
-struct ServedGroup {
-  std::shared_ptr<GroupNews> news;
-  std::shared_ptr<EventNews> events;
-};
 struct Served {
   JsonRpc jsonrpc;
-  std::vector<ServedGroup> groups;
+  std::shared_ptr<GroupDirectory> groups;  // second owner: the server
   amop::Broker& amop;
   Log log;
 };
@@ -40,7 +37,7 @@ class Session : public std::enable_shared_from_this<Session> {
   void greet(Greeting& greeting);
   void subscribe(const WireMessage& message, MessageReply reply);
   void unsubscribe(const WireMessage& message, MessageReply reply);
-  const ServedGroup* find(std::string_view group_id) const;
+  std::shared_ptr<EventNews> events_of(std::string_view group_id) const;  // null: no such group
   void close_unless(const Result<void>& done);
   void close(const Error& why);
 

@@ -122,5 +122,23 @@ TEST(NativeSession, EndsWhereTheNodeCannotSayWhatComesNext) {
   EXPECT_TRUE(client.closed());
 }
 
+TEST(NativeSession, HearsOfAGroupThatGoesAndComesAndStaysOpen) {
+  Served served;
+  NativeClient client(served.facade);
+  const Json group = client.shake_hands()["groupInfoList"][0];
+  served.facade.groups->remove("group0");
+  const auto [type, gone] = client.next();
+  EXPECT_EQ(type, WireType::group_news);
+  EXPECT_EQ(gone["groupID"], "group0");
+  EXPECT_EQ(gone["nodeList"], Json::array());
+  served.node.followers.clear();  // as a group does when it stops
+  EXPECT_EQ(NativeClient(served.facade).shake_hands()["groupInfoList"], Json::array());
+
+  served.facade.groups->add(served.group());
+  EXPECT_EQ(client.next(), std::pair(WireType::group_news, group));
+  EXPECT_EQ(client.next().second["blockNumber"], 1);
+  EXPECT_FALSE(client.closed());
+}
+
 }  // namespace
 }  // namespace hanse::rpc::fisco

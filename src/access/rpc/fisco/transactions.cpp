@@ -57,11 +57,9 @@ Result<Address> caller_of(Suite suite, const std::string& to, BytesView data, By
 // The transaction is in the pool. That nobody can wait for it must not sound like a refusal: who signs it anew pays
 // twice.
 RpcError wait_error(const Error& error) {
-  if (error.code != Code::pool_full && error.code != Code::rate_limited && error.code != Code::unreachable)
-    return node_error(error);
+  if (error.code != Code::pool_full && error.code != Code::rate_limited && !is_away(error)) return node_error(error);
   return node_error({Code::timeout, fmt::format("the transaction is accepted; {}: ask for its receipt later",
-                                                error.code == Code::unreachable ? "this node has gone"
-                                                                                : "too many clients wait here")});
+                                                is_away(error) ? error.text : "too many clients wait here")});
 }
 
 void wait_for_receipt(const Group& group, const Hash& hash, bool proofs, Reply reply) {

@@ -13,7 +13,7 @@ JsonWriter& write_usage(JsonWriter& json, const port::Usage& usage) {
   return json.key("sentBytes").number(usage.sent_bytes).key("storedBytes").number(usage.stored_bytes);
 }
 
-std::string usage_json(const port::GetUsage::Reply& page) {
+std::string usage_json(const port::GetUsage::Reply& page, const ClientTraffic& clients) {
   JsonWriter json;
   json.begin_object().key("lastBlock").number(page.last);
   write_usage(json.key("total").begin_object(), page.total).end_object();
@@ -22,6 +22,7 @@ std::string usage_json(const port::GetUsage::Reply& page) {
     write_usage(json.begin_object().key("account").hex(sender), usage).end_object();
   json.end_array().key("node").begin_object().key("storeBytes").number(page.store_bytes);
   json.key("peerBytesIn").number(page.peer_bytes_in).key("peerBytesOut").number(page.peer_bytes_out);
+  json.key("clientBytesIn").number(clients.bytes_in.value()).key("clientBytesOut").number(clients.bytes_out.value());
   return json.end_object().end_object().take();
 }
 
@@ -31,7 +32,8 @@ void get_group_usage(const Group& group, Params& params, Reply reply) {
   port::GetUsage request{.first = params.integer(2, "first block"), .last = params.integer(3, "last block")};
   if (params.has(4)) request.sender = params.address(4, "account");
   if (!params.ok()) return reply(params.refusal());
-  group.node->send(request, answer_with(std::move(reply), node_error, usage_json));
+  const auto write = [clients = group.traffic](const auto& page) { return usage_json(page, *clients); };
+  group.node->send(request, answer_with(std::move(reply), node_error, write));
 }
 
 }  // namespace hanse::rpc::fisco

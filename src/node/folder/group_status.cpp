@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/folder/group_status.hpp"
+
+#include <filesystem>
+#include <random>
+
+#include "base/config_file.hpp"
+#include "base/text_encoding.hpp"
+#include "crypto/pem_file.hpp"
+
+namespace hanse::node {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::array<std::string_view, 3> kStatusNames{"running", "stopped", "removed"};
+constexpr const char* kRequestFile = "/groups.wanted";
+constexpr const char* kReportFile = "/groups.report";
+
+std::string status_file(const GroupFolder& group) { return folder_of(group) + "/status"; }
+
+std::string one_line(std::string text) {
+  std::ranges::replace(text, '\n', ' ');
+  return text;
+}
+
+}  // namespace
+
+std::string_view name_of(GroupStatus status) { return kStatusNames[static_cast<std::size_t>(status)]; }
+std::string folder_of(const GroupFolder& group) { return fs::path(group.genesis_file).parent_path().string(); }
+
+Result<GroupStatus> read_status(const GroupFolder& group) {
+  std::error_code ignored;
+  if (!fs::exists(status_file(group), ignored)) return GroupStatus::running;
+  const auto text = read_text_file(status_file(group));
+  if (!text) return pass(text);
+  std::string word(trimmed(one_line(*text)));
+  for (char& letter : word) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+  const auto* const found = std::ranges::find(kStatusNames, word);
+  if (found != kStatusNames.end()) return static_cast<GroupStatus>(found - kStatusNames.begin());
+  return fail(Code::bad_config, "{} must say running, stopped or removed", status_file(group));
+}
+
+Result<void> write_status(const GroupFolder& group, GroupStatus status) {
+  return write_small_file(status_file(group), fmt::format("{}\n", name_of(status)), kPublicMode);
+}
+
+const GroupFolder* find_group(const NodeConfig& config, std::string_view id) {
+  const auto found = std::ranges::find(config.groups, id, &GroupFolder::id);
+  return found == config.groups.end() ? nullptr : &*found;
+}
+
+bool runs_group(const NodeConfig& config, std::string_view id) {
+  const GroupFolder* group = find_group(config, id);
+  return group != nullptr && group->status == GroupStatus::running;
+}
+
+const GroupFolder& first_running_group(const NodeConfig& config) {
+  const auto found = std::ranges::find(config.groups, GroupStatus::running, &GroupFolder::status);
+  return found == config.groups.end() ? config.groups.front() : *found;
+}
+
+std::size_t kept_group_count(const NodeConfig& config) {
+  const auto removed = std::ranges::count(config.groups, GroupStatus::removed, &GroupFolder::status);
+  return std::max<std::size_t>(1, config.groups.size() - static_cast<std::size_t>(removed));
+}
+
+Result<std::string> request_groups(const std::string& node_folder) {
+  std::random_device device;
+  std::string token = fmt::format("{:08x}{:08x}", device(), device());
+  if (const auto asked = write_small_file(node_folder + kRequestFile, token, kPublicMode, false); !asked)
+    return pass(asked);
+  return token;
+}
+
+std::string requested_token(const std::string& node_folder) {
+  return one_line(read_small_file(node_folder + kRequestFile).value_or(""));
+}
+
+Result<GroupsReport> read_groups_report(const std::string& node_folder) {
+  auto file = ConfigFile::load(node_folder + kReportFile);
+  if (!file) return pass(file);
+  GroupsReport report{file->text_or("request", "token", ""), file->text_or("request", "error", ""), {}};
+  for (const std::string& id : file->keys("groups")) report.groups[id] = file->text_or("groups", id, "");
+  return report;
+}
+
+Result<void> write_groups_report(const std::string& node_folder, const GroupsReport& report) {
+  std::string text =
+      fmt::format("[request]\ntoken = {}\nerror = {}\n\n[groups]\n", report.token, one_line(report.error));
+  for (const auto& [id, error] : report.groups) text += fmt::format("{} = {}\n", id, one_line(error));
+  return write_small_file(node_folder + kReportFile, text, kPublicMode, false);
+}
+
+void remove_groups_report(const std::string& node_folder) {
+  std::error_code ignored;
+  fs::remove(node_folder + kReportFile, ignored);
+}
+
+}  // namespace hanse::node

@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/process/group_slot.hpp"
+
+#include "crypto/key_file.hpp"
+#include "node/folder/copy_request.hpp"
+#include "node/folder/open_store.hpp"
+#include "node/process/genesis_check.hpp"
+#include "node/queries/node_service.hpp"
+#include "node/runtime/threads.hpp"
+
+// Null in a program that is built without jemalloc.
+extern "C" [[gnu::weak]] int mallctl(const char* name, void* old, std::size_t* old_size, void* next, std::size_t size);
+
+namespace hanse::node {
+namespace {
+
+// jemalloc gives pages back as its arenas are used, and those of threads that have ended may never be. 4096 names all.
+void release_free_memory() {
+  if (mallctl != nullptr) mallctl("arena.4096.purge", nullptr, nullptr, nullptr, 0);
+}
+
+Result<Genesis> read_genesis(const NodeConfig& config, const GroupFolder& group) {
+  auto genesis = Genesis::load(group.genesis_file);
+  if (!genesis) return genesis;
+  if (genesis->config.group_id != group.id)
+    return fail(Code::bad_config, "{} is the genesis of {}, the configuration calls the group {}", group.genesis_file,
+                genesis->config.group_id, group.id);
+  if (genesis->config.chain_id != config.chain_id)
+    return fail(Code::bad_config, "{} is a genesis of chain {}, the configuration says {}", group.genesis_file,
+                genesis->config.chain_id, config.chain_id);
+  return genesis;
+}
+
+}  // namespace
+
+Result<GroupHostConfig> read_host_config(const NodeConfig& config, const GroupFolder& group,
+                                         const MemoryShare& memory) {
+  auto genesis = read_genesis(config, group);
+  if (!genesis) return pass(genesis);
+  const auto key = load_key_file(group.key_file);
+  if (!key) return pass(key);
+  if (key->suite != genesis->config.suite)
+    return fail(Code::bad_config, "{} is a key of the other suite than {}", group.key_file, group.genesis_file);
+  group::GroupLimits limits = config.limits;
+  limits.pool = bounded(limits.pool, memory);
+  return GroupHostConfig{.key = *key,
+                         .genesis = std::move(*genesis),
+                         .limits = limits,
+                         .history_blocks = config.history_blocks,
+                         .spare_bodies_bytes_max = memory.spare_bodies,
+                         .latest_rows_bytes_max = memory.latest_rows};
+}
+
+struct GroupSlot::Running {
+  Running(std::unique_ptr<GroupHost> opened, std::string data_folder, const std::string& node_name,
+          const Network& network)
+      : data_folder(std::move(data_folder)),
+        host(std::move(opened)),
+        genesis(host->config().genesis, network.send),
+        service(*host, node_name) {}
+  StorePlace place() const { return {data_folder, host->config().genesis, host->config().key.public_key}; }
+
+  const std::string data_folder;  // empty: in memory
+  const std::unique_ptr<GroupHost> host;
+  GenesisCheck genesis;
+  NodeService service;
+  std::optional<Epoch> kept_epoch;  // whose configuration stands beside the store
+};
+
+GroupSlot::GroupSlot(port::GroupName name, Runtime& runtime, Registry& metrics, const Log& log)
+    : name_(std::move(name)),
+      runtime_(runtime),
+      metrics_(metrics),
+      log_(log.with("group", name_.id)),
+      endpoint_{name_.id, name_.suite, port::local<port::NodePort>(*this), port::local<port::HealthPort>(*this)} {}
+GroupSlot::~GroupSlot() { close(); }
+
+// A store may open and still hold rows that cannot be read: it is given up like one that does not open.
+Result<std::unique_ptr<GroupHost>> GroupSlot::open_host(const std::string& data_folder, const GroupHostConfig& config) {
+  if (data_folder.empty()) return GroupHost::open(config, kv::open_memory(), runtime_, metrics_, log_);
+  const StorePlace place{data_folder, config.genesis, config.key.public_key, memory_.store};
+  for (bool again = false;; again = true) {
+    auto store = open_store(place, log_);
+    if (!store) return pass(store);
+    auto host = GroupHost::open(config, std::move(*store), runtime_, metrics_, log_);
+    if (host || again || host.error().code != Code::corrupt || !can_fetch_again(place)) return host;
+    log_.error("{}: {}", place.folder, host.error().text);
+    if (const auto given = give_up_store(place.folder, host.error().text); !given) return pass(given);
+  }
+}
+
+Result<void> GroupSlot::start(const NodeConfig& config, const GroupFolder& group, const MemoryShare& memory,
+                              Network network) {
+  const auto of_host = read_host_config(config, group, memory);
+  if (!of_host) return pass(of_host);
+  if (of_host->key.suite != name_.suite)
+    return fail(Code::bad_config, "this process has known a group {} of the other suite: restart the node", name_.id);
+  memory_ = memory;
+  const std::string data_folder = config.storage == StorageEngine::memory ? "" : group.data_folder;
+  auto host = open_host(data_folder, *of_host);
+  if (!host) return pass(host);
+  if (!(*host)->view()->config().features.has(Feature::governance))
+    log_.warn("{}; `hanse committee new` makes one", kOpenGroup);
+  running_ = std::make_unique<Running>(std::move(*host), data_folder, config.name, network);
+  network.facts = [of_process = std::move(network.facts), &genesis = running_->genesis] {
+    NetworkFacts facts = of_process();
+    facts.other_genesis = genesis.differences();
+    return facts;
+  };
+  running_->host->start(std::move(network));
+  guard_.open(*running_);
+  is_stopped_ = false;
+  return {};
+}
+
+void GroupSlot::dismiss_clients() {
+  if (running_) running_->host->dismiss_clients();
+}
+
+void GroupSlot::close() {
+  guard_.close();
+  if (running_) running_->host->stop();
+  running_.reset();
+}
+
+void GroupSlot::stop() {
+  is_stopped_ = true;
+  close();
+  release_free_memory();
+}
+
+bool GroupSlot::must_begin_again() {
+  if (!running_ || running_->data_folder.empty()) return false;
+  Running& group = *running_;
+  const auto is_done = [this](const Result<void>& done) {
+    if (!done) log_.error("{}", done.error().text);
+    return done.has_value();
+  };
+  const auto view = group.host->view();
+  if (group.kept_epoch != view->config().epoch && is_done(keep_config(group.place(), view->config())))
+    group.kept_epoch = view->config().epoch;
+  const auto broken = group.host->broken_store();
+  if (!broken || (broken->code == Code::corrupt && !can_fetch_again(group.place()))) return false;
+  if (!takes_writes(group.data_folder)) return false;  // neither a new store nor the old one would open
+  return broken->code != Code::corrupt || is_done(give_up_store(group.data_folder, broken->text));
+}
+
+void GroupSlot::answer_copy_request() {
+  if (!running_ || running_->data_folder.empty()) return;
+  const auto copy = [this](const std::string& to) { return running_->host->copy_store(to); };
+  if (const auto answered = node::answer_copy_request(running_->data_folder, copy); !answered)
+    log_.error("no copy for a backup: {}", answered.error().text);
+}
+
+template <class Value, class Ask>
+Value GroupSlot::ask_or(Value otherwise, const Ask& ask) {
+  guard_.use([&](const Running& group) { otherwise = std::invoke(ask, *group.host); });
+  return otherwise;
+}
+
+// A reply that is dropped, here or by a host that ends, says that the node is stopping, which is only so without
+// is_stopped_. The code stays, so that an RPC service turns to another node.
+template <class Request>
+void GroupSlot::handle(Request request, port::ReplyTo<Request> reply) {
+  constexpr bool kMayStillRun = std::same_as<Request, port::SubmitTransaction>;
+  port::ReplyTo<Request> explained = [this, reply = std::move(reply)](Result<typename Request::Reply> result) mutable {
+    if (!result && result.error().code == Code::unreachable && is_stopped_)
+      result.error().text =
+          "group " + name_.id + " was stopped on this node" +
+          (kMayStillRun ? "; ask another member for the receipt before you sign the transaction anew" : "");
+    reply(std::move(result));
+  };
+  guard_.use([&](Running& group) { group.service.handle(std::move(request), std::move(explained)); });
+}
+
+void GroupSlot::handle(port::GetProblems, port::ReplyTo<port::GetProblems> reply) {
+  reply(ask_or(std::vector<port::Problem>(), &GroupHost::problems));
+}
+
+std::optional<KeyPair> GroupSlot::key() {
+  return ask_or(std::optional<KeyPair>(), [](const GroupHost& host) { return host.config().key; });
+}
+
+site::RelayedGroup GroupSlot::for_gateway() {
+  site::RelayedGroup membership;
+  membership.group_id = name_.id;
+  membership.suite = name_.suite;
+  membership.node_id = ask_or(NodeId(), [](const GroupHost& host) { return host.config().key.public_key; });
+  membership.is_stopped = !runs();
+  membership.members = [this] { return ask_or(std::optional(std::vector<NodeId>()), &GroupHost::members); };
+  membership.is_member = [this](const NodeId& node) {
+    return ask_or(false, [&](const GroupHost& host) { return host.is_member(node); });
+  };
+  membership.on_message = [this](const NodeId& from, Bytes message) {
+    guard_.use([&](Running& group) {
+      const RunInline here;
+      if (group.genesis.passes(from, message)) group.host->on_message(from, std::move(message));
+    });
+  };
+  membership.on_peer = [this](const NodeId& peer, bool is_connected) {
+    guard_.use([&](Running& group) {
+      group.genesis.on_peer(peer, is_connected);
+      group.host->on_peer(peer, is_connected);
+    });
+  };
+  return membership;
+}
+
+site::ServedGroup GroupSlot::for_rpc_services() {
+  return {{endpoint_.node, endpoint_.health},
+          [this] { return ask_or(BlockNumber(), [](const GroupHost& host) { return host.view()->head().number; }); },
+          [this] { return ask_or(false, &GroupHost::is_serving); },
+          [this] { return is_stopped_.load(); },
+          name_};
+}
+
+}  // namespace hanse::node
