@@ -66,6 +66,7 @@ void add_node_members(Commands& commands, CLI::App& node);     // add, promote, 
 void add_proposal(Commands& commands);                         // of a governed group
 void add_org(Commands& commands);                              // new, trust, distrust
 void add_committee(Commands& commands, CLI::App& node);        // committee …, node suspend
+void add_group(Commands& commands);
 void add_account(Commands& commands);
 void add_certificate(Commands& commands);
 void add_client(Commands& commands);

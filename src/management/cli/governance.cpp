@@ -235,6 +235,12 @@ Result<std::uint64_t> ask_proposal_count(GroupClient& group) {
   return answer ? Result<std::uint64_t>(Fields(*answer).number()) : pass(answer);
 }
 
+Result<std::uint64_t> ask_last_proposal(GroupClient& group, const ProposedChange& about) {
+  const auto answer = ask(group, kProposalManager, "getIdByTypeAndResourceId(uint8,address)",
+                          {U256(static_cast<std::uint64_t>(about.type)), word(resource_of(about))});
+  return answer ? Result<std::uint64_t>(Fields(*answer).number()) : pass(answer);
+}
+
 Result<NumberedProposal> ask_proposal(GroupClient& group, const Committee& committee, std::uint64_t id) {
   const auto info = ask(group, kProposalManager, "getProposalInfo(uint256)", {U256(id)}),
              change = ask(group, kProposalManager, "getProposalChange(uint256)", {U256(id)});

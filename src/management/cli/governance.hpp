@@ -27,6 +27,7 @@ Result<bool> is_governed(GroupClient& group);
 Result<std::string> ask_setting(GroupClient& group, std::string_view key);  // empty: not set
 Result<Committee> ask_committee(GroupClient& group);  // without what only contracts need: since when, requests
 Result<std::uint64_t> ask_proposal_count(GroupClient& group);
+Result<std::uint64_t> ask_last_proposal(GroupClient& group, const ProposedChange& about);  // 0: there was none
 Result<NumberedProposal> ask_proposal(GroupClient& group, const Committee& committee, std::uint64_t id);  // not_found
 
 // Whose keys sign for the committee: one account that is named, or without a name the governors whose keys lie in the

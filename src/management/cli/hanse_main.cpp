@@ -17,6 +17,7 @@ int main(int argc, char** argv) {
   add_node_run(commands, node);
   add_node_request(commands, node);
   add_node_members(commands, node);
+  add_group(commands);
   add_site(commands);
   add_service_run(commands);
   add_org(commands);

@@ -6,13 +6,11 @@
 #include <filesystem>
 
 #include "management/cli/signed_act.hpp"
+#include "node/folder/group_status.hpp"
 
 namespace hanse::cli {
 
-const node::GroupFolder* LocalGroup::part_of(const LocalNode& node) const {
-  const auto found = std::ranges::find(node.config.groups, id, &node::GroupFolder::id);
-  return found == node.config.groups.end() ? nullptr : &*found;
-}
+const node::GroupFolder* LocalGroup::part_of(const LocalNode& node) const { return find_group(node.config, id); }
 
 bool LocalGroup::has_sealer(const NodeId& node) const {
   return std::ranges::find(members.sealers, node, &Sealer::node) != members.sealers.end();
@@ -21,10 +19,13 @@ bool LocalGroup::has_sealer(const NodeId& node) const {
 Result<LocalGroup> find_local_group(const std::string& folder, const std::string& id) {
   auto nodes = load_nodes(folder);
   if (!nodes) return pass(nodes);
-  const auto running =
-      std::ranges::find_if(*nodes, [](const LocalNode& node) { return node.pid != 0 && native_url(node.config); });
+  const auto running = std::ranges::find_if(*nodes, [&](const LocalNode& node) {
+    return node.pid != 0 && (id.empty() || runs_group(node.config, id)) && native_url(node.config);
+  });
   const auto url = running == nodes->end() ? std::nullopt : native_url(running->config);
-  if (!url) return fail(Code::unreachable, "no node of {} runs here with a native RPC port or an RPC service", folder);
+  if (!url)
+    return fail(Code::unreachable, "no node of {} runs {}here with a native RPC port or an RPC service", folder,
+                id.empty() ? "" : "group " + id + " ");
   LocalGroup group{.id = id.empty() ? running->config.groups.front().id : id, .chain_id = running->config.chain_id};
   auto client = connect_native(*url, group.id);
   if (!client) return pass(client);

@@ -126,6 +126,7 @@ Result<std::string> write_new_node(const std::string& chain_folder, SitePlan pla
   for (const std::string& folder : *folders) {
     auto config = node::load_node_config(folder);
     if (!config) return pass(config);
+    std::erase_if(config->groups, [](const auto& group) { return group.status != node::GroupStatus::running; });
     nodes.push_back(std::move(*config));
   }
   if (!plan.form) plan.form = nodes.front().site.has_services() ? Form::pro : Form::air;

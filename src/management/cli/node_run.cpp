@@ -36,24 +36,33 @@ Result<bool> serve_until_stopped(const StopSignals& stop, NodeLock& lock, const 
 }
 
 // A node begins again (false) when a store can go on in no other way.
-Result<bool> run_once(const node::NodeConfig& config, const StopSignals& stop, NodeLock& lock) {
+Result<bool> run_once(node::NodeConfig& config, const StopSignals& stop, NodeLock& lock) {
   const auto process = node::NodeProcess::start(config);
   if (!process) return pass(process);
+  (*process)->answer_group_request();
   const auto goes_on = [&] {
+    (*process)->answer_group_request();
     (*process)->answer_copy_requests();
     return !(*process)->must_begin_again();
   };
-  return serve_until_stopped(stop, lock, [&] { (*process)->reload(); }, goes_on);
+  auto ended = serve_until_stopped(stop, lock, [&] { (*process)->reload(); }, goes_on);
+  config = (*process)->config();
+  return ended;
 }
 
 Result<bool> run_once(const site::ServiceConfig& config, const StopSignals& stop, NodeLock& lock) {
   const auto service = site::Service::start(config);
   if (!service) return pass(service);
-  return serve_until_stopped(stop, lock, [&] { (*service)->reload(); }, [] { return true; });
+  const auto reload = [&] {
+    (*service)->reload();
+    if (const auto read = node::load_service_config(config.folder)) (*service)->add_groups(*read);
+    else fmt::print(stderr, "the groups stay as they are: {}\n", read.error().text);
+  };
+  return serve_until_stopped(stop, lock, reload, [] { return true; });
 }
 
 template <class Config>
-Result<Answer> run_folder(const Result<Config>& config, const std::string& folder) {
+Result<Answer> run_folder(Result<Config> config, const std::string& folder) {
   if (!config) return std::unexpected(node::explain(config.error(), folder));
   const StopSignals stop(true);  // first: whoever sees the lock may send SIGHUP
   auto lock = NodeLock::take(config->folder);
@@ -97,7 +106,7 @@ void add_service_run(Commands& commands) {
                                                            : "the service of a site that speaks with other members");
     CLI::App& app = commands.add(noun, "run",
                                  "run the service in the foreground until SIGINT or SIGTERM; SIGHUP reads its "
-                                 "certificates again and reopens the log",
+                                 "certificates and new groups, and reopens the log",
                                  fmt::format("hanse {0} run --dir /tmp/chain/node0/{0}0", name),
                                  [folder, role](Format) { return service_run(*folder, role); });
     app.add_option("--dir", *folder, "the service's folder, which holds config.ini")->required();

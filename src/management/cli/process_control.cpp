@@ -20,6 +20,7 @@
 #include "management/cli/node_client.hpp"
 #include "management/cli/node_process.hpp"
 #include "management/cli/site_health.hpp"
+#include "node/folder/group_status.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -101,7 +102,7 @@ bool serves(const LocalProcess& process) {
   if (!process.was_running) return is_serving(process.folder);
   if (const auto air = node::load_node_config(process.folder); air && !air->site.has_services()) {
     const auto url = native_url(*air);
-    return !url || answers(*url, air->groups.front().id);
+    return !url || answers(*url, first_running_group(*air).id);
   }
   const auto config = load_process_config(process);
   return config && is_serving(process.folder) && (!has_console(config->rpc) || ask_metrics(config->rpc));

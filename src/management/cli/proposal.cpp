@@ -10,6 +10,7 @@
 #include "management/cli/node_client.hpp"
 #include "management/cli/proposal_changes.hpp"
 #include "management/cli/proposal_report.hpp"
+#include "node/folder/group_status.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -40,11 +41,14 @@ struct Place {
 Result<Place> find_place(const Options& options) {
   auto nodes = load_nodes(options.folder);
   if (!nodes) return pass(nodes);
-  const auto running =
-      std::ranges::find_if(*nodes, [](const LocalNode& node) { return node.pid != 0 && native_url(node.config); });
+  const auto running = std::ranges::find_if(*nodes, [&](const LocalNode& node) {
+    return node.pid != 0 && (options.group.empty() || runs_group(node.config, options.group)) &&
+           native_url(node.config);
+  });
   const auto url = running == nodes->end() ? std::nullopt : native_url(running->config);
   if (!url)
-    return fail(Code::unreachable, "no node of {} runs here with a native RPC port or an RPC service", options.folder);
+    return fail(Code::unreachable, "no node of {} runs {}here with a native RPC port or an RPC service", options.folder,
+                options.group.empty() ? "" : "group " + options.group + " ");
   GovernedGroup group{.url = *url, .id = options.group.empty() ? running->config.groups.front().id : options.group};
   auto client = connect_native(*url, group.id);
   if (!client) return pass(client);

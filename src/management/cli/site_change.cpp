@@ -113,7 +113,9 @@ Result<Answer> with_site_locked(const std::string& folder, const std::function<R
   if (descriptor < 0) return command();
   const bool is_held = ::flock(descriptor, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK;
   Result<Answer> answer =
-      is_held ? fail(Code::in_use, "another `hanse site` command is changing {}: wait for it", folder) : command();
+      is_held
+          ? fail(Code::in_use, "another `hanse site` command, or `hanse group`, is changing {}: wait for it", folder)
+          : command();
   ::close(descriptor);
   return answer;
 }
