@@ -58,7 +58,7 @@ class QuorumRecovery : public testing::Test {
     const ordering::GroupName name{Suite::standard, genesis.config.chain_id, genesis.config.group_id};
     for (NodeIndex i = 1; i < 4; ++i)
       record.prepared.signatures.push_back(
-          {i, sign(keys[i], prepare_digest(name, {0, 2, 1, record.prepared.proposal}))});
+          {i, sign(keys[i], ordering::pbft::prepare_digest(name, {0, 2, 1, record.prepared.proposal}))});
     const auto ledger = open(1);
     kv::WriteBatch batch;
     const Transaction* const plain[] = {&tx};
