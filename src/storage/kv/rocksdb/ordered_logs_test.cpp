@@ -97,7 +97,8 @@ TEST(OrderedLogs, OneThreadWritesWhileAnotherSyncs) {
   constexpr std::uint8_t kMost = 60;  // with RocksDB's own work held there is room for no more
   Prng prng(1);
   int refused = 0;
-  for (std::uint64_t round = 0; round < 150; ++round) {
+  // A busy machine fits fewer syncs into a round, and reaches fewer of the refused operations.
+  for (std::uint64_t round = 0; round < 150 || (refused <= 50 && round < 600); ++round) {
     const auto disk = std::make_shared<FailingDisk>();
     FailingEnv env(disk);
     env.hold_own_work();
@@ -105,7 +106,8 @@ TEST(OrderedLogs, OneThreadWritesWhileAnotherSyncs) {
     {
       const auto store = open_rocksdb_on(env, "/data", {8u << 20, 1u << 20});
       ASSERT_TRUE(store) << store.error().text;
-      if (round % 3 != 0) disk->refuse_at(disk->operations() + round, rocksdb::IOStatus::IOError("Input/output error"));
+      if (round % 3 != 0)
+        disk->refuse_at(disk->operations() + round % 150, rocksdb::IOStatus::IOError("Input/output error"));
       std::atomic<bool> is_over = false;
       std::thread syncs([&] {
         for (bool last = false; !last;) {
