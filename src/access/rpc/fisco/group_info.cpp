@@ -11,6 +11,7 @@
 #include "access/rpc/version.hpp"
 #include "codec/json_writer.hpp"
 #include "protocol/consensus_kind.hpp"
+#include "protocol/rotation.hpp"
 #include "protocol/settings.hpp"
 
 namespace hanse::rpc::fisco {
@@ -60,7 +61,9 @@ void write_node(JsonWriter& json, const Info& info) {
   json.key("maxSupportedVersion").number(std::int64_t{2});
   json.key("compatibilityVersion").number(kCompatibilityVersion).end_object();
   json.key("featureKeys").begin_array();
-  for (const std::string_view flag : flags_to_set()) json.text(flag);
+  const bool may_rotate = info.config.rotation || setting_of(info.config, kAllowRotation);
+  for (const std::string_view flag : flags_to_set())
+    if (may_rotate || !flag.starts_with(kRotationFlag)) json.text(flag);
   json.end_array().key("supportConfigs").begin_array();
   for (const std::string_view key : keys_of_settings(info.config)) json.text(key);
   json.end_array().end_object();
