@@ -8,12 +8,13 @@ const { accept, accounts, assert, Client, ethers, option, rpc, sleep, until } = 
 
 const nodes = option('nodes', 7), seats = option('working', 4), period = option('period', 10), rounds = option('rounds', 20);
 const switches = process.argv.includes('--switch');
-const kPatienceMs = 300_000;
+const kPatienceMs = 40_000 * nodes;   // a missed turn counts for two rotations a node
 const systemConfig = new ethers.Interface(['function setValueByKey(string,string)']);
 const genesis = switches ? { consensus: 'pbft' } : { consensus: 'rpbft', args: ['--epoch-sealers', String(seats), '--epoch-blocks', String(period)] };
 
 await accept('rotation', { nodes, ...genesis }, async chain => {
   chain.start();
+  await until('all are connected', kPatienceMs, () => chain.status().every(node => node.peers === nodes - 1));
   const ask = (method, ...params) => rpc(chain.native(0), method, 'group0', '', ...params);
   const status = async (i = 0) => JSON.parse(await rpc(chain.native(i), 'getConsensusStatus', 'group0', ''));
   const rotation = async () => (await status()).rotation;
