@@ -149,9 +149,19 @@ class HashedRows final : public rocksdb::MemTableRep {
   std::size_t ApproximateMemoryUsage() override { return 0; }  // all is the allocator's
 
   Iterator* GetIterator(rocksdb::Arena* arena) override { return make<AllRows>(arena); }
-  Iterator* GetDynamicPrefixIterator(rocksdb::Arena* arena) override { return make<RowsOfGroup>(arena); }
+  Iterator* GetDynamicPrefixIterator(rocksdb::Arena* arena) override { return last_lookup_ = make<RowsOfGroup>(arena); }
+
+  // RocksDB's own Get asks for an iterator on the heap and never deletes it. It cannot be replaced, because LookupKey
+  // is not public.
+  void Get(const rocksdb::LookupKey& key, void* context, bool (*visit)(void*, const char*)) override {
+    last_lookup_ = nullptr;
+    MemTableRep::Get(key, context, visit);
+    const std::unique_ptr<Iterator> left_behind(last_lookup_);
+  }
 
  private:
+  static inline thread_local Iterator* last_lookup_ = nullptr;
+
   struct Slot {
     std::uint32_t hash;
     std::uint32_t date;  // of the newest row; the writer's alone
@@ -173,6 +183,7 @@ class HashedRows final : public rocksdb::MemTableRep {
   class RowsOfGroup final : Lent, public Iterator {
    public:
     RowsOfGroup(const HashedRows& rows, Lender* lender, void* place) : Lent(lender, place), rows_(rows) {}
+    ~RowsOfGroup() override { last_lookup_ = nullptr; }  // for a RocksDB that does delete it
     bool Valid() const override { return ordered_ ? ordered_->Valid() : at_ != nullptr; }
     const char* key() const override { return ordered_ ? ordered_->key() : at_; }
     void Seek(const Slice& wanted, const char* entry) override {
