@@ -64,17 +64,20 @@ bool is_bare_system_address(std::string_view text) {
   return address == kCommitteeManager ||
          std::ranges::any_of(kSystemContracts, [&](const SystemContract& one) { return one.address == address; });
 }
-// Whether a recipient could have been cut into the end of the nonce and the beginning of the input.
-bool hide_recipient(std::string_view nonce, std::string_view input) {
-  constexpr std::size_t kSize = 2 + 2 * Address::kSize;
-  const std::string seam = fmt::format("{}{}", nonce.substr(nonce.size() - std::min(nonce.size(), kSize)), input.substr(0, kSize));
-  for (std::size_t at = 0; at < seam.size(); ++at) {
-    const std::string_view rest = std::string_view(seam).substr(at);
-    if (is_0x_address(rest.substr(0, kSize)) || is_bare_system_address(rest.substr(0, kSize - 2)) ||
+constexpr std::size_t kRecipientSize = 2 + 2 * Address::kSize;
+bool holds_recipient(std::string_view text) {
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const std::string_view rest = text.substr(at);
+    if (is_0x_address(rest.substr(0, kRecipientSize)) || is_bare_system_address(rest.substr(0, kRecipientSize - 2)) ||
         rest.starts_with(kSystemFolder))
       return true;
   }
   return false;
+}
+// Whether a recipient could have been cut into the end of the nonce and the beginning of the input.
+bool hide_recipient(std::string_view nonce, std::string_view input) {
+  return holds_recipient(fmt::format("{}{}", nonce.substr(nonce.size() - std::min(nonce.size(), kRecipientSize)),
+                                     input.substr(0, kRecipientSize)));
 }
 bool is_list_text(std::string_view text) {
   const auto in_text = [](char c) { return (c >= ' ' && c <= '~') || c == '\n' || c == '\r' || c == '\t'; };
@@ -184,6 +187,17 @@ Bytes sign_native_transaction(const KeyPair& key, const Transaction& tx, std::st
   wire.data_hash = hash;
   wire.signature = signature;
   return tars::encode(wire);
+}
+
+Result<void> check_deployment_is_uncut(const Transaction& tx) {
+  if (tx.kind != TransactionKind::native || tx.to) return {};
+  const auto is_printable = [](char c) { return c >= ' ' && c <= '~'; };
+  const std::string_view code = as_text(tx.input).substr(0, kNonceSizeMax + kRecipientSize);
+  if (holds_recipient({code.begin(), std::ranges::find_if_not(code, is_printable)}))
+    return fail(Code::malformed, "the code of a deployment begins with a text that holds an address");
+  if (!std::ranges::all_of(tx.nonce_text, is_printable) && holds_recipient(tx.nonce_text))
+    return fail(Code::malformed, "the nonce of a deployment holds an address and binary data");
+  return {};
 }
 
 }  // namespace hanse

@@ -234,6 +234,21 @@ TEST(NativeTransaction, EveryWrongByteIsRefusedOrChangesOnlyWhatIsUnsigned) {
 
 // The hash covers nonce, recipient, input and ABI one after another, without lengths: what is cut elsewhere has the same
 // hash, and so the same signature.
+TEST(NativeTransaction, ACallIsNotAdmittedAsADeploymentWhereverItIsCut) {
+  Transaction call = sample(0);
+  call.nonce_text = std::string(77, '7'), call.input = Bytes(36, 0xa9), call.abi.clear();
+  const Bytes encoded = sign_native_transaction(key_of(Suite::standard), call, "chain0", "group0");
+  ASSERT_TRUE(check_transaction({}, decode(Suite::standard, encoded).value()));
+  auto cut = tars::decode<native::Transaction>(encoded).value();
+  const std::string whole = fmt::format("{}{}{}", cut.data.nonce, cut.data.to, as_text(cut.data.input));
+  for (std::size_t at = 1; at <= whole.size(); ++at) {
+    cut.data.nonce = std::string_view(whole).substr(0, at), cut.data.to = {},
+    cut.data.input = as_bytes(whole).subspan(at);
+    const auto decoded = decode(Suite::standard, tars::encode(cut));
+    EXPECT_FALSE(decoded && check_transaction({}, *decoded)) << at;
+  }
+}
+
 TEST(NativeTransaction, CutElsewhereIsRefused) {
   Transaction call = sample(0);
   call.input = from_hex("a9059cbb00000000000000000000000000000000000000000000000000000000000003e8").value(), call.abi.clear();
