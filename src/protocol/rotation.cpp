@@ -14,7 +14,7 @@ namespace hanse {
 namespace {
 
 constexpr std::string_view kClaimNonce = "rpbft-seat/";
-constexpr std::size_t kClaimBytesMax = 1024;
+constexpr std::size_t kClaimBytesMax = 2048;
 constexpr std::uint64_t kClaimGasMax = 100'000;
 
 std::string nonce_prefix_of(const Address& sender) { return fmt::format("{}{}/", kClaimNonce, to_hex(sender)); }
@@ -162,13 +162,14 @@ Transaction seat_claim(const GroupConfig& config, const KeyPair& key, BlockNumbe
 }
 
 bool is_seat_claim(const GroupConfig& config, const Transaction& tx) {
-  return tx.to == kWorkingSealerManager && tx.kind == TransactionKind::native && tx.input.size() <= kClaimBytesMax &&
-         tx.sender == entrant_account(config) && !PLANTED_IN_ROTATION(claim_pays_gas);
+  return tx.to == kWorkingSealerManager && tx.kind == TransactionKind::native &&
+         std::max(tx.input.size(), tx.encoded.size()) <= kClaimBytesMax && tx.sender == entrant_account(config) &&
+         !PLANTED_IN_ROTATION(claim_pays_gas);
 }
 
 Result<void> check_claim_nonce(const GroupConfig& config, const Transaction& tx) {
   if (!config.rotation || !tx.nonce_text.starts_with(kClaimNonce) || PLANTED_IN_ROTATION(claim_nonce_open)) return {};
-  if (tx.nonce_text.starts_with(nonce_prefix_of(tx.sender))) return {};
+  if (tx.to == kWorkingSealerManager && tx.nonce_text.starts_with(nonce_prefix_of(tx.sender))) return {};
   return fail(Code::nonce_used, "nonces that begin with {} are reserved for claims of seats", kClaimNonce);
 }
 

@@ -191,6 +191,8 @@ void switch_rotation_on(GroupConfig& config, BlockNumber enabled_at) {
   for (const auto& [key, member] : {std::pair{kSeatsKey, &Rotation::seats}, {kPeriodKey, &Rotation::period}})
     if (const auto set = setting_of(config, key))
       rotation.*member = static_cast<std::uint32_t>(number_in(set->value).value_or(0));
+  if (config.features.has(Feature::governance))  // a single governor could set them while they meant nothing
+    for (Sealer& sealer : config.sealers) sealer.term_weight = 0;
   begin_rotation(config, rotation);
 }
 
@@ -307,7 +309,8 @@ Result<void> change_setting(GroupConfig& config, std::string_view key, std::stri
   constexpr std::size_t kShown = 100;
   const Features before = config.features;
   if (Sealer* sealer = sealer_named(config, key)) return change_term_weight(*sealer, value);
-  if (!is_known(config, key)) return fail(Code::refused, "unsupported key {}", key.substr(0, kShown));
+  if (!is_known(config, key) || (key == kAllowRotation && value != "1"))  // in the words of releases without that key
+    return fail(Code::refused, "unsupported key {}", key.substr(0, kShown));
   if (value.empty()) return fail(Code::refused, "The value for {} must be non-empty.", key);
   if (value.size() > kShown) return fail(Code::refused, "The value for {} is too long.", key);
   if (const auto applied = apply(config, key, value); !applied) return applied;

@@ -104,6 +104,7 @@ TEST_F(Settings, FlagsSayWhatThisLedgerDoes) {
   EXPECT_EQ(change("feature_evm_cancun", "1"), "");
   EXPECT_EQ(change("feature_rpbft", "1"), "feature_rpbft is not available in this ledger");
   config.features.set(Feature::membership);
+  EXPECT_EQ(change("allow_rpbft", "0"), "unsupported key allow_rpbft");
   EXPECT_EQ(change("allow_rpbft", "1"), "");
   for (const std::string_view flag : flags_to_set()) EXPECT_EQ(change(flag, "1"), "") << flag;
   EXPECT_EQ(change("auth_check_status", "0"), "");

@@ -9,6 +9,7 @@
 #include "computing/precompiled/configuration.hpp"
 #include "computing/precompiled/members.hpp"
 #include "computing/precompiled/permissions.hpp"
+#include "protocol/rotation.hpp"
 #include "protocol/settings.hpp"
 
 namespace hanse::precompiled {
@@ -129,6 +130,20 @@ MemberRefusal change_member(GroupConfig& config, const ProposedChange& change) {
   return add_sealer(config, *node, change.weight, sealer && config.rotation ? sealer->term_weight : 0);
 }
 
+// Size and period take two thirds once they mean something. What a smaller majority set before must not come into
+// force.
+Result<void> check_seats(Call& call, Changes changes, const GroupConfig& before, const GroupConfig& next) {
+  if (!next.rotation) return {};
+  if (!call.config.rotation && before.rotation)
+    return fail(Code::refused, "rotation begins with this block: vote again");
+  for (const std::string_view key : {kSeatsKey, kPeriodKey})
+    if (!before.rotation && setting_of(before, key) && std::ranges::count(changes, key, &ProposedChange::name) == 0)
+      return fail(Code::refused, "{} was set earlier: name it again in this proposal", key);
+  if (before.rotation) return {};
+  const Sealer heaviest = std::ranges::max(sealers_and_candidates(next), {}, &Sealer::weight);
+  return check_weight_of(heaviest.node, before, next, call.committee_rules());
+}
+
 // As changed_committee. What a sealer may weigh is asked once all is done.
 Result<std::optional<GroupConfig>> changed_config(Call& call, Changes changes) {
   if (!any_is(changes, Changed::config)) return std::nullopt;
@@ -142,6 +157,7 @@ Result<std::optional<GroupConfig>> changed_config(Call& call, Changes changes) {
     return fail(Code::refused, "{} ({})", text_of(refusal), static_cast<std::int64_t>(refusal));
   });
   if (!changed) return pass(changed);
+  if (const auto seats = check_seats(call, changes, *before, next); !seats) return pass(seats);
   const auto bears = make_each(changes, Changed::config, [&](const ProposedChange& change) -> Result<void> {
     const auto node = node_in(change.name);
     return change.type == ProposalType::node_weight ? check_weight_of(*node, *before, next, call.committee_rules())

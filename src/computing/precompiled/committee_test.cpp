@@ -10,6 +10,24 @@ namespace {
 
 using enum ProposalStatus;
 
+TEST_P(CommitteeVotes, RotationBeginsWithoutTheTermWeightsOfOneGovernor) {
+  config.settings = {{"allow_rpbft", "1"}};
+  config.sealers[3].term_weight = 1'000;
+  govern({1});
+  ASSERT_EQ(propose(0, kSetValue, {"feature_rpbft", "1", U256(kBlocks)}), 1u) << refusal;
+  call(built_in(0x1003), "setTermWeight(string,uint256)", {node(1), U256(1'000)});
+  const GroupConfig rotating = next();
+  ASSERT_TRUE(rotating.rotation);
+  for (const Sealer& sealer : rotating.sealers) EXPECT_EQ(sealer.term_weight, 0u);
+}
+
+TEST_P(CommitteeVotes, RotationDoesNotBeginWithSeatsThatASmallerMajorityChose) {
+  config.settings = {{"allow_rpbft", "1"}, {"feature_rpbft_epoch_sealer_num", "1"}};
+  govern({1});
+  EXPECT_EQ(propose(0, kSetValue, {"feature_rpbft", "1", U256(kBlocks)}), 0u);
+  EXPECT_TRUE(refusal.contains("was set earlier")) << refusal;
+}
+
 TEST_P(CommitteeVotes, MoreThanHalfOfAllWeightChangesASetting) {
   const std::uint64_t id = propose(0, kSetValue, {"TX_count_limit", "2000", U256(kBlocks)});
   ASSERT_EQ(id, 1u) << refusal;

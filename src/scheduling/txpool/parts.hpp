@@ -57,7 +57,8 @@ struct TxPool::Parts {
   std::optional<Address> entrant;
   std::optional<Hash> seat_claim;  // waiting
   bool takes_as_claim(const TxSummary& tx) const {
-    return tx.sender == entrant && tx.kind == TransactionKind::native && !seat_claim;
+    constexpr std::uint32_t kClaimSizeMax = 2048;
+    return tx.sender == entrant && tx.kind == TransactionKind::native && tx.size <= kClaimSizeMax && !seat_claim;
   }
 
   bool limit_allows(const TxSummary& tx, BlockNumber number) const {
