@@ -34,6 +34,11 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} caught a Raft sealer of group {{ $labels.group }} lying: its /problems says which one"
+      - alert: HanseOtherGenesis
+        expr: hanse_problem{problem="other_genesis"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} and a peer have different genesis files of group {{ $labels.group }}"
       - alert: HanseDown
         expr: up{job="hanse"} == 0
         for: 1m

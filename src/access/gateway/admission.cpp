@@ -84,7 +84,12 @@ std::expected<std::vector<ProvedGroup>, Refused> Admission::admit(const SessionV
     const GroupMembership& group = *own;
     const auto claim = std::ranges::find(hello.claims, group.group_id, &GroupClaim::group_id);
     if (claim == hello.claims.end() || claim->suite != group.suite) continue;
-    if (auto listed = lists.check(claim->node_id); !listed) return std::unexpected(std::move(listed.error()));
+    if (auto listed = lists.check(claim->node_id); !listed) {
+      // A key for a group that the peer has only asked to join must not cost it the others.
+      const bool only_asks = listed.error().reason == Refusal::not_allowed && !group.is_member(claim->node_id);
+      if (only_asks && hello.claims.size() > 1) continue;
+      return std::unexpected(std::move(listed.error()));
+    }
     proved.push_back({own, claim->node_id});
     if (std::ranges::count(known, proved.back()) == 0)
       if (auto checked = check(seen_by_peer, hello, *claim, group.node_id); !checked)

@@ -148,9 +148,9 @@ class Roster {
   bool stopping_ = false;
 
   mutable std::mutex tables_mutex_;
-  std::map<std::string, GroupPeers> groups_;   // only the home loop adds, removes and sets tables
-  Processes processes_;                        // whom a message reaches now
-  std::map<Hash, Candidate> candidates_;       // by certificate
+  std::map<std::string, GroupPeers> groups_;  // only the home loop adds, removes and sets tables
+  Processes processes_;                       // whom a message reaches now
+  std::map<Hash, Candidate> candidates_;      // by certificate
 
   mutable std::mutex refusals_mutex_;
   std::array<std::uint64_t, kRefusalCount> refused_{};

@@ -182,6 +182,8 @@ bool Session::prove_groups() {
 // The link waits for the roster, so a peer cannot pile up work there.
 void Session::on_revision(bool is_hello, BytesView body) {
   if (body.size() < sizeof(std::uint64_t)) return refuse({Refusal::broken, "a revision of its groups has no number"});
+  if (revision_rate_.take(1, std::chrono::steady_clock::now()).count() != 0)
+    return refuse({Refusal::broken, "its groups change too often"});
   std::optional<Hello> hello;
   if (is_hello) {
     auto decoded = decode_hello(body.subspan(sizeof(std::uint64_t)));

@@ -17,6 +17,7 @@
 
 #include "access/gateway/admission.hpp"
 #include "access/net/link.hpp"
+#include "access/net/rate_limit.hpp"
 
 namespace hanse::gateway {
 
@@ -130,7 +131,8 @@ class Session : public std::enable_shared_from_this<Session> {
   // The roster's loop owns these from the session's admission on.
   Hello peer_hello_;
   std::uint64_t peer_revision_ = 0, announced_ = 0, acknowledged_ = 0;
-  int announcements_ = 0;            // of the revision `announced_`
+  int announcements_ = 0;  // of the revision `announced_`
+  net::TokenBucket revision_rate_{200, std::chrono::steady_clock::now()};
   bool peer_has_revisions_ = false;  // else it may be of a release that drops them
 };
 

@@ -54,9 +54,9 @@ class Balancer {
   void node_up(std::size_t node, std::shared_ptr<Channel> channel, std::vector<GroupName> hosted);
   void set_states(std::size_t node, std::vector<GroupState> states,
                   std::vector<GroupName> hosted = {});  // empty: the same
-  void node_down(std::size_t node);  // ends its channel
-  void advance(TimeMs passed_ms);    // several times a second
-  void stop();                       // every call, under way or still to come, hears that the service stops
+  void node_down(std::size_t node);                     // ends its channel
+  void advance(TimeMs passed_ms);                       // several times a second
+  void stop();  // every call, under way or still to come, hears that the service stops
 
  private:
   struct Node {

@@ -59,6 +59,8 @@ Result<std::vector<GroupFolder>> folders_of_group(const GroupTarget& target, std
 
 Result<GroupStatus> status_after(GroupVerb verb, const LocalNode& node, const GroupFolder& group) {
   const bool is_removed = group.status == GroupStatus::removed;
+  if (verb == GroupVerb::recover && is_removed && node.config.storage == node::StorageEngine::memory)
+    return fail(Code::refused, "{} keeps its blocks and votes in memory: those of {} are gone", node.name, group.id);
   if (verb == GroupVerb::recover) return is_removed ? GroupStatus::stopped : group.status;
   if (verb == GroupVerb::start && is_removed)
     return fail(Code::refused,
@@ -96,6 +98,9 @@ Result<void> check_keeps_quorum(const GroupTarget& target, const GroupMembers& m
 // Nobody is harmed where the group stands still already, or where no other sealer runs.
 Result<void> check_may_stop(const GroupTarget& target, const std::vector<GroupFolder>& folders) {
   auto group = find_local_group(target.folder, target.id);
+  const auto runs_it = [&](const LocalNode& node) { return node.pid != 0 && runs_group(node.config, target.id); };
+  if (!group && !target.force && std::ranges::any_of(target_nodes(target).value_or(std::vector<LocalNode>()), runs_it))
+    return fail(Code::refused, "the quorum cannot be checked: {}. --force goes on without that", group.error().text);
   if (!group || target.force || !check_keeps_quorum(target, group->members)) return {};
   const auto own = node_ids_in(folders);
   if (!own) return pass(own);

@@ -176,6 +176,9 @@ Result<BackedUpGroups> write_backup(const NodeConfig& config, const std::string&
     std::string facts = fmt::format("# What `hanse backup` wrote; `sha256sum -c {}` checks it.\n[backup]\nchain = {}\n",
                                     kSums, config.chain_id);
     for (const GroupFolder& group : kept_groups(config)) {
+      const bool has_run =
+          fs::exists(group.data_folder, error) || fs::exists(group.data_folder + ".initialised", error);
+      if (group.status == GroupStatus::stopped && !has_run) continue;
       if (const auto copied = group.status == GroupStatus::running ? copy_store(group) : copy_closed_store(group);
           !copied)
         return pass(copied);

@@ -62,6 +62,7 @@ struct Path {
 struct List {
   std::string_view items;  // for a person
   bool (*is_one)(const std::string& item);
+  bool is_written_empty = true;  // false for a key that earlier releases would refuse
 
   Wrong read(const std::string& text, std::vector<std::string>& out) const {
     out = items_of(text);
@@ -69,6 +70,7 @@ struct List {
     return wrong == out.end() ? std::nullopt : Wrong(*wrong);
   }
   std::optional<std::string> write(const std::vector<std::string>& all) const {
+    if (all.empty() && !is_written_empty) return std::nullopt;
     return fmt::format("{}", fmt::join(all, ", "));
   }
   std::string values() const { return fmt::format("{}, separated by commas", items); }
@@ -78,13 +80,7 @@ inline constexpr List kAddresses{"host:port",
 inline constexpr List kNodeIds{"node ids of 128 hex digits",
                                [](const std::string& item) { return fixed_from_hex<NodeId::kSize>(item).has_value(); }};
 
-// An empty one is left out, so that earlier releases still read the file.
-struct GroupList : List {
-  std::optional<std::string> write(const std::vector<std::string>& all) const {
-    return all.empty() ? std::nullopt : List::write(all);
-  }
-};
-inline constexpr GroupList kGroupIds{{"group ids", [](const std::string&) { return true; }}};
+inline constexpr List kGroupIds{"group ids", [](const std::string&) { return true; }, false};
 
 // One of the names of an enum's values, which stand in the order of the enum.
 struct Choice {

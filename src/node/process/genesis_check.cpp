@@ -38,8 +38,12 @@ void GenesisCheck::on_peer(const NodeId& peer, bool is_connected) {
 bool GenesisCheck::passes(const NodeId& from, BytesView message) {
   std::unique_lock lock(mutex_);
   if (message.empty() || (message[0] != kDigest && message[0] != kText)) return !differences_.contains(from);
-  if (std::ranges::equal(message, *digest_) || message.size() > 1 + kTextBytesMax || differences_.size() >= kPeersMax)
+  if (std::ranges::equal(message, *digest_) ||
+      (message.size() <= kTextBytesMax && std::ranges::equal(message, *text_))) {
+    differences_.erase(from);
     return false;
+  }
+  if (message.size() > 1 + kTextBytesMax || differences_.size() >= kPeersMax) return false;
   const auto [entry, is_new] = differences_.try_emplace(from, kTextAwaited);
   if (message[0] == kText && entry->second == kTextAwaited) entry->second = difference_to(as_text(message.subspan(1)));
   lock.unlock();

@@ -32,6 +32,14 @@ TEST(GenesisCheck, LetsEqualOnesPass) {
   EXPECT_TRUE(two.there->passes(two.peer, Bytes{1}));
 }
 
+TEST(GenesisCheck, HearsAPeerAgainThatShowsTheRightOne) {
+  const TwoGeneses two([](GroupConfig&) {});
+  EXPECT_FALSE(two.here->passes(two.peer, Bytes(33, 0x30)));  // another digest
+  EXPECT_FALSE(two.here->passes(two.peer, Bytes{1}));
+  two.there->on_peer(two.peer, true);
+  EXPECT_TRUE(two.here->passes(two.peer, Bytes{1}) && two.there->passes(two.peer, Bytes{1}));
+}
+
 TEST(GenesisCheck, NamesTheKindsOnBothSides) {
   const TwoGeneses two([](GroupConfig& config) { choose_consensus(config.features, ConsensusKind::raft); });
   EXPECT_EQ(two.here->differences()[two.peer], "the consensus is pbft here, raft there");

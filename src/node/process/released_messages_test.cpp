@@ -51,6 +51,10 @@ const std::pair<std::string, ordering::Message> kVotes[] = {
                               .lists = {{.node = 3, .list = kClaims, .signature = kSignature}},
                               .decided_proof = kCertificate,
                               .proofs = {kProof}}},
+    {"VoteRequest", raft::VoteRequest{.epoch = 1, .term = 2, .is_pre_vote = true, .log = {3, 4}, .decided = 5}},
+    {"VoteReply", raft::VoteReply{.epoch = 1, .term = 2, .is_pre_vote = false, .is_granted = true}},
+    {"AppendEntry", raft::AppendEntry{.epoch = 1, .term = 2, .inherited = 3, .entry = kProposal}},
+    {"AppendReply", raft::AppendReply{.epoch = 1, .term = 2, .received = 3, .is_voting = true, .term_min = 4}},
 };
 const std::pair<std::string, group::PeerMessage> kPeerMessages[] = {
     {"SyncStatus", group::SyncStatus{.number = 1, .header = hash(2), .epoch = 3, .view = 4}},
@@ -161,6 +165,7 @@ TEST_F(ReleasedMessages, AndWhatIsSigned) {
   const ordering::GroupName standard{.suite = Suite::standard, .chain_id = "chain0", .group_id = "group0"};
   const ordering::GroupName sm{.suite = Suite::sm, .chain_id = "chain0", .group_id = "group1"};
   for (const auto& [name, vote] : kVotes) {
+    if (!ordering::is_signed(vote)) continue;
     expect("digest of " + name, ordering::digest_of(standard, vote));
     expect("digest of " + name + " (sm)", ordering::digest_of(sm, vote));
   }

@@ -10,7 +10,7 @@
 namespace hanse::site {
 class ServiceListener;
 struct Peer;
-}
+}  // namespace hanse::site
 
 namespace hanse::node {
 
