@@ -50,7 +50,7 @@ class RaftChecker {
   ChainChecker& chain_;
   std::map<TermId, TermFacts> terms_;
   std::map<NodeNumber, TermId> reached_;
-  std::map<NodeNumber, ordering::Commit> last_commit_;  // the highest by term and number
+  std::map<NodeNumber, ordering::Commit> last_commit_;       // the highest by term and number
   std::map<NodeNumber, ordering::Commit> forgotten_commit_;  // the last one before its disk was lost
 };
 

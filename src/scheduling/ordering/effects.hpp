@@ -38,7 +38,7 @@ struct Execute {
 };  // its parent was executed or is in the ledger
 struct Discard {
   Hash proposal;
-};  // its overlay is no longer needed
+};  // its overlay may go
 struct Halt {
   std::string reason;
 };  // nothing is voted any more; a person is needed
@@ -60,7 +60,7 @@ struct FetchProposal {
 struct AnswerDecided {
   NodeId to;
   BlockNumber number = 0;
-};               // somebody votes for what is decided here
+};  // somebody votes for what is decided here
 struct Decide {  // in order of numbers, once each; executed with the certified header
   Proposal proposal;
   Certificate certificate;

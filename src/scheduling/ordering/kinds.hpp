@@ -38,9 +38,9 @@ bool is_of_the_past(const Settled& settled, const Message& message);  // it only
 
 struct RecoveryPoint {  // where a replica without its log may vote again (quorum_recovery.hpp)
   Epoch epoch = 0;
-  BlockNumber decided = 0;  // it has to decide this number first
-  BlockNumber claimed = 0;  // no higher one can have been decided
-  View view = 0;            // nobody votes in a lower one
+  BlockNumber decided = 0;                  // it has to decide this number first
+  BlockNumber claimed = 0;                  // no higher one can have been decided
+  View view = 0;                            // nobody votes in a lower one
   std::optional<NodeIndex> successor = {};  // under Raft, the sealer to elect
   static void fields(auto& self, auto&& field) {
     field(1, self.epoch), field(2, self.decided), field(3, self.claimed), field(4, self.view);

@@ -65,7 +65,7 @@ Loss loss_of(const GroupConfig& config, std::span<const LostLog> lost);
 constexpr View kViewStep = 1'024;
 
 struct Promise {
-  Statement statement;  // without name and transactions
+  Statement statement;                     // without name and transactions
   std::optional<pbft::ViewRecord> record;  // must be durable before anybody is given the statement
 };
 // Of a replica that does not run. `view`: the one that others named, where they had got further. Made again, it says

@@ -140,7 +140,7 @@ class Replica {
   bool is_dispensable() const;
   bool is_older_than_ledger(const ProposalHead& head) const;
   std::uint64_t record_votes_lost(BlockNumber shown_by, Effects& effects);  // returns the question
-  static void broadcast(Message message, Effects& effects);  // after all that was persisted
+  static void broadcast(Message message, Effects& effects);                 // after all that was persisted
   void persist(Record record, Effects& effects);
   void halt(std::string reason, Effects& effects);
   void halt_for_older_ledger(Effects& effects);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A restart: (epoch, view) is the highest in any durable record. Recorded Commits of it are repeated; PrePrepares and Prepares
-// leave only above the recorded bound.
+// A restart: (epoch, view) is the highest in any durable record. Recorded Commits of it are repeated; PrePrepares and
+// Prepares leave only above the recorded bound.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -42,7 +42,8 @@ void Pbft::restore(const std::vector<Record>& records) {
   for (const auto& record : records)
     if (const auto* prepared = std::get_if<PreparedRecord>(&record); prepared && !recovers) restore_prepared(*prepared);
   for (const auto& record : records)
-    if (const auto* bound = std::get_if<VoteBound>(&record); bound && !PLANTED(double_vote_after_restart)) muted_ = *bound;
+    if (const auto* bound = std::get_if<VoteBound>(&record); bound && !PLANTED(double_vote_after_restart))
+      muted_ = *bound;
 }
 
 void Pbft::restore_prepared(const PreparedRecord& record) {
@@ -51,10 +52,10 @@ void Pbft::restore_prepared(const PreparedRecord& record) {
   if (!slot) return;
   if (!slot->claim || slot->claim->prepared.view <= prepared.view)
     slot->claim = OwnClaim{prepared, record.proposal.head, record.header};
-  known_.try_emplace(prepared.proposal, Known{record.proposal, true});      // its bodies are durable with it
+  known_.try_emplace(prepared.proposal, Known{record.proposal, true});  // its bodies are durable with it
   if (!in_view_ || prepared.view != view_) return;
   slot->proposal = prepared.proposal;
-  slot->prepared = prepared;                                                // the Commit is repeated after execution
+  slot->prepared = prepared;  // the Commit is repeated after execution
 }
 
 // Votes that may have been lost with the crash are sent again; what is known is considered and executed again.
@@ -100,9 +101,7 @@ void Pbft::note_earlier_life(const ProposalHead& head, const Certificate& certif
   if (committed || proposed || is_older_than_ledger(head)) lost_.emplace(record_votes_lost(head.number, effects));
 }
 
-std::optional<std::uint64_t> Pbft::question() const {
-  return lost_ ? std::optional(lost_->question()) : std::nullopt;
-}
+std::optional<std::uint64_t> Pbft::question() const { return lost_ ? std::optional(lost_->question()) : std::nullopt; }
 
 void Pbft::on_standing(const NodeId& from, std::uint64_t question, Epoch of, BlockNumber decided, View view) {
   const auto index = sealers_.index_of(from);
@@ -119,8 +118,9 @@ void Pbft::vote_again_if(Effects& effects) {
   const auto view = lost_->view_to_ask_for(sealers_, *self_index_, decided_.number, reached, limits_.window_max);
   if (!view) return;
   lost_.reset();
-  effects.push_back(Note{fmt::format("votes again from view {} of epoch {} on: all that it may have voted for is decided",
-                                     std::max(*view, view_), epoch())});
+  effects.push_back(
+      Note{fmt::format("votes again from view {} of epoch {} on: all that it may have voted for is decided",
+                       std::max(*view, view_), epoch())});
   if (view_ >= *view) persist(view_record(new_view_), effects);
   else leave_view(*view, effects);
 }

@@ -17,7 +17,7 @@ std::optional<PreparedCertificate> PrepareVotes::quorum(const SealerSet& sealers
   WeightSum sum = 0;
   for (const auto& [from, one] : votes_) {
     if (one.vote.view != view || one.vote.proposal != proposal) continue;
-    if (sum >= sealers.quorum()) break;                  // a quorum is proof enough
+    if (sum >= sealers.quorum()) break;  // a quorum is proof enough
     sum += sealers.weight(from);
     certificate.epoch = one.vote.epoch;
     certificate.signatures.push_back({from, one.signature});
@@ -30,9 +30,11 @@ std::optional<PreparedCertificate> PrepareVotes::quorum(const SealerSet& sealers
 
 std::optional<Hash> PrepareVotes::quorum_proposal(const SealerSet& sealers, View view) const {
   std::map<Hash, WeightSum> sums;
-  for (const auto& [from, one] : votes_)
-    if (one.vote.view == view && (sums[one.vote.proposal] += sealers.weight(from)) >= sealers.quorum())
-      return one.vote.proposal;
+  for (const auto& [from, one] : votes_) {
+    if (one.vote.view != view) continue;
+    const WeightSum sum = sums[one.vote.proposal] += sealers.weight(from);
+    if (sum >= sealers.quorum()) return one.vote.proposal;
+  }
   return std::nullopt;
 }
 

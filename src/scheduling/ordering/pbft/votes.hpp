@@ -23,7 +23,10 @@ class PrepareVotes {
   std::size_t size() const { return votes_.size(); }
 
  private:
-  struct Vote { Prepare vote; Bytes signature; };
+  struct Vote {
+    Prepare vote;
+    Bytes signature;
+  };
   std::map<NodeIndex, Vote> votes_;
 };
 

@@ -88,7 +88,7 @@ TEST(Raft, StaysBoundedAmongLiarsAndNamesOne) {
   for (std::uint64_t seed = 1; seed <= 300; ++seed) {
     AmongLiars run(seed);
     for (int step = 0; step < 1'000; ++step) run.step();
-    EXPECT_LT(run.raft().kept(), 2 * Limits{}.window_max * (4 + 3 * CommitVotes::kViewsMax)) << seed;
+    EXPECT_LT(run.raft().kept(), (4 + 3 * CommitVotes::kViewsMax) * 2 * Limits{}.window_max) << seed;
     EXPECT_FALSE(run.raft().misconduct().empty()) << seed;
     decided += run.raft().decided().number;
   }

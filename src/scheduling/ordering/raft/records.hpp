@@ -12,7 +12,7 @@ struct TermRecord {
   Epoch epoch = 0;
   Term term = 0;
   std::optional<NodeIndex> voted_for;
-  Term log_term = 0;  // the log is the EntryRecords of this term
+  Term log_term = 0;                        // the log is the EntryRecords of this term
   std::optional<NodeIndex> successor = {};  // after quorum recovery: the only one to vote for, until a log is adopted
   static void fields(auto& self, auto&& field) {
     field(1, self.epoch), field(2, self.term), field(3, self.voted_for), field(4, self.log_term);
