@@ -3,6 +3,7 @@
 #include "storage/kv/rocksdb/hashed_rows.hpp"
 
 #include <gtest/gtest.h>
+#include <malloc.h>
 #include <rocksdb/db.h>
 #include <rocksdb/env.h>
 #include <rocksdb/slice_transform.h>
@@ -127,6 +128,16 @@ TEST_P(HashedRowsTest, AnswerAsAMapDoes) {
 
 constexpr auto kOneForAll = [](BytesView) -> std::uint64_t { return 1; };
 constexpr auto kFew = [](BytesView key) -> std::uint64_t { return key.size() > 3 ? key[3] % 5 : 0; };
+TEST_P(HashedRowsTest, LookupsKeepNoMemory) {
+  constexpr std::size_t kLookups = 100'000;
+  const std::string key = any_key(0);
+  ASSERT_TRUE(db_->Put({}, key, "1").ok());
+  const std::size_t before = mallinfo2().uordblks;
+  std::string value;
+  for (std::size_t i = 0; i < kLookups; ++i) ASSERT_TRUE(db_->Get({}, key, &value).ok());
+  EXPECT_LT(mallinfo2().uordblks, before + kLookups);
+}
+
 INSTANTIATE_TEST_SUITE_P(Kv, HashedRowsTest,
                          testing::Values(Case{"all", {}}, Case{"some", {.first_ordered = 0x80}},
                                          Case{"none", {.first_ordered = 0}}, Case{"dated", {.are_dated = true}},
