@@ -4,11 +4,11 @@
 // Groups of mixed kinds and suites are created, joined, stopped, removed and recovered under load on four running nodes. The first
 // group and its clients notice nothing, and threads, files, metrics and memory return. Then organisations found a group by proposal,
 // and people make mistakes.
-//   lifecycle.mjs [--groups 10] [--form pro] [--stages cycle,founders,mistakes,crashes] [--older PROGRAM]
+//   lifecycle.mjs [--groups 10] [--form pro] [--stages cycle,founders,mistakes,crashes,leftovers] [--older PROGRAM]
 // With --older, there is one other stage, in which a peer and (in the Pro form) services run that earlier release.
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync, readdirSync, readlinkSync, renameSync, writeFileSync } from 'node:fs';
+import { readFileSync, readdirSync, readlinkSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -217,12 +217,24 @@ async function earlierRelease() {
   await chain.agree();
 }
 
+// A node that was removed from the chain, and the line of a group whose folder was deleted.
+async function leftovers() {
+  await chain.jsonLater('node', 'remove', chain.dir, 'node3');
+  const { groups } = await group('new', chain.dir, 'late');
+  assert(String(groups.map(one => one.node)) === 'node0,node1,node2', 'a node that was removed founds a group');
+  await group('remove', chain.dir, 'late');
+  chain.run('chain', 'stop', folder(2));
+  rmSync(join(folder(2), 'groups/late'), { recursive: true });
+  await group('remove', folder(2), 'late');
+  chain.run('chain', 'start', folder(2));
+}
+
 await accept('lifecycle', { funded: false }, async made => {
   chain = made;
   writeFileSync(join(chain.dir, 'contract.hex'), '0x6006600c60003960066000f3600035600055');
   chain.start();
-  for (const stage of older ? ['earlierRelease'] : option('stages', 'cycle,founders,mistakes,crashes').split(',')) {
-    await { cycle, founders, mistakes, crashes, earlierRelease }[stage]();
+  for (const stage of older ? ['earlierRelease'] : option('stages', 'cycle,founders,mistakes,crashes,leftovers').split(',')) {
+    await { cycle, founders, mistakes, crashes, leftovers, earlierRelease }[stage]();
     console.log(`${stage}: done`);
   }
 });

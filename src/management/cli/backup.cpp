@@ -20,9 +20,11 @@ Answer report(const node::BackedUpGroups& groups, std::string_view folder, std::
   JsonWriter json;
   json.begin_object().key("folder").text(folder).key("groups").begin_array();
   for (const node::BackedUpGroup& group : groups) {
-    answer.text +=
-        fmt::format("{}  {} up to block {} ({:.18}…){}\n", group.id, verb, group.number, to_hex0x(group.block),
-                    group.silent ? "; it votes again once the others have decided some 16 more blocks" : "");
+    answer.text += fmt::format(
+        "{}  {} up to block {} ({:.18}…){}\n", group.id, verb, group.number, to_hex0x(group.block),
+        group.silent
+            ? "; it votes again once the others have decided some 16 more blocks, or under Raft after an election"
+            : "");
     json.begin_object()
         .key("group")
         .text(group.id)

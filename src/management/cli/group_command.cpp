@@ -187,7 +187,12 @@ Result<Answer> change_group_status(const GroupTarget& target, GroupVerb verb, st
   for (std::size_t i = 0; done && i < nodes.size(); ++i) done = set_group_status(nodes[i], (*folders)[i], wanted[i]);
   if (done) done = follow_folders(nodes, target.id);
   if (!done) return pass(done);
-  return list_groups(nodes, target.id, JsonWriter().begin_object());
+  Answer answer = list_groups(nodes, target.id, JsonWriter().begin_object());
+  if (verb == GroupVerb::leave)
+    answer.text += fmt::format(
+        "A governor keeps its vote until `hanse proposal new DIR governor ACCOUNT 0 --group {}` has passed.\n",
+        target.id);
+  return answer;
 }
 
 void add_status_verb(Commands& commands, CLI::App& group, GroupVerb verb, const std::string& name,

@@ -55,7 +55,22 @@ Result<Founders> own_founders(const std::vector<LocalNode>& nodes, Suite suite) 
   return founders;
 }
 
+// A folder keeps the nodes that were removed from the chain.
+void pass_over_removed(const Founding& options, std::vector<LocalNode>& nodes) {
+  const auto group = find_local_group(options.folder, options.agreed_in);
+  if (!group || !options.nodes.empty()) return;
+  const auto was_removed = [&](const LocalNode& node) {
+    const node::GroupFolder* part = group->part_of(node);
+    if (part == nullptr) return false;
+    const auto key = load_key_file(part->key_file);
+    return key && !group->has_sealer(key->public_key) &&
+           std::ranges::count(group->members.observers, key->public_key) == 0;
+  };
+  if (!std::ranges::all_of(nodes, was_removed)) std::erase_if(nodes, was_removed);
+}
+
 Result<Answer> group_key(const Founding& options, std::vector<LocalNode>& nodes) {
+  pass_over_removed(options, nodes);
   const auto own = own_founders(nodes, options.suite());
   if (!own) return pass(own);
   std::vector<std::string> words;
@@ -242,6 +257,7 @@ Result<Answer> agree_and_join(const Founding& options, std::vector<LocalNode>& n
 // The file is written before the proposal, so that a command that is repeated goes on with the same genesis.
 Result<Answer> group_new(const Founding& given, std::vector<LocalNode>& nodes) {
   Founding options = given;
+  pass_over_removed(options, nodes);
   auto genesis = founding_genesis(options, nodes);
   if (!genesis) return pass(genesis);
   options.file = std::filesystem::path(options.folder) / (options.id + ".genesis");

@@ -110,7 +110,10 @@ Result<void> check_belongs(ConfigFile& facts, const fs::path& from, const NodeCo
   if (chain != config.chain_id)
     return fail(Code::bad_config, "{} is a backup of chain {}, and this node is of chain {}", from.string(), chain,
                 config.chain_id);
-  if (node.empty()) return fail(Code::bad_config, "{} has nothing of group {}", from.string(), group.id);
+  if (node.empty())
+    return fail(Code::bad_config,
+                "{} has nothing of group {}: `hanse group remove` it first, and recover it afterwards", from.string(),
+                group.id);
   if (node != to_hex(self))
     return fail(Code::bad_config,
                 "{} is a backup of another node ({:.16}…), this one is {:.16}…: without a backup of its own it fetches "

@@ -43,6 +43,8 @@ Result<GroupStatus> read_status(const GroupFolder& group) {
 }
 
 Result<void> write_status(const GroupFolder& group, GroupStatus status) {
+  std::error_code ignored;
+  fs::create_directories(folder_of(group), ignored);  // somebody may have deleted it before its line in config.ini
   return write_small_file(status_file(group), fmt::format("{}\n", name_of(status)), kPublicMode);
 }
 

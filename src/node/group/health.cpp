@@ -72,7 +72,8 @@ void judge_quorum(const HealthFacts& facts, const Voters& voters, std::vector<Pr
   if (facts.core.peers.empty() && others > 0)
     out.push_back({ProblemKind::no_peers, voters.weight < voters.quorum ? Severity::not_ready : Severity::warning,
                    "no other member is connected",
-                   "look at [p2p] peers, at the network and at the certificates; the log names who was not let in"});
+                   "look at [p2p] peers, at the network and at the certificates; the log names who was not let in. "
+                   "`hanse group list` at the others shows whether they run this group"});
   if (voters.weight >= voters.quorum) return;
   std::string text = fmt::format("no quorum, so that nothing is decided: {} of {} sealers vote", voters.count,
                                  facts.config.sealers.size());
@@ -144,7 +145,8 @@ void judge_surroundings(const HealthFacts& facts, std::vector<Problem>& out) {
     out.push_back({ProblemKind::other_genesis, Severity::error,
                    fmt::format("{} has another genesis and is not heard: {}", name_of(node, facts.network), difference),
                    "compare the digits of `hanse group list` with the other members; whoever has the wrong genesis "
-                   "removes the group, deletes its folder and its line in config.ini, and joins again"});
+                   "removes the group, deletes its folder and its line in config.ini, and joins again. In its only "
+                   "group it stops the node, deletes groups/ID/data*, and puts the right genesis there"});
   for (const std::string& role : facts.network.missing_services)
     out.push_back({ProblemKind::site_link, Severity::error,
                    fmt::format("no {} service is connected to this node", role),
