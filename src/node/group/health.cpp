@@ -79,9 +79,10 @@ void judge_quorum(const HealthFacts& facts, const Voters& voters, std::vector<Pr
                                  facts.config.sealers.size());
   if (!voters.away.empty()) text += "; not connected: " + names_of(voters.away, facts);
   if (!voters.silent.empty()) text += "; silent: " + names_of(voters.silent, facts);
-  const char* const fix = voters.away.empty()
-                              ? kTooManySilent
-                              : "start the nodes that are not connected, or mend the network between them and this one";
+  const char* const fix =
+      voters.away.empty() ? kTooManySilent
+                          : "start the nodes that are not connected, or mend the network between them and this one; "
+                            "where they run, `hanse group list` there shows whether they run this group";
   out.push_back({ProblemKind::no_quorum, Severity::not_ready, std::move(text), fix});
 }
 

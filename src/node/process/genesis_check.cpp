@@ -20,35 +20,54 @@ SharedBytes message_of(std::uint8_t kind, BytesView body) {
 
 }  // namespace
 
-GenesisCheck::GenesisCheck(const Genesis& genesis, Send send)
+GenesisCheck::GenesisCheck(const Genesis& genesis, Send send, OnPeer tell_group)
     : consensus_(name_of(consensus_of(genesis.config.features))),
       text_(message_of(kText, as_bytes(genesis.to_text()))),
       digest_(message_of(kDigest, hash_of(genesis.config.suite, as_bytes(genesis.to_text())))),
-      send_(std::move(send)) {}
+      send_(std::move(send)),
+      tell_group_(std::move(tell_group)) {}
 
 // The peer's digest may have come before there was a way to answer it.
 void GenesisCheck::on_peer(const NodeId& peer, bool is_connected) {
   std::unique_lock lock(mutex_);
-  if (!is_connected) differences_.erase(peer);
+  if (is_connected) connected_.insert(peer);
+  else connected_.erase(peer), differences_.erase(peer);
   const bool differs = differences_.contains(peer);
   lock.unlock();
   if (is_connected) send_({&peer, 1}, differs ? text_ : digest_);
+  update_group(peer);
 }
 
 bool GenesisCheck::passes(const NodeId& from, BytesView message) {
+  if (message.empty() || (message[0] != kDigest && message[0] != kText)) {
+    const std::lock_guard lock(mutex_);
+    return !differences_.contains(from);
+  }
+  compare(from, message);
+  update_group(from);
+  return false;
+}
+
+void GenesisCheck::compare(const NodeId& from, BytesView message) {
   std::unique_lock lock(mutex_);
-  if (message.empty() || (message[0] != kDigest && message[0] != kText)) return !differences_.contains(from);
   if (std::ranges::equal(message, *digest_) ||
       (message.size() <= kTextBytesMax && std::ranges::equal(message, *text_))) {
     differences_.erase(from);
-    return false;
+    return;
   }
-  if (message.size() > 1 + kTextBytesMax || differences_.size() >= kPeersMax) return false;
+  if (message.size() > 1 + kTextBytesMax || differences_.size() >= kPeersMax) return;
   const auto [entry, is_new] = differences_.try_emplace(from, kTextAwaited);
   if (message[0] == kText && entry->second == kTextAwaited) entry->second = difference_to(as_text(message.subspan(1)));
   lock.unlock();
   if (is_new) send_({&from, 1}, text_);
-  return false;
+}
+
+void GenesisCheck::update_group(const NodeId& peer) {
+  const std::lock_guard in_order(telling_mutex_);
+  std::unique_lock lock(mutex_);
+  const bool is_heard = connected_.contains(peer) && !differences_.contains(peer);
+  lock.unlock();
+  if (is_heard ? heard_.insert(peer).second : heard_.erase(peer) != 0) tell_group_(peer, is_heard);
 }
 
 std::string GenesisCheck::difference_to(std::string_view theirs) const {

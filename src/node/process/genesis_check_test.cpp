@@ -16,14 +16,17 @@ struct TwoGeneses {
     genesis.config.features = Features::newest();
     genesis.config.sealers = {{peer, 1}};
     here = std::make_unique<GenesisCheck>(
-        genesis, [this](auto, const SharedBytes& sent) { EXPECT_FALSE(there->passes(peer, *sent)); });
+        genesis, [this](auto, const SharedBytes& sent) { EXPECT_FALSE(there->passes(peer, *sent)); },
+        [this](const NodeId&, bool is_connected) { told += is_connected ? '+' : '-'; });
     change(genesis.config);
     there = std::make_unique<GenesisCheck>(
-        genesis, [this](auto, const SharedBytes& sent) { EXPECT_FALSE(here->passes(peer, *sent)); });
+        genesis, [this](auto, const SharedBytes& sent) { EXPECT_FALSE(here->passes(peer, *sent)); },
+        [](const NodeId&, bool) {});
     here->on_peer(peer, true);
   }
   const NodeId peer = KeyPair::generate(Suite::standard).public_key;
   std::unique_ptr<GenesisCheck> here, there;
+  std::string told;  // to the group of the first: + for connected, - for gone
 };
 
 TEST(GenesisCheck, LetsEqualOnesPass) {
@@ -38,6 +41,18 @@ TEST(GenesisCheck, HearsAPeerAgainThatShowsTheRightOne) {
   EXPECT_FALSE(two.here->passes(two.peer, Bytes{1}));
   two.there->on_peer(two.peer, true);
   EXPECT_TRUE(two.here->passes(two.peer, Bytes{1}) && two.there->passes(two.peer, Bytes{1}));
+}
+
+TEST(GenesisCheck, APeerIsGoneForTheGroupWhileItsGenesisDiffers) {
+  const TwoGeneses two([](GroupConfig&) {});
+  EXPECT_EQ(two.told, "+");
+  two.here->passes(two.peer, Bytes(33, 0x30));  // another digest
+  EXPECT_EQ(two.told, "+-");
+  two.there->on_peer(two.peer, true);
+  EXPECT_EQ(two.told, "+-+");
+  two.here->passes(two.peer, Bytes(33, 0x30));
+  two.here->on_peer(two.peer, false);
+  EXPECT_EQ(two.told, "+-+-");
 }
 
 TEST(GenesisCheck, NamesTheKindsOnBothSides) {

@@ -57,7 +57,7 @@ struct GroupSlot::Running {
           const Network& network)
       : data_folder(std::move(data_folder)),
         host(std::move(opened)),
-        genesis(host->config().genesis, network.send),
+        genesis(host->config().genesis, network.send, std::bind_front(&GroupHost::on_peer, host.get())),
         service(*host, node_name) {}
   StorePlace place() const { return {data_folder, host->config().genesis, host->config().key.public_key}; }
 
@@ -194,15 +194,13 @@ site::RelayedGroup GroupSlot::for_gateway() {
   };
   membership.on_message = [this](const NodeId& from, Bytes message) {
     guard_.use([&](Running& group) {
+      if (!group.genesis.passes(from, message)) return;
       const RunInline here;
-      if (group.genesis.passes(from, message)) group.host->on_message(from, std::move(message));
+      group.host->on_message(from, std::move(message));
     });
   };
   membership.on_peer = [this](const NodeId& peer, bool is_connected) {
-    guard_.use([&](Running& group) {
-      group.genesis.on_peer(peer, is_connected);
-      group.host->on_peer(peer, is_connected);
-    });
+    guard_.use([&](Running& group) { group.genesis.on_peer(peer, is_connected); });
   };
   return membership;
 }
