@@ -158,6 +158,8 @@ async function mistakes() {
   await group('join', folder(1), genesis, '--no-proposal');
   for (const [i, words] of ['raft here, pbft there', 'pbft here, raft there'].entries())
     await eventually(`node${i} says how they differ`, async () => (await page(i, '/problems')).includes(words));
+  await eventually('neither counts the other', async () => (await page(0, '/readyz')).includes('odd: no quorum') && (await page(1, '/readyz')).includes('odd: no quorum'));
+  await refused(/cannot decide.*no quorum/, group('leave', folder(1), 'odd'));
 
   // The two decide nothing, so their clients wait.
   const waiting = [0, 1, 2].map(() => deploy(1, 'odd').catch(wordsOf));
@@ -166,8 +168,10 @@ async function mistakes() {
   for (const said of await Promise.all(waiting)) assert(/accepted; (group odd was stopped|no node of odd serves)/.test(said), `a client heard ${said}`);
   await refused(/group recover/, group('start', chain.dir, 'odd'));
   await refused(/group recover/, group('join', folder(1), genesis));
+  await refused(/another genesis.*delete/, group('join', folder(0), genesis));
 
   await group('recover', folder(0), 'odd');
+  assert(/odd is stopped.*group start/.test(chain.run('chain', 'status', folder(0), '--group', 'odd')), 'a stopped group is not called so');
   renameSync(join(folder(0), 'groups/odd/node.key'), join(folder(0), 'groups/odd/node.key.away'));
   await refused(/stays stopped.*node\.key/, group('start', folder(0), 'odd'));
   await group('remove', folder(0), 'odd');
@@ -225,7 +229,13 @@ async function leftovers() {
   await group('remove', chain.dir, 'late');
   chain.run('chain', 'stop', folder(2));
   rmSync(join(folder(2), 'groups/late'), { recursive: true });
+  for (const command of [['chain', 'start', folder(2)], ['doctor', folder(2)], ['group', 'list', folder(2)], ['group', 'new', folder(2), 'next']]) {
+    const said = await run(hanse, command).then(done => done.stdout, wordsOf);
+    assert(/late.*is missing[^]*out of \[groups\]/.test(said), `${command.slice(0, 2)} said ${said}`);
+  }
+  const budgetMb = async () => (await group('list', folder(2))).groups[0].memory_budget_mb, before = await budgetMb();
   await group('remove', folder(2), 'late');
+  assert(await budgetMb() === before, 'the budget was lowered twice for one group');
   chain.run('chain', 'start', folder(2));
 }
 

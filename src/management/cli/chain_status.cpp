@@ -34,8 +34,12 @@ Row look_at(const std::string& folder, const std::string& group_id) {
   }
   row.config = std::move(*config);
   const auto url = native_url(*row.config);
+  const node::GroupFolder* named = find_group(*row.config, group_id);
   if (!row.pid) {
     row.problem = "not running";
+  } else if (named != nullptr && named->status != node::GroupStatus::running) {
+    row.problem = fmt::format("group {} is {} here: `hanse group {}` brings it back", group_id, name_of(named->status),
+                              named->status == node::GroupStatus::stopped ? "start" : "recover");
   } else if (!url) {
     row.problem =
         row.config->site.rpc_port ? "runs, but none of its RPC services runs here" : "runs without a native RPC port";

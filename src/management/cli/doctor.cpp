@@ -34,7 +34,9 @@ void compare_genesis(const std::vector<node::NodeConfig>& nodes, std::vector<Exa
           out[i].findings.push_back(
               {true, "genesis",
                fmt::format("{} differs from {}: {}", group.genesis_file, first.genesis_file, difference),
-               "copy the genesis that the others have"});
+               "copy the genesis that the others have; where the group has run with its own, see docs/GROUPS.md, "
+               "\"When "
+               "something is wrong\""});
       }
 }
 
@@ -115,7 +117,7 @@ Result<std::vector<Examined>> examine_folder(const std::string& folder) {
     auto config = node::load_node_config(one);
     if (const auto usable = node::check_folder_access(one); !pid && !usable)
       out.back().findings.push_back({true, "access", usable.error().text, "do so, and start the node as its own user"});
-    else if (!config) out.back().findings.push_back({true, "config", config.error().text, "put config.ini right"});
+    else if (!config) out.back().findings.push_back({true, "config", config.error().text, "put that file right"});
     patients.push_back({config ? std::move(*config) : node::NodeConfig{}, pid, {}});
     if (config && !pid)
       for (const net::HostPort& listener : p2p_listeners(patients.back().config))

@@ -16,6 +16,7 @@
 #include "management/cli/governance.hpp"
 #include "node/folder/certificates.hpp"
 #include "node/folder/copy_request.hpp"
+#include "node/folder/group_status.hpp"
 #include "node/group/expiry.hpp"
 #include "protocol/genesis.hpp"
 #include "storage/kv/kv_store.hpp"
@@ -141,6 +142,10 @@ void look_at_certificates(const Patient& node, std::chrono::system_clock::time_p
 
 void look_at_keys(const Patient& node, Findings& out) {
   for (const node::GroupFolder& group : node.config.groups) {
+    if (const auto present = node::check_has_folder(group); !present) {
+      out.push_back({true, "genesis", present.error().text, "do one of the two"});
+      continue;
+    }
     const auto genesis = load_genesis(node.config, group);
     if (!genesis) out.push_back({true, "genesis", genesis.error().text, "copy the genesis of another member"});
     look_at_mode(group.key_file, out);

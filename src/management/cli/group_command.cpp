@@ -9,6 +9,7 @@
 #include "management/cli/invitation.hpp"
 #include "management/cli/local_group.hpp"
 #include "management/cli/member_order.hpp"
+#include "management/cli/node_problems.hpp"
 #include "management/cli/site_change.hpp"
 
 namespace hanse::cli {
@@ -97,6 +98,8 @@ Result<void> check_keeps_quorum(const GroupTarget& target, const GroupMembers& m
 
 // Nobody is harmed where the group stands still already, or where no other sealer runs.
 Result<void> check_may_stop(const GroupTarget& target, const std::vector<GroupFolder>& folders) {
+  if (std::ranges::none_of(folders, [](const GroupFolder& one) { return check_has_folder(one).has_value(); }))
+    return {};
   auto group = find_local_group(target.folder, target.id);
   const auto runs_it = [&](const LocalNode& node) { return node.pid != 0 && runs_group(node.config, target.id); };
   if (!group && !target.force && std::ranges::any_of(target_nodes(target).value_or(std::vector<LocalNode>()), runs_it))
@@ -125,6 +128,23 @@ Result<std::vector<NodeId>> departures(const GroupTarget& target, GroupMembers m
   return order;
 }
 
+// By the nodes' own judgement: a member with another genesis answers, and still is not heard.
+Result<void> check_decides(const LocalGroup& group) {
+  std::string why;
+  for (const LocalNode& node : group.nodes) {
+    if (node.pid == 0 || !runs_group(node.config, group.id)) continue;
+    const auto problems = ask_problems(node.config.rpc).value_or(std::vector<NodeProblem>());
+    const auto found = std::ranges::find_if(
+        problems, [&](const NodeProblem& one) { return one.group == group.id && one.name == "no_quorum"; });
+    if (found == problems.end()) return {};
+    why = found->text;
+  }
+  return fail(Code::refused,
+              "group {} cannot decide that anybody leaves: {}. `hanse doctor` says what to do; `hanse group remove` "
+              "gives the group up here without a decision",
+              group.id, why);
+}
+
 // Answers the proposals that wait for votes. The order goes through a node that stays, or else through the one that
 // leaves, which is a member until then.
 Result<std::vector<OpenProposal>> take_out_of_group(const GroupTarget& target,
@@ -134,6 +154,7 @@ Result<std::vector<OpenProposal>> take_out_of_group(const GroupTarget& target,
   if (!group || !leaving) return group ? pass(leaving) : pass(group);
   const auto order = departures(target, group->members, *leaving);
   if (!order) return pass(order);
+  if (const auto decides = order->empty() ? Result<void>() : check_decides(*group); !decides) return pass(decides);
   std::map<NodeId, std::string> urls;
   for (const LocalNode& node : group->nodes) {
     const auto url = node.pid != 0 && runs_group(node.config, target.id) ? native_url(node.config) : std::nullopt;
@@ -247,7 +268,8 @@ Answer list_groups(const std::vector<LocalNode>& nodes, const std::string& id, J
     text += fmt::format("{}, memory budget {} MiB\n", node.name, budget_mb);
     for (const GroupFolder& group : node.config.groups) {
       if (!id.empty() && group.id != id) continue;
-      const auto genesis = Genesis::load(group.genesis_file);
+      const auto present = check_has_folder(group);
+      const auto genesis = present ? Genesis::load(group.genesis_file) : pass(present);
       const std::string note = genesis ? process_note(node, group) : genesis.error().text;
       text += fmt::format("  {:<12}  {}", group.id, node::name_of(group.status));
       object.begin_object().key("node").text(node.name).key("group").text(group.id).key("status").text(

@@ -196,15 +196,22 @@ Result<void> check_joinable(const LocalNode& node, const Genesis& genesis) {
   const std::optional<GroupFolder>& group = *found;
   if (!group && node.config.groups.size() >= gateway::kClaimCountMax)
     return fail(Code::refused, "{} lists {} groups, which is the most", node.name, node.config.groups.size());
+  for (const GroupFolder& listed : node.config.groups)
+    if (auto present = check_has_folder(listed); !present) return present;
   if (!group) return check_lets_members_in(node, genesis.config);
-  if (group->status == GroupStatus::removed)
-    return fail(Code::refused, "{} keeps the removed group {} in {}: `hanse group recover` brings it back", node.name,
-                id, folder_of(*group));
   const auto present = Genesis::load(group->genesis_file);
   if (!present) return pass(present);
   const std::string difference = genesis_difference(present->to_text(), genesis.to_text());
-  if (difference.empty()) return {};
-  return fail(Code::refused, "{} has a group {} already, with another genesis ({})", node.name, id, difference);
+  if (group->status != GroupStatus::removed && difference.empty()) return {};
+  if (group->status != GroupStatus::removed)
+    return fail(Code::refused, "{} has a group {} already, with another genesis ({})", node.name, id, difference);
+  if (difference.empty())
+    return fail(Code::refused, "{} keeps the removed group {} in {}: `hanse group recover` brings it back", node.name,
+                id, folder_of(*group));
+  return fail(Code::refused,
+              "{} keeps a removed group {} with another genesis ({}). `hanse group recover` brings that one back; to "
+              "give it up, take its line out of [groups] in config.ini and delete {}",
+              node.name, id, difference, folder_of(*group));
 }
 
 Result<void> write_joined(LocalNode& node, const Genesis& genesis, bool with_web3) {
@@ -221,13 +228,14 @@ Result<void> write_joined(LocalNode& node, const Genesis& genesis, bool with_web
 Result<void> set_group_status(LocalNode& node, const GroupFolder& group, GroupStatus status) {
   const bool was_kept = find_group(node.config, group.id) != nullptr && group.status != GroupStatus::removed;
   const bool is_kept = status != GroupStatus::removed;
+  const bool has_share = was_kept && check_has_folder(group);  // a deleted one gave it up when it was removed
   const std::size_t count = kept_group_count(node.config);
   auto edits = is_kept ? listing(node.folder, group.id, "groups/" + group.id) : ConfigEdits();
   if (!edits) return pass(edits);
   if (is_kept && !was_kept) edits->push_back(budget_for(node.config, count + 1));
   auto done = edit_config_of(node.folder, *edits);
   if (done && status != group.status) done = write_status(group, status);
-  if (done && was_kept && !is_kept) done = edit_config_of(node.folder, {budget_for(node.config, count - 1)});
+  if (done && has_share && !is_kept) done = edit_config_of(node.folder, {budget_for(node.config, count - 1)});
   if (!done) return done;
   auto changed = load_node(node.folder);
   if (!changed) return pass(changed);

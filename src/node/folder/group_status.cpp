@@ -30,6 +30,15 @@ std::string one_line(std::string text) {
 std::string_view name_of(GroupStatus status) { return kStatusNames[static_cast<std::size_t>(status)]; }
 std::string folder_of(const GroupFolder& group) { return fs::path(group.genesis_file).parent_path().string(); }
 
+Result<void> check_has_folder(const GroupFolder& group) {
+  std::error_code unknown;
+  if (fs::exists(folder_of(group), unknown) || unknown) return {};
+  return fail(Code::io,
+              "the folder of group {}, {}, is missing: put it back, or if the group is deleted for good, take its line "
+              "out of [groups] in config.ini",
+              group.id, folder_of(group));
+}
+
 Result<GroupStatus> read_status(const GroupFolder& group) {
   std::error_code ignored;
   if (!fs::exists(status_file(group), ignored)) return GroupStatus::running;

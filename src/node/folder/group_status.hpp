@@ -16,6 +16,9 @@ namespace hanse::node {
 
 std::string_view name_of(GroupStatus status);
 std::string folder_of(const GroupFolder& group);
+// The file `status` goes with the folder, so a removed group that was deleted but is still listed looks like one to
+// run.
+Result<void> check_has_folder(const GroupFolder& group);
 Result<GroupStatus> read_status(const GroupFolder& group);  // Errors: io, bad_encoding, bad_config
 Result<void> write_status(const GroupFolder& group, GroupStatus status);
 

@@ -107,6 +107,7 @@ Result<GroupSlot*> NodeProcess::Impl::slot_for(const GroupFolder& group) {
   if (groups.size() == gateway::kClaimCountMax)
     return fail(Code::bad_config, "more than {} groups: take removed ones out of [groups] and restart the node",
                 gateway::kClaimCountMax);
+  if (const auto present = check_has_folder(group); !present) return pass(present);
   const auto genesis = Genesis::load(group.genesis_file);
   if (!genesis) return pass(genesis);
   std::unique_lock lock(groups_mutex);
