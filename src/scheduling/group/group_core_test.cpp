@@ -5,6 +5,7 @@
 #include <set>
 
 #include "scheduling/group/cluster_fixture.hpp"
+#include "scheduling/group/lone_node_fixture.hpp"
 #include "scheduling/group/payload.hpp"
 
 namespace hanse::group {
@@ -82,6 +83,20 @@ TEST(GroupCore, FillsBlocksUnderLoad) {
 }
 
 // A leader that failed is no reason to repeat a whole backlog, which others know.
+// An observer repeats seldom: with one block's worth each time, a backlog that it alone holds would take minutes.
+TEST(GroupCore, GossipsAgainMoreThanTheGasOfOneBlock) {
+  LoneNode node;
+  TransactionsAdmitted from_a_peer{{}, node_id(2)};
+  for (std::uint64_t i = 0; i < 20; ++i) {
+    from_a_peer.transactions.push_back(transfer(i));
+    from_a_peer.transactions.back().gas_limit = GroupConfig().tx_gas_limit;
+  }
+  node.tell(from_a_peer);
+  const auto again = those<Gossip>(node.tick(150));
+  ASSERT_EQ(again.size(), 1u);
+  EXPECT_EQ(again.front().hashes, LoneNode::hashes(20));
+}
+
 TEST(GroupCore, GossipsTheOldestAgainWhileNothingIsProposed) {
   Cluster cluster(4);
   cluster.tick(20);

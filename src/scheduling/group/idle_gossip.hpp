@@ -33,11 +33,12 @@ class IdleGossip {
  private:
   // Enough to go on: a leader that failed is no reason to repeat a backlog beside the votes.
   static constexpr std::size_t kCountMax = 100, kBytesMax = 256u << 10;
+  static constexpr std::uint64_t kAnyGas = ~std::uint64_t{0};  // passing a transaction on costs its bytes, not its gas
   static constexpr TimeMs kPauseMsMax = 2'000;
 
   std::vector<Hash> oldest(const ordering::Replica& replica, const txpool::TxPool& pool, TimeMs now) {
     gossiped_at_ = now;
-    return pool.seal(replica.decided().number + 1, kCountMax, replica.config().block_gas_limit, kBytesMax);
+    return pool.seal(replica.decided().number + 1, kCountMax, kAnyGas, kBytesMax);
   }
 
   // A leader that keeps its place may be busy with other transactions for ever, having missed these.
