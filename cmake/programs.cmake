@@ -9,6 +9,15 @@ if(EXISTS ${CMAKE_SOURCE_DIR}/src/management/cli/hanse_main.cpp)
   # id would also stand for the symbols, which packages leave out and in which two builds of a commit may differ.
   set_target_properties(hanse PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR} BUILD_RPATH "$ORIGIN/../lib/hanse")
   target_link_options(hanse PRIVATE -Wl,--disable-new-dtags -Wl,--build-id=none)
+  # Nearly all of the program is resident in each node, so what runs once is kept small.
+  target_link_options(hanse PRIVATE $<$<CONFIG:Release>:LINKER:--gc-sections>)
+  if(CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")   # Debian 12's linker packs them for no other
+    target_link_options(hanse PRIVATE LINKER:-z,pack-relative-relocs)
+  endif()
+  if(CMAKE_BUILD_TYPE STREQUAL "Release")   # the precompiled headers do not fit -Os
+    target_compile_options(room_management_cli PRIVATE -Os)
+    set_target_properties(room_management_cli PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
+  endif()
 endif()
 if(EXISTS ${CMAKE_SOURCE_DIR}/sim/hanse_sim_main.cpp)
   set(signature_cache ${CMAKE_SOURCE_DIR}/sim/whole/signature_cache_main.cpp)
