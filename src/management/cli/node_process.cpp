@@ -126,8 +126,12 @@ std::optional<pid_t> running_process(const std::string& node_folder) {
   return lock->l_pid;
 }
 
+// One question tells both: between two, a process that fails to start could end and leave the byte free.
 bool is_serving(const std::string& node_folder) {
-  return running_process(node_folder) && !held_against(node_folder, serving_byte());
+  struct flock writer = serving_byte();
+  writer.l_type = F_WRLCK;
+  const auto lock = held_against(node_folder, writer);
+  return lock && lock->l_type == F_RDLCK && lock->l_pid > 0 && !is_ending(lock->l_pid);
 }
 
 void allow_open_files() {

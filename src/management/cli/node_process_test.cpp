@@ -92,5 +92,18 @@ TEST(NodeProcess, MayHaveAsManyFilesOpenAsItsHardLimitSays) {
   EXPECT_EQ(after.rlim_cur, before.rlim_max);
 }
 
+TEST(NodeLock, AProcessThatEndsWhileItStartsNeverServes) {
+  const TemporaryFolder folder("lock");
+  const pid_t child = ::fork();
+  ASSERT_GE(child, 0);
+  if (child == 0) {
+    for (int i = 0; i < 2'000; ++i) static_cast<void>(NodeLock::take(folder.path()));
+    ::_exit(0);
+  }
+  int serving_count = 0;
+  while (::waitpid(child, nullptr, WNOHANG) == 0) serving_count += is_serving(folder.path()) ? 1 : 0;
+  EXPECT_EQ(serving_count, 0);
+}
+
 }  // namespace
 }  // namespace hanse::cli
