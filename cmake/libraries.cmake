@@ -19,6 +19,11 @@ pkg_check_modules(zstd REQUIRED IMPORTED_TARGET libzstd)             # libzstd-d
 pkg_check_modules(jemalloc REQUIRED IMPORTED_TARGET jemalloc)        # libjemalloc-dev
 pkg_check_modules(xxhash REQUIRED IMPORTED_TARGET libxxhash)         # libxxhash-dev
 
+# Its archive: a node without a console then loads nothing of it.
+find_library(SQLITE_ARCHIVE libsqlite3.a REQUIRED)                   # libsqlite3-dev
+add_library(sqlite INTERFACE)
+target_link_libraries(sqlite INTERFACE ${SQLITE_ARCHIVE} ${CMAKE_DL_LIBS} m)
+
 # Its archive: it counts each comparison of two keys in a variable of the thread, and a shared library has to call for the
 # address of one every time, a fortieth of all that a chain does under load.
 find_library(ROCKSDB_ARCHIVE librocksdb.a REQUIRED)                   # librocksdb-dev, which brings those below

@@ -94,7 +94,7 @@ foreach(line IN LISTS room_lines)
     get_property(lower_level GLOBAL PROPERTY level_${lower})
     get_property(lower_layer GLOBAL PROPERTY layer_${lower})
     if(lower_level LESS level AND (lower_layer MATCHES "^(base|crypto|codec|protocol)$" OR lower_layer STREQUAL layer
-       OR path MATCHES "^(node/.*|management/cli|fabric)$"))
+       OR path MATCHES "^(node/.*|management/.*|fabric)$"))
       list(PREPEND links room_${lower})
     endif()
   endforeach()
@@ -102,7 +102,7 @@ foreach(line IN LISTS room_lines)
     list(PREPEND links planted_host planted_cores)   # instead of node and scheduling: one build of them in one program
   endif()
 
-  if(path MATCHES "^(sim|management/cli)$")
+  if(path MATCHES "^(sim|management/.*)$")
     compile_together(room_${name} sources)
   endif()
   if(sources)

@@ -29,7 +29,8 @@ CHANGELOG = """hanse ({version}) stable; urgency=medium
 COPYRIGHT = """Copyright {year} the Hanse authors
 
 Hanse is under the Apache License 2.0, whose text is in /usr/share/common-licenses/Apache-2.0. The program contains
-code of the libraries whose licences are in notices.gz beside this file.
+code of the libraries whose licences are in notices.gz beside this file. The Solidity compiler in
+/usr/share/hanse/solc is a program of its own under the GPL 3 (/usr/share/common-licenses/GPL-3); its LICENSE says more.
 """
 CONTROL = """Package: hanse
 Version: {version}
@@ -37,6 +38,7 @@ Architecture: {architecture}
 Maintainer: {maintainer}
 Installed-Size: {size}
 Depends: {libraries}, systemd-standalone-sysusers | systemd
+Recommends: curl, ca-certificates
 Section: net
 Priority: optional
 Description: {summary}

@@ -92,6 +92,7 @@ def notices(machine: Machine) -> str:
         files_of[f"Rust: {crate['name']} {crate['version']}, {crate['license']}"] = [
             file for depth in ("*", "*/*", "*/*/*")   # C that a crate brings has its own, in its folder
             for file in sorted(folder.glob(depth)) if LICENCE_FILE.match(file.name) and file.is_file()]
+    files_of["The page of the console"] = [PROGRAM.parent / "page-licences.txt"]
     names_of: dict[str, list[str]] = {}
     for name in sorted(files_of):
         names_of.setdefault("\n".join(file.read_text(errors="replace") for file in files_of[name]), []).append(name)
@@ -99,7 +100,7 @@ def notices(machine: Machine) -> str:
 
 
 def stage_program(folder: pathlib.Path, machine: Machine) -> None:
-    """Program, manual page, completion, what Prometheus and Grafana read, licences of others."""
+    """Program, manual page, completion, what Prometheus and Grafana read, the Solidity compiler, licences of others."""
     (folder / "bin").mkdir(parents=True)
     output_of(f"{machine.name}-linux-gnu-strip", "--strip-unneeded", "--remove-section=.comment", machine.program,
               "-o", folder / "bin/hanse")
@@ -110,6 +111,8 @@ def stage_program(folder: pathlib.Path, machine: Machine) -> None:
         write(folder / "share" / path, output_of(PROGRAM, "completion", shell))
     for name in ("alerts.yaml", "dashboard.json"):
         write(folder / "share/hanse" / name, (ROOT / "packaging/monitoring" / name).read_bytes())
+    for name in ("soljson.js", "LICENSE"):
+        write(folder / "share/hanse/solc" / name, (PROGRAM.parent / "solc" / name).read_bytes())
     write(folder / "share/doc/hanse/notices.gz", gzip.compress(notices(machine).encode(), mtime=0))
 
 

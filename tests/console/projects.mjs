@@ -4,12 +4,12 @@
 // The projects that the workbench exports: what users write stays text, and every path stays inside the project.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { posix } from 'node:path';
 import { Script } from 'node:vm';
+import { webPackage } from './nodes.mjs';
 
 const web = new URL('../../web/', import.meta.url), read = url => readFileSync(url, 'utf8');
-const { transformSync } = createRequire(web)('esbuild');
+const { transformSync } = webPackage('esbuild');
 const { code } = transformSync(read(new URL('src/workbench/projects.ts', web)), { loader: 'ts', format: 'esm' });
 const { hardhatProject, mavenProject } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
 

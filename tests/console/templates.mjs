@@ -6,9 +6,9 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, readdirSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { freePorts, hanse, root, rpc, until } from '../accept/chain.mjs';
+import { webPackage } from './nodes.mjs';
 import { connect } from './templates/chain.mjs';
 import * as finance from './templates/finance.mjs';
 import * as governance from './templates/governance.mjs';
@@ -33,7 +33,7 @@ function checkText(name) {
 
 // Answers the main contract of each file by its name.
 function compile() {
-  const solc = createRequire(join(root, 'web/package.json'))('solc');
+  const solc = webPackage('solc');
   const sources = Object.fromEntries(names.map(name => [name, { content: textOf(name) }]));
   sources.Receiver = { content: readFileSync(new URL('templates/Receiver.sol', import.meta.url), 'utf8') };
   const outputSelection = { '*': { '*': ['abi', 'evm.bytecode.object'] } };

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 import js from '@eslint/js';
+import vue from 'eslint-plugin-vue';
 import globals from 'globals';
 import typescript from 'typescript-eslint';
 
 export default [
   js.configs.recommended,
   ...typescript.configs.recommended.map(config => ({ ...config, files: ['**/*.{ts,tsx,vue}'] })),
+  ...vue.configs['flat/essential'].map(config => ({ ...config, files: ['**/*.vue'] })),
+  { files: ['**/*.vue'], languageOptions: { parserOptions: { parser: typescript.parser } }, rules: { 'vue/no-v-html': 'error' } },
   {
     languageOptions: { ecmaVersion: 2024, globals: { ...globals.node, ...globals.browser } },
     rules: {

@@ -223,8 +223,10 @@ void HttpClient::send(std::string request, Callback callback) {
 
 void HttpClient::post(std::string_view target, std::string_view body, Callback callback) {
   if (!has_room(callback)) return;
-  send(fmt::format("POST {} HTTP/1.1\r\nHost: {}\r\nContent-Type: application/json\r\nContent-Length: {}\r\n\r\n{}", target,
-                   shared_->authority, body.size(), body),
+  const std::string& token = shared_->config.bearer_token;
+  send(fmt::format("POST {} HTTP/1.1\r\nHost: {}\r\n{}Content-Type: application/json\r\nContent-Length: {}\r\n\r\n{}",
+                   target, shared_->authority, token.empty() ? "" : "Authorization: Bearer " + token + "\r\n",
+                   body.size(), body),
        std::move(callback));
 }
 

@@ -27,6 +27,7 @@ struct HttpClientConfig {
   std::size_t queue_count_max = 100'000;      // calls not yet ended
   std::uint32_t timeout_ms = 10'000;          // from the call to the whole answer
   HttpLimits limits = {.body_bytes_max = 256u << 20};
+  std::string bearer_token;  // of posts; empty: they have none
 };
 
 class HttpClient {

@@ -178,6 +178,7 @@ void HttpConnection::dispatch() {
   if (slot.close_after) ending_ = true;
   slots_.push_back(std::move(slot));
   request.peer = peer_;
+  request.has_tls = socket_->has_tls();
   const std::uint64_t number = first_slot_number_ + slots_.size() - 1;
   shared_.handler(std::move(request), Answer(weak_from_this(), number));
 }

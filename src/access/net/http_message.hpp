@@ -20,6 +20,7 @@ struct HttpRequest {
   std::vector<HttpField> fields;
   std::string body;
   std::string peer;      // "127.0.0.1:4711", for logs
+  bool has_tls = false;
 
   // The first field of that name, whatever its case; empty if there is none. Valid as long as the request.
   std::string_view field(std::string_view name) const;

@@ -24,6 +24,7 @@ class HttpSocket : public std::enable_shared_from_this<HttpSocket> {
 
   void begin_tls(std::shared_ptr<const TlsContext> context,
                  std::string_view received);  // what came before it was clear
+  bool has_tls() const { return tls_ != nullptr; }
   bool is_shaking_hands() const;
   Result<void> judge_by(std::shared_ptr<const TlsContext> context);     // TlsEngine::judge_by; without TLS all is well
   const std::optional<Error>& tls_problem() const { return problem_; }  // why the client was not let in

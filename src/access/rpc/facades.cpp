@@ -83,7 +83,8 @@ Web3Facade web3_facade(const RpcConfig& config, const GroupEndpoint& group, Regi
                             std::make_shared<web3::Filters>(),
                             nullptr,
                             std::move(development),
-                            config.javascript_tracers};
+                            config.javascript_tracers,
+                            group.index};
   return {facade_of(rules, table, context, group.traffic), [=, traffic = group.traffic](Listener listener) {
             web3::Group own = context;
             own.subscriber = std::make_shared<web3::Subscriber>(news, counting(std::move(listener), traffic));

@@ -14,7 +14,6 @@ using port::Severity;
 
 constexpr const char* kPlainText = "text/plain; charset=utf-8";
 constexpr const char* kPrometheusText = "text/plain; version=0.0.4; charset=utf-8";
-constexpr std::string_view kSeverityNames[] = {"warning", "error", "not_ready", "stopped"};
 
 net::HttpResponse plain(int status, std::string text) {
   return {.status = status, .content_type = kPlainText, .body = std::move(text)};
@@ -69,8 +68,8 @@ net::HttpResponse problems(const All& all) {
   for (const GroupProblems& group : all) {
     json.begin_object().key("group").text(group.group_id).key("problems").begin_array();
     for (const Problem& problem : group.problems) {
-      json.begin_object().key("problem").text(name_of(problem.kind));
-      json.key("severity").text(kSeverityNames[static_cast<std::size_t>(problem.severity)]);
+      json.begin_object().key("problem").text(port::name_of(problem.kind));
+      json.key("severity").text(rpc::name_of(problem.severity));
       json.key("text").text(problem.text).key("fix").text(problem.fix).end_object();
     }
     json.end_array().end_object();
@@ -95,23 +94,33 @@ std::string traffic_metrics(const std::vector<GroupEndpoint>& groups) {
 
 }  // namespace
 
-net::HttpHandler monitoring_handler(std::function<std::vector<GroupEndpoint>()> endpoints, Registry& metrics) {
+std::string_view name_of(Severity severity) {
+  constexpr std::string_view kNames[] = {"warning", "error", "not_ready", "stopped"};
+  return kNames[static_cast<std::size_t>(severity)];
+}
+
+net::HttpHandler monitoring_handler(std::function<std::vector<GroupEndpoint>()> endpoints, Registry& metrics,
+                                    net::HttpHandler other_paths) {
   metrics.gauge("hanse_build_info", "1: the label names release and commit of the program.", {{"version", kVersion}})
       .set(1);
   const auto now = std::chrono::system_clock::now().time_since_epoch();
   metrics.gauge("process_start_time_seconds", "When this process began to serve.")
       .set(std::chrono::duration<double>(now).count());
-  return [endpoints = std::move(endpoints), &metrics](const net::HttpRequest& request, net::HttpReply reply) {
-    if (request.method != "GET" && request.method != "HEAD") return reply(plain(405, "GET expected\n"));
+  return [endpoints = std::move(endpoints), &metrics, other_paths = std::move(other_paths)](net::HttpRequest request,
+                                                                                            net::HttpReply reply) {
     const std::string path = request.target.substr(0, request.target.find('?'));
-    if (path == "/metrics")
-      return reply({.content_type = kPrometheusText, .body = metrics.render() + traffic_metrics(endpoints())});
     const auto page = path == "/healthz"    ? health
                       : path == "/readyz"   ? readiness
                       : path == "/problems" ? problems
                                             : nullptr;
+    if (other_paths && page == nullptr && path != "/metrics") return other_paths(std::move(request), std::move(reply));
+    if (request.method != "GET" && request.method != "HEAD") return reply(plain(405, "GET expected\n"));
+    if (path == "/metrics")
+      return reply({.content_type = kPrometheusText, .body = metrics.render() + traffic_metrics(endpoints())});
     if (page == nullptr)
-      return reply(plain(404, "no such page; there are /metrics, /healthz, /readyz and /problems\n"));
+      return reply(plain(404,
+                         "no such page; there are /metrics, /healthz, /readyz and /problems. A node serves its "
+                         "console here with [console] enabled = yes\n"));
     const auto groups = std::make_shared<const std::vector<GroupEndpoint>>(endpoints());  // until the last has answered
     ask(*groups, 0, {}, [groups, page, reply = std::move(reply)](const All& all) mutable { reply(page(all)); });
   };

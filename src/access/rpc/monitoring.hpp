@@ -4,8 +4,7 @@
 // decides:
 //   /metrics    Prometheus text
 //   /healthz    503 when a group cannot go on by itself. Else 200: who restarts a process that is not healthy mends
-//   nothing
-//               else by it. The text names what is wrong all the same
+//               nothing else by it. The text names what is wrong all the same
 //   /readyz     503 when a transaction that is sent here would not be decided
 //   /problems   all of it as JSON, with what to do
 #pragma once
@@ -21,6 +20,10 @@ namespace hanse::rpc {
 
 inline constexpr std::size_t kConsoleBodyBytesMax = 4u << 10;  // nothing there takes a body
 
-net::HttpHandler monitoring_handler(std::function<std::vector<GroupEndpoint>()> endpoints, Registry& metrics);
+std::string_view name_of(port::Severity severity);
+
+// `other_paths`, if there is one, answers the rest.
+net::HttpHandler monitoring_handler(std::function<std::vector<GroupEndpoint>()> endpoints, Registry& metrics,
+                                    net::HttpHandler other_paths = {});
 
 }  // namespace hanse::rpc

@@ -173,7 +173,8 @@ Server::~Server() = default;
 
 Result<std::unique_ptr<Server>> Server::start(RpcConfig config, std::vector<GroupEndpoint> groups, amop::Broker& amop,
                                               Registry& metrics, Log log,
-                                              port::Caller<port::DevelopmentPort> development, Neighbours neighbours) {
+                                              port::Caller<port::DevelopmentPort> development, Neighbours neighbours,
+                                              Pages pages) {
   auto parts = std::make_unique<Parts>(config, metrics, groups);
   Error error;
   const auto serve = [&](std::optional<std::uint16_t> port, std::unique_ptr<net::HttpServer>& server,
@@ -181,7 +182,7 @@ Result<std::unique_ptr<Server>> Server::start(RpcConfig config, std::vector<Grou
                          net::HttpServerConfig http = {}) {
     http.host = config.listen_host, http.port = *port;
     http.refusal_fields = {kAnyOrigin};  // a page is else not even told that its request was too long
-    http.limits.body_bytes_max = &server == &parts->console  ? kConsoleBodyBytesMax
+    http.limits.body_bytes_max = &server == &parts->console  ? std::max(kConsoleBodyBytesMax, pages.body_bytes_max)
                                  : &server == &parts->native ? std::max(config.body_bytes_max, fisco::kMessageBytesMax)
                                                              : config.body_bytes_max;
     auto started = net::HttpServer::start(parts->io, http, std::move(handler), std::move(web_socket_handler));
@@ -218,7 +219,9 @@ Result<std::unique_ptr<Server>> Server::start(RpcConfig config, std::vector<Grou
     const std::lock_guard lock(all.monitored_mutex);
     return all.monitored;
   };
-  if (config.console_port && !serve(config.console_port, parts->console, monitoring_handler(monitored, metrics)))
+  if (config.console_port &&
+      !serve(config.console_port, parts->console, monitoring_handler(monitored, metrics, std::move(pages.handler)), {},
+             {.tls = pages.tls}))
     return std::unexpected(error);
   return std::unique_ptr<Server>(new Server(std::move(parts)));
 }
@@ -250,6 +253,10 @@ Result<void> Server::reload_certificates() {
 
 void Server::set_tls(const std::shared_ptr<const net::TlsContext>& tls) {
   if (parts_->native) parts_->native->set_tls(tls);
+}
+
+void Server::set_console_tls(const std::shared_ptr<const net::TlsContext>& tls) {
+  if (parts_->console) parts_->console->set_tls(tls);
 }
 
 void Server::drain(const std::function<void()>& give_up) {

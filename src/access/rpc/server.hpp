@@ -4,7 +4,7 @@
 //   web3     Ethereum JSON-RPC of the first standard group, and of others at /groups/ID; also over WebSocket
 //   native   what the SDKs of FISCO BCOS speak: JSON-RPC of every group, told apart by the first parameter, and over
 //            WebSocket the binary protocol (fisco/session.hpp); with TLS, or without it for those that may
-//   console  /metrics, /healthz, /readyz, /problems
+//   console  /metrics, /healthz, /readyz, /problems; other paths are those of the node's pages, where it has some
 // Everything is answered through the node port; nothing here knows where a group runs. Threads: handlers run on the
 // server's io threads and never block; a reply of the node port may arrive on any thread.
 #pragma once
@@ -25,6 +25,7 @@
 #include "base/result.hpp"
 #include "protocol/ports/development_port.hpp"
 #include "protocol/ports/health_port.hpp"
+#include "protocol/ports/index_port.hpp"
 
 namespace hanse {
 class Registry;   // base/metrics.hpp
@@ -40,6 +41,14 @@ struct GroupEndpoint {
   // For subscriptions: where a node can be away, its calls wait until one is back.
   port::Caller<port::NodePort> feed = node;
   std::shared_ptr<ClientTraffic> traffic = std::make_shared<ClientTraffic>();  // shared by the copies of an endpoint
+  port::Caller<port::IndexPort> index = {};                                    // null: this process cannot reach one
+};
+
+// What the console port serves beside metrics and health.
+struct Pages {
+  net::HttpHandler handler;  // none: nothing
+  std::size_t body_bytes_max = 0;
+  std::shared_ptr<const net::TlsContext> tls;  // none: without TLS only
 };
 
 using Neighbours = std::function<std::vector<gateway::Neighbour>()>;
@@ -71,7 +80,7 @@ class Server {
   static Result<std::unique_ptr<Server>> start(RpcConfig config, std::vector<GroupEndpoint> groups, amop::Broker& amop,
                                                Registry& metrics, Log log,
                                                port::Caller<port::DevelopmentPort> development = {},
-                                               Neighbours neighbours = {});
+                                               Neighbours neighbours = {}, Pages pages = {});
   ~Server();  // before the groups stop
 
   // Clients of the native port are told of both, and keep their sessions. One thread at a time.
@@ -89,6 +98,7 @@ class Server {
   // Errors: as start(); then all stays as it was.
   Result<void> reload_certificates();
   void set_tls(const std::shared_ptr<const net::TlsContext>& tls);  // the same without files
+  void set_console_tls(const std::shared_ptr<const net::TlsContext>& tls);
 
   // The ports in use; 0 when that façade is not served.
   std::uint16_t web3_port() const;

@@ -106,6 +106,7 @@ node::NodeConfig planned_config(const ChainPlan& plan, const std::string& folder
   config.rpc.native_port = port(plan.rpc_port);
   if (has_web3(plan)) config.rpc.web3_port = port(plan.web3_port);
   config.rpc.console_port = port(plan.console_port);
+  config.console = plan.console;
   config.storage = plan.storage;
   config.history_blocks = plan.history_blocks;
   if (!plan.log_file.empty()) config.log.file = folder + "/" + plan.log_file;

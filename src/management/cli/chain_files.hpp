@@ -69,6 +69,7 @@ struct ChainPlan {
   BlockNumber history_blocks = node::NodeConfig().history_blocks;
   std::string log_file = "log/node.log";
   std::int64_t certificate_days = 3650;
+  node::ConsoleConfig console;
   SitePlan site;
   ConsensusPlan consensus;  // of each group
 };

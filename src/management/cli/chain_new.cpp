@@ -58,6 +58,7 @@ std::string as_text(const Options& options, const ChainPlan& plan) {
                 "  a committee governs it, in which each node's owner has one vote: {}/node*/groups/*/governor.pem\n",
                 options.folder)
           : "  it is open: whoever can send transactions may change its members and settings\n";
+  if (plan.console.enabled) text += fmt::format("  console of node0: http://127.0.0.1:{}\n", plan.console_port);
   if (plan.fund_test_accounts) text += "  the ten test accounts have 10,000 each: their keys are public, use them for development only\n";
   return text + fmt::format("next: hanse chain start {}", options.folder);
 }
@@ -89,6 +90,15 @@ void add_chain_new(Commands& commands, CLI::App& chain) {
   add_genesis_options(app, plan, options->open);
   add_port_options(app, plan);
   add_form_options(app, plan.site, "air");
+  app.add_option_function<std::string>(
+         "--console",
+         [&plan](const std::string& role) {
+           plan.console = {.enabled = true,
+                           .local_role = node::console_role(role).value_or(node::ConsoleRole::none),
+                           .index = node::IndexDepth::transactions};
+         },
+         "the nodes serve the console and keep its index; users of this machine have this role without a login")
+      ->transform(CLI::IsMember({"none", "viewer", "developer", "admin"}, CLI::ignore_case));
 }
 
 }  // namespace hanse::cli

@@ -63,7 +63,9 @@ void add_port_options(CLI::App& app, ChainPlan& plan) {
       ->capture_default_str();
   app.add_option("--rpc-port", plan.rpc_port, "FISCO BCOS JSON-RPC")->check(port)->capture_default_str();
   app.add_option("--web3-port", plan.web3_port, "Ethereum JSON-RPC")->check(port)->capture_default_str();
-  app.add_option("--console-port", plan.console_port, "metrics and health")->check(port)->capture_default_str();
+  app.add_option("--console-port", plan.console_port, "metrics, health and the console")
+      ->check(port)
+      ->capture_default_str();
 }
 
 void add_site_port_option(CLI::App& app, SitePlan& plan) {

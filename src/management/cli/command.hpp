@@ -74,6 +74,8 @@ void add_contract(Commands& commands);
 void add_query(Commands& commands);                            // block, tx, receipt show
 void add_dev(Commands& commands);
 void add_amop(Commands& commands);  // publish, subscribe
+void add_console(Commands& commands);
+void add_signer(Commands& commands);
 void add_bench(Commands& commands);
 void add_doctor(Commands& commands);
 void add_backup(Commands& commands);  // backup, restore

@@ -111,6 +111,11 @@ Result<Answer> send(const Options& options) {
 Result<Answer> call(const Options& options) {
   auto prepared = prepare(options);
   if (!prepared) return pass(prepared);
+  if (!options.from.empty()) {
+    const auto caller = fixed_from_hex<Address::kSize>(options.from);
+    if (!caller) return fail(Code::bad_request, "--from of a call is an address: {}", caller.error().text);
+    prepared->order.from = *caller;
+  }
   const auto output = prepared->group->call(prepared->order);
   if (!output) return pass(output);
   if (output->empty() && !prepared->function.outputs.empty())
@@ -169,6 +174,7 @@ void add_contract(Commands& commands) {
                                    [options](Format) { return call(*options); });
   add_target(calling, *options);
   add_endpoint(calling, *options);
+  calling.add_option("--from", options->from, "the address that the contract sees as its caller")->excludes("--group");
 
   CLI::App& sending = commands.add(noun, "send", "send a transaction to a contract and wait until it is decided",
                                    "hanse contract send 0x5fbd… \"transfer(address,uint256)\" 0x7099… 100 --from test0",

@@ -19,6 +19,7 @@
 #include "management/cli/run_text.hpp"
 #include "management/cli/state_files.hpp"
 #include "management/cli/test_accounts.hpp"
+#include "management/console/run_program.hpp"
 #include "node/process/node_process.hpp"
 #include "protocol/checksum_address.hpp"
 #include "protocol/genesis.hpp"
@@ -37,6 +38,9 @@ Result<std::vector<node::NodeConfig>> load_configs(const std::string& folder) {
       return fail(Code::bad_config, "{} is a Pro site, which is several processes: `hanse chain start {}` runs it", one,
                   folder);
     config->rpc.javascript_tracers = true;  // its clients are the developer's
+    if (config->console == node::ConsoleConfig() && config->rpc.console_port)
+      config->console = {.enabled = true, .local_role = node::ConsoleRole::admin, .index = node::IndexDepth::calls};
+    config->console.is_development = true;
     configs.push_back(std::move(*config));
   }
   return configs;
@@ -70,13 +74,26 @@ struct Shown {
 
 Address address_of(const KeyPair& key) { return hanse::address_of(key.suite, key.public_key); }
 
+std::string console_url(const node::NodeConfig& config) {
+  if (!config.rpc.console_port) return "";
+  return "http://" + net::to_text({net::reachable_host(config.rpc.listen_host), *config.rpc.console_port});
+}
+
+// In a session of its own, so that Ctrl-C leaves the browser open. Where there is no xdg-open, the address was printed.
+void open_in_browser(const std::string& url) {
+  const bool has_display = std::getenv("DISPLAY") != nullptr || std::getenv("WAYLAND_DISPLAY") != nullptr;
+  if (has_display && ::isatty(STDOUT_FILENO) != 0)
+    static_cast<void>(console::run_program({.words = {"setsid", "--fork", "xdg-open", url}}, {}));
+}
+
 std::string as_json(const Shown& shown) {
   JsonWriter json;
   json.begin_object().key("chain_id").number(shown.chain_id).key("folder").text(shown.home);
   json.key("nodes").begin_array();
   for (std::size_t i = 0; i < shown.configs.size(); ++i) {
     json.begin_object().key("index").number(std::uint64_t{i}).key("web3").text(web3_url(shown.configs[i]).value_or(""));
-    json.key("rpc").text(native_url(shown.configs[i]).value_or("")).end_object();
+    json.key("rpc").text(native_url(shown.configs[i]).value_or(""));
+    json.key("console").text(console_url(shown.configs[i])).end_object();
   }
   json.end_array().key("accounts").begin_array();
   for (const KeyPair& key : shown.accounts)
@@ -106,11 +123,10 @@ std::string as_text(const Shown& shown) {
   text += fmt::format("  mnemonic: {}\n\nchain id {}\n", printable(options.words()), chain_id);
   for (std::size_t i = 0; i < configs.size(); ++i) {
     text += fmt::format("  node{}  {}", i, client_urls(configs[i].rpc));
-    if (configs[i].rpc.console_port)
-      text += fmt::format("  metrics http://{}/metrics",
-                          net::to_text({configs[i].rpc.listen_host, *configs[i].rpc.console_port}));
+    if (configs[i].rpc.console_port) text += fmt::format("  metrics {}/metrics", console_url(configs[i]));
     text += "\n";
   }
+  if (configs.front().console.enabled) text += fmt::format("\nconsole {}\n", console_url(configs.front()));
   text += fmt::format("\n{}\n", options.folder.empty() ? "nothing is kept; --data DIR keeps the chain" : "kept in " + home);
   if (!accounts.empty() && name_of(accounts, 0) == "test0")
     text +=
@@ -168,6 +184,7 @@ Result<Answer> dev(const DevOptions& options, Format format) {
   if (!nodes) return pass(nodes);
   const Shown shown{options, *accounts, *configs, home, genesis->config.web3_chain_id};
   if (!options.quiet) print(format == Format::json ? as_json(shown) + "\n" : as_text(shown));
+  if (!options.no_open && configs->front().console.enabled) open_in_browser(console_url(configs->front()));
   output.begin();
   stop.wait();
   const std::string& file = options.file_to_dump();

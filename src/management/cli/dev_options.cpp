@@ -72,7 +72,7 @@ void declare(CLI::App& app, DevOptions& options) {
       ->excludes(state);
   app.add_option("--dump-state", options.dump_file, "write the accounts to this file at the end")->excludes(state);
   app.add_flag("-q,--quiet", options.quiet, "print nothing but errors");
-  app.add_flag("--no-open", options.no_open, "do not open a browser (there is no page to open yet)");
+  app.add_flag("--no-open", options.no_open, "do not open the console in a browser");
   add_port_options(app, plan);
 }
 

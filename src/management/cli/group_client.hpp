@@ -23,6 +23,7 @@ struct Order {
   U256 value;
   Bytes input;
   std::string abi;            // native deployments keep it beside the code
+  std::optional<Address> from;  // of a call
 };
 
 struct Outcome {

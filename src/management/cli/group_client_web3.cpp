@@ -40,7 +40,7 @@ class Web3GroupClient : public GroupClient {
   }
 
   Result<Bytes> call(const Order& order) override {
-    return client_.call({.to = order.to, .value = order.value, .input = order.input});
+    return client_.call({.from = order.from, .to = order.to, .value = order.value, .input = order.input});
   }
 
   Result<std::string> block(const std::string& name) override {

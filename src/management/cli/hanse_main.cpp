@@ -6,14 +6,20 @@
 int main(int argc, char** argv) {
   using namespace hanse::cli;
   if (argc == 2 && argv[1] == hanse::trace_process::kArgument) return hanse::trace_process::serve();
+  constexpr const char* kNodeHelp = "one node, and its part in a chain";
   Commands commands;
+  // A node would keep the options and the code of all other commands in memory for its life.
+  if (argc > 2 && std::string_view(argv[1]) == "node" && std::string_view(argv[2]) == "run") {
+    add_node_run(commands, commands.noun("node", kNodeHelp));
+    return commands.run(argc, argv);
+  }
   add_dev(commands);
   CLI::App& chain = commands.noun("chain", "a chain of several nodes on this machine");
   add_chain_new(commands, chain);
   add_chain_assemble(commands, chain);
   add_chain_run(commands, chain);
   add_chain_status(commands, chain);
-  CLI::App& node = commands.noun("node", "one node, and its part in a chain");
+  CLI::App& node = commands.noun("node", kNodeHelp);
   add_node_run(commands, node);
   add_node_request(commands, node);
   add_node_members(commands, node);
@@ -29,6 +35,8 @@ int main(int argc, char** argv) {
   add_contract(commands);
   add_query(commands);
   add_amop(commands);
+  add_console(commands);
+  add_signer(commands);
   add_bench(commands);
   add_doctor(commands);
   add_backup(commands);

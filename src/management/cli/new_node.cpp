@@ -73,7 +73,7 @@ Result<node::NodeConfig> config_for(const Configs& nodes, const std::string& fol
   own.gateway.key_file = folder + "/conf/tls.key";
   // If node0 shows its clients another certificate, that is its own, and so is who certifies them.
   own.rpc.ca_file = own.rpc.cert_file.empty() && !own.rpc.ca_file.empty() ? folder + "/" + kClientAuthority : "";
-  own.rpc.cert_file = own.rpc.key_file = {};
+  own.rpc.cert_file = own.rpc.key_file = own.console.cert_file = own.console.key_file = {};
   if (!own.log.file.empty()) own.log.file = folder + "/log/node.log";
   if (const auto chosen = choose_ports(nodes, own); !chosen) return pass(chosen);
   return own;

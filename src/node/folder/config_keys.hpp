@@ -10,6 +10,7 @@
 #include <filesystem>
 #include <limits>
 #include <ranges>
+#include <set>
 
 #include "access/net/address.hpp"
 #include "access/site/config.hpp"
@@ -165,13 +166,14 @@ struct Reader {
 
 struct Writer {
   void operator()(std::string_view section, std::string_view key, auto& member, const auto& form, std::string_view) {
-    if (section == left_out) return;
+    if (left_out.contains(section)) return;
     if (section != std::exchange(last, section)) text += fmt::format("{}[{}]\n", text.empty() ? "" : "\n", section);
     if (const auto value = form.write(member)) text += fmt::format("{} = {}\n", key, *value);
   }
 
   std::string text;
-  std::string_view left_out, last;  // sections
+  std::set<std::string_view> left_out;  // sections
+  std::string_view last;
 };
 
 struct Describer {
@@ -198,7 +200,7 @@ void rpc_keys(rpc::RpcConfig& rpc, const Path& path, auto&& key) {
   key("rpc", "native_port", rpc.native_port, kPort, "the port for FISCO BCOS's clients; 0 takes any free one, and without this key it is closed");
   key("rpc", "web3_port", rpc.web3_port, kPort, "the port for Ethereum's clients; 0 takes any free one, and without this key it is closed");
   key("rpc", "web3_groups", rpc.web3_groups, kGroupIds, "standard groups that this port serves at `/groups/ID`; at other paths it serves the first standard group");
-  key("rpc", "console_port", rpc.console_port, kPort, "the port for metrics and health; 0 takes any free one, and without this key it is closed");
+  key("rpc", "console_port", rpc.console_port, kPort, "the port for metrics, health and a node's console; 0 takes any free one, and without this key it is closed");
   key("rpc", "ca", rpc.ca_file, path, "the authority that certifies FISCO BCOS's clients; without this key that of `[p2p]`");
   key("rpc", "certificate", rpc.cert_file, path, "the certificate that FISCO BCOS's clients are shown; without this key that of `[p2p]`");
   key("rpc", "key", rpc.key_file, path, "the key of that certificate; without this key that of `[p2p]`");

@@ -13,12 +13,25 @@ namespace {
 
 using namespace keys;
 
+// They stand in the page's content policy, which a semicolon would add to.
+bool is_origin(const std::string& text) {
+  const std::size_t host = text.starts_with("https://") ? 8 : text.starts_with("http://") ? 7 : text.size();
+  return host < text.size() && std::ranges::all_of(
+                                   text.substr(host),
+                                   [](unsigned char c) {
+                                     return std::isalnum(c) != 0 ||
+                                            std::string_view(".-:[]").contains(static_cast<char>(c));
+                                   });
+}
+constexpr List kOrigins{"addresses like https://host:port", is_origin};
+
 // Every key, in the order of the file: section, key, the member that it sets, what it may be, what it means to an
 // operator. Reading, refusing, writing and docs/CONFIG.md follow from this list. The defaults are those of the members.
 // clang-format off: a table
 void for_each_key(auto& config, auto&& key) {
   auto& p2p = config.gateway;
   auto& site = config.site;
+  auto& console = config.console;
   auto& limits = config.limits;
   const Path path{config.folder};
   constexpr std::uint64_t kMiB = 1u << 20, kGiB = 1u << 30;
@@ -44,6 +57,14 @@ void for_each_key(auto& config, auto&& key) {
   key("site", "rpc_port", site.rpc_port, kPort, "the port for RPC services; without this key the node has none");
   key("site", "gateway_port", site.gateway_port, kPort, "the port for gateway services, which then do all of `[p2p]` for the node; without this key it is its own gateway");
   link_keys(site.link, path, key);
+
+  key("console", "enabled", console.enabled, Choice{"no, yes"}, "whether `[rpc] console_port` serves the page and `/api/v1` (`CONSOLE.md`)");
+  key("console", "local_role", console.local_role, Choice{kConsoleRoles}, "what every user of this machine may do without a login");
+  key("console", "certificate", console.cert_file, path, "what browsers are shown, in PEM; without it no other machine is let in");
+  key("console", "key", console.key_file, path, "the key of that certificate");
+  key("console", "session_minutes", console.session_minutes, Number{1, 525'600, "minutes"}, "how long a login holds");
+  key("console", "signers", console.signers, kOrigins, "signing services that the page may call");
+  key("console", "index", console.index, Choice{kIndexDepths}, "what is indexed by address, with or without the page; `calls` runs each block again to find what contracts called");
 
   key("storage", "engine", config.storage, Choice{"rocksdb, memory"}, "where the ledger is kept; `memory` forgets it when the process stops");
   key("storage", "history_blocks", config.history_blocks, Number{.min = 0, .max = kNoMax, .unit = "blocks", .max_name = "all"}, "how far back clients may ask for the state; 0 keeps only the latest");
@@ -80,6 +101,10 @@ Result<NodeConfig> read_config(ConfigFile& file, const std::string& folder) {
     reader.refuse("groups", "", "no group is listed; write one line `<id> = <folder>` for each");
   reader.require_tls("p2p", config.gateway);
   if (config.site.has_services()) reader.require_tls("site", config.site.link);
+  if (config.console.enabled && !config.rpc.console_port)
+    reader.refuse("console", "enabled", "needs [rpc] console_port");
+  if (config.console.cert_file.empty() != config.console.key_file.empty())
+    reader.refuse("console", config.console.key_file.empty() ? "key" : "certificate", "is missing");
   if (const std::size_t mb = *config.memory_budget_mb, min = memory_budget_mb_min(count); mb < min)
     reader.refuse("limits", "memory_budget_mb",
                   fmt::format("= {} is too little: {} group(s) need {} at least", mb, count, min));
@@ -117,7 +142,10 @@ std::string to_text(NodeConfig config) {
   std::string text = "[groups]\n";
   for (const GroupFolder& group : config.groups)
     text += fmt::format("{} = {}\n", group.id, *path.write(fs::path(group.genesis_file).parent_path().string()));
-  Writer writer{std::move(text), config.site.has_services() ? "" : "site"};  // which earlier releases would refuse
+  Writer writer{std::move(text)};
+  // Earlier releases refuse these sections.
+  if (!config.site.has_services()) writer.left_out.insert("site");
+  if (config.console == ConsoleConfig()) writer.left_out.insert("console");
   for_each_key(config, writer);
   return writer.text;
 }

@@ -14,6 +14,7 @@
 #include "access/rpc/server.hpp"
 #include "access/site/config.hpp"
 #include "base/log.hpp"
+#include "node/folder/console_config.hpp"
 #include "scheduling/group/group_core.hpp"
 
 namespace hanse::node {
@@ -39,6 +40,7 @@ struct NodeConfig {
   gateway::GatewayConfig gateway;
   rpc::RpcConfig rpc;  // certificates that it does not name are those of the gateway: served_rpc()
   site::NodeSettings site;
+  ConsoleConfig console;
   StorageEngine storage = StorageEngine::rocksdb;
   BlockNumber history_blocks = 10'000;
   LogConfig log;

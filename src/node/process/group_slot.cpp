@@ -4,6 +4,7 @@
 
 #include "crypto/key_file.hpp"
 #include "node/folder/copy_request.hpp"
+#include "node/folder/group_status.hpp"
 #include "node/folder/open_store.hpp"
 #include "node/process/genesis_check.hpp"
 #include "node/queries/node_service.hpp"
@@ -73,7 +74,11 @@ GroupSlot::GroupSlot(port::GroupName name, Runtime& runtime, Registry& metrics, 
       runtime_(runtime),
       metrics_(metrics),
       log_(log.with("group", name_.id)),
-      endpoint_{name_.id, name_.suite, port::local<port::NodePort>(*this), port::local<port::HealthPort>(*this)} {}
+      endpoint_{.group_id = name_.id,
+                .suite = name_.suite,
+                .node = port::local<port::NodePort>(*this),
+                .health = port::local<port::HealthPort>(*this),
+                .index = port::local<port::IndexPort>(index_)} {}
 GroupSlot::~GroupSlot() { close(); }
 
 // A store may open and still hold rows that cannot be read: it is given up like one that does not open.
@@ -111,6 +116,9 @@ Result<void> GroupSlot::start(const NodeConfig& config, const GroupFolder& group
   running_->host->start(std::move(network));
   guard_.open(*running_);
   is_stopped_ = false;
+  const std::string index_folder = data_folder.empty() ? "" : folder_of(group) + "/index";
+  index_.open({config.console.index, name_.suite, index_folder, data_folder.empty()}, endpoint_.node,
+              log_.with("index"));
   return {};
 }
 
@@ -119,6 +127,7 @@ void GroupSlot::dismiss_clients() {
 }
 
 void GroupSlot::close() {
+  index_.close();
   guard_.close();
   if (running_) running_->host->stop();
   running_.reset();

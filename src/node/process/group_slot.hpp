@@ -9,6 +9,7 @@
 #include "node/folder/memory_budget.hpp"
 #include "node/folder/node_config.hpp"
 #include "node/group/group_host.hpp"
+#include "node/index/group_index.hpp"
 #include "node/runtime/lifetime_guard.hpp"
 
 namespace hanse::node {
@@ -38,6 +39,7 @@ class GroupSlot {
   site::RelayedGroup for_gateway();
   site::ServedGroup for_rpc_services();
   const rpc::GroupEndpoint& for_rpc() const { return endpoint_; }
+  GroupIndex& index() { return index_; }
 
   template <class Request>
   void handle(Request request, port::ReplyTo<Request> reply);
@@ -53,6 +55,7 @@ class GroupSlot {
   Runtime& runtime_;
   Registry& metrics_;
   const Log log_;
+  GroupIndex index_;
   const rpc::GroupEndpoint endpoint_;
   MemoryShare memory_;
   std::atomic<bool> is_stopped_ = true;  // by the operator, and not by the end of the process

@@ -5,6 +5,7 @@
 #include "access/amop/amop.hpp"
 #include "computing/executor/code_caches.hpp"
 #include "crypto/x509.hpp"
+#include "management/console/console.hpp"
 #include "node/development/development.hpp"
 #include "node/folder/certificates.hpp"
 #include "node/folder/folder_access.hpp"
@@ -21,7 +22,9 @@ struct NodeProcess::Impl {
       rpc->drain([this] {
         for (GroupSlot& group : groups) group.dismiss_clients();
       });
+    console.reset();  // its answers go to the server's threads, which take no requests any more
     rpc.reset();
+    development_index.close();
     if (site_ports) site_ports->close();
     to_gateway.close();  // the hosts still run and send: none of them may be inside when it goes
     gateway.reset();
@@ -42,6 +45,8 @@ struct NodeProcess::Impl {
   void add_web3_paths();
   void start_amop(const NodeConfig& config);
   Result<void> start_gateway(const NodeConfig& config);
+  std::vector<console::Ledger> ledgers();
+  Result<void> start_console(const NodeConfig& config);
   Result<void> start_rpc(const NodeConfig& config);
   Result<void> serve_rpc_services(const NodeConfig& config);
   std::vector<gateway::Neighbour> neighbours();
@@ -64,11 +69,13 @@ struct NodeProcess::Impl {
   std::mutex groups_mutex;  // for adding to the next one, and for reading it on other threads
   std::deque<GroupSlot> groups;
   std::vector<std::pair<port::GroupName, std::unique_ptr<Development>>> development_groups;  // instead of those
+  GroupIndex development_index;
   std::optional<std::string> answered_token;
   LifetimeGuard<gateway::PeerNetwork> to_gateway;
   std::optional<amop::Amop> amop;
   std::unique_ptr<gateway::PeerNetwork> gateway;
-  gateway::Gateway* own_gateway = nullptr;  // the same, unless it has gateway services
+  gateway::Gateway* own_gateway = nullptr;    // the same, unless it has gateway services
+  std::unique_ptr<console::Console> console;  // null: it is off
   std::unique_ptr<rpc::Server> rpc;
 };
 
@@ -98,6 +105,8 @@ Result<void> NodeProcess::Impl::open_development(const GroupFolder& group) {
   development_groups.emplace_back(
       port::GroupName{group.id, of_host->key.suite},
       std::make_unique<Development>(std::move(*chain), threads, of_group, development->block_interval_ms));
+  development_index.open({settings.console.index, of_host->key.suite, "", true},
+                         port::local<port::NodePort>(*development_groups.back().second), of_group.with("index"));
   return {};
 }
 
@@ -280,18 +289,44 @@ Result<void> NodeProcess::Impl::serve_rpc_services(const NodeConfig& config) {
   return site_ports->listen_for_rpc(hello, std::move(offer));
 }
 
+// Those that run. Any thread.
+std::vector<console::Ledger> NodeProcess::Impl::ledgers() {
+  std::vector<console::Ledger> all;
+  all.reserve(development_groups.size());
+  for (const auto& [name, group] : development_groups)
+    all.push_back({{.group_id = name.id,
+                    .suite = name.suite,
+                    .node = port::local<port::NodePort>(*group),
+                    .health = port::local<port::HealthPort>(*group),
+                    .index = port::local<port::IndexPort>(development_index)},
+                   &development_index,
+                   Network().facts});
+  const std::lock_guard lock(groups_mutex);
+  for (GroupSlot& group : groups)
+    if (group.runs()) all.push_back({group.for_rpc(), &group.index(), network_of(group.name().id).facts});
+  return all;
+}
+
+Result<void> NodeProcess::Impl::start_console(const NodeConfig& config) {
+  auto started = console::Console::start(
+      {config, [this] { return ledgers(); }, [this] { return neighbours(); }, *amop, metrics, log.with("console")});
+  if (!started) return pass(started);
+  console = std::move(*started);
+  return {};
+}
+
 Result<void> NodeProcess::Impl::start_rpc(const NodeConfig& config) {
   std::vector<rpc::GroupEndpoint> endpoints;
   port::Caller<port::DevelopmentPort> development;
-  for (const auto& [name, group] : development_groups) {
-    development = port::local<port::DevelopmentPort>(*group);
-    endpoints.push_back(
-        {name.id, name.suite, port::local<port::NodePort>(*group), port::local<port::HealthPort>(*group)});
+  if (!development_groups.empty()) {
+    development = port::local<port::DevelopmentPort>(*development_groups.front().second);
+    endpoints.push_back(ledgers().front().endpoint);
   }
   // With those that do not run: the web3 port must not pass to another ledger while its own is stopped.
   for (const GroupSlot& group : groups) endpoints.push_back(group.for_rpc());
-  auto started = rpc::Server::start(served_rpc(config), std::move(endpoints), *amop, metrics, log.with("rpc"),
-                                    std::move(development), [this] { return neighbours(); });
+  auto started = rpc::Server::start(
+      served_rpc(config), std::move(endpoints), *amop, metrics, log.with("rpc"), std::move(development),
+      [this] { return neighbours(); }, console ? console->pages() : rpc::Pages());
   if (!started) return pass(started);
   rpc = std::move(*started);
   for (const GroupSlot& group : groups)
@@ -322,6 +357,8 @@ Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
     if (const auto started = start_gateway(config); !started) return started;
   if (config.site.rpc_port && !development)
     if (auto served = serve_rpc_services(config); !served) return served;
+  if (config.console.enabled)
+    if (auto started = start_console(config); !started) return started;
   return start_rpc(config);
 }
 
@@ -355,6 +392,11 @@ void NodeProcess::Impl::reload_certificates() {
   auto taken = gateway->reload_certificates();
   if (taken) taken = rpc->reload_certificates();
   if (taken) taken = site_ports->reload_certificates();
+  if (taken && console) {
+    const auto tls = console->read_tls();
+    if (!tls) taken = pass(tls);
+    else if (*tls) rpc->set_console_tls(*tls);
+  }
   {
     const std::lock_guard lock(certificates_mutex);
     certificates_refused = taken ? "" : taken.error().text;

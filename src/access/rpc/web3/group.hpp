@@ -7,6 +7,7 @@
 
 #include "access/port/caller.hpp"
 #include "protocol/ports/development_port.hpp"
+#include "protocol/ports/index_port.hpp"
 
 namespace hanse::rpc::web3 {
 
@@ -20,6 +21,7 @@ struct Group {
   std::shared_ptr<Subscriber> subscriber;  // null: a client that cannot be told anything later
   port::Caller<port::DevelopmentPort> development;  // null: a real one
   bool javascript_tracers = false;                  // of clients, run where they send them
+  port::Caller<port::IndexPort> index;              // null: this process cannot reach one
 };
 
 }  // namespace hanse::rpc::web3

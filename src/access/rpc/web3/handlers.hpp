@@ -79,6 +79,20 @@ void list_calls_of_transaction(const Group& group, Params& params, Reply reply);
 void list_calls_of_block(const Group& group, Params& params, Reply reply);
 void create_access_list(const Group& group, Params& params, Reply reply);
 
+// otterscan.cpp
+void ots_api_level(const Group& group, Params& params, Reply reply);
+void ots_header(const Group& group, Params& params, Reply reply);
+void ots_has_code(const Group& group, Params& params, Reply reply);
+void ots_transaction_error(const Group& group, Params& params, Reply reply);
+void ots_internal_operations(const Group& group, Params& params, Reply reply);
+void ots_trace(const Group& group, Params& params, Reply reply);
+void ots_block_details(const Group& group, Params& params, Reply reply);
+void ots_block_transactions(const Group& group, Params& params, Reply reply);
+void ots_search_before(const Group& group, Params& params, Reply reply);
+void ots_search_after(const Group& group, Params& params, Reply reply);
+void ots_by_nonce(const Group& group, Params& params, Reply reply);
+void ots_contract_creator(const Group& group, Params& params, Reply reply);
+
 // pool.cpp
 void pool_status(const Group& group, Params& params, Reply reply);
 void pool_content(const Group& group, Params& params, Reply reply);

@@ -14,6 +14,7 @@ constexpr Param kCall{"call", Type::call}, kStateOverrides{"state overrides", st
 constexpr Param kBlockOverrides{"block overrides", block_overrides, false}, kFilter{"filter", filter};
 constexpr Param kSigned{"signed transaction", data}, kOptions{"options", Type::trace_options, false};
 constexpr Param kFilterId{"filter id", quantity}, kFull{"with transactions", boolean, false};
+constexpr Param kPageSize{"page size", number};
 
 constexpr Method<Group> kMethods[] = {
     // clang-format off: a table
@@ -105,6 +106,26 @@ constexpr Method<Group> kMethods[] = {
     {"trace_transaction", {{kHash}}, any, list_calls_of_transaction,
      "its calls side by side, as Parity's nodes list them; null if it is unknown", kNotKept | kTooMuch, true},
     {"trace_block", {{kNumber}}, any, list_calls_of_block, "the same of all its transactions", kNotKept | kTooMuch, true},
+
+    {"ots_getApiLevel", {}, number, ots_api_level, "8: the calls of Otterscan that follow"},
+    {"erigon_getHeaderByNumber", {{kNumber}}, block_object, ots_header, "a block without its transactions"},
+    {"ots_hasCode", {{kAddress, kBlock}}, boolean, ots_has_code, "whether it is a contract", kNotKept},
+    {"ots_getTransactionError", {{kHash}}, data, ots_transaction_error, "what it reverted with, else 0x", kNotKept},
+    {"ots_getInternalOperations", {{kHash}}, any, ots_internal_operations,
+     "coins that its contracts moved, and contracts that they created or destroyed", kNotKept | kTooMuch, true},
+    {"ots_traceTransaction", {{kHash}}, any, ots_trace, "its calls, each with its depth", kNotKept | kTooMuch, true},
+    {"ots_getBlockDetails", {{kNumber}}, any, ots_block_details, "a header, with count and fees of its transactions", kNever, true},
+    {"ots_getBlockDetailsByHash", {{kBlockHash}}, any, ots_block_details, "the same", kNever, true},
+    {"ots_getBlockTransactions", {{kNumber, {"page", number}, kPageSize}}, any, ots_block_transactions,
+     "transactions and receipts; page 0 has the last ones", kNever, true},
+    {"ots_searchTransactionsBefore", {{kAddress, {"block", number}, kPageSize}}, any, ots_search_before,
+     "transactions of an address before a block, 0 for the newest; needs `[console] index`", kTooMuch, true},
+    {"ots_searchTransactionsAfter", {{kAddress, {"block", number}, kPageSize}}, any, ots_search_after,
+     "the same after a block", kTooMuch, true},
+    {"ots_getTransactionBySenderAndNonce", {{kAddress, {"nonce", number}}}, any, ots_by_nonce,
+     "its hash, or null; needs `[console] index`", kNever, true},
+    {"ots_getContractCreator", {{kAddress}}, any, ots_contract_creator,
+     "transaction and creator, or null; needs `[console] index`", kNever, true},
 
     {"eth_newFilter", {{kFilter}}, quantity, new_filter,
      "an id to ask for new events with; forgotten five minutes after the last question", kTooMuch},

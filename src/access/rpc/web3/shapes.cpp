@@ -98,7 +98,7 @@ std::optional<Address> contract_of(const Transaction& tx, const Receipt& receipt
   return created_address(Suite::standard, tx.sender, tx.nonce);
 }
 
-void write_head_members(JsonWriter& json, const WholeBlock& whole) {
+void write_head_members(JsonWriter& json, const WholeBlock& whole, bool with_bloom = true) {
   const auto& [block, receipts, gas_limit, instead, pending] = whole;
   const BlockHeader& header = block.header;
   json.key("number").quantity(unsigned_of(header.number));
@@ -112,11 +112,39 @@ void write_head_members(JsonWriter& json, const WholeBlock& whole) {
         .hex(instead.beneficiary.value_or(miner_of(header)));
   json.key("parentHash").hex(header.parent_hash).key("timestamp").quantity(unsigned_of(header.timestamp_ms / 1000));
   json.key("stateRoot").hex(header.state_root).key("transactionsRoot").hex(root_or_empty(header.transactions_root));
-  json.key("receiptsRoot").hex(root_or_empty(header.receipts_root)).key("logsBloom").hex(bloom_of(receipts));
+  json.key("receiptsRoot").hex(root_or_empty(header.receipts_root)).key("logsBloom");
+  with_bloom ? json.hex(bloom_of(receipts)) : json.null();
   json.key("mixHash").hex(instead.prevrandao.value_or(block.prevrandao.value_or(mix_hash_of(header))));
   json.key("gasLimit").quantity(gas_limit).key("gasUsed").quantity(header.gas_used);
   write_constants(json, instead.base_fee.value_or(0));
   write_beacon_fields(json);
+}
+
+void write_body_members(JsonWriter& json, const port::BlockView& block) {
+  json.key("totalDifficulty").raw("\"0x0\"").key("uncles").begin_array().end_array();
+  json.key("withdrawals").begin_array().end_array();
+  json.key("size").quantity(std::uint64_t{block.size});
+}
+
+void write_receipt_members(JsonWriter& json, const Transaction& tx, const Receipt& receipt, const Place& place,
+                           bool with_logs) {
+  json.key("transactionHash").hex(tx.hash).key("type").quantity(std::uint64_t{envelope_type(tx)});
+  write_place(json, &place);
+  json.key("from").hex(tx.sender).key("to");
+  write_address_or_null(json, tx.to);
+  json.key("contractAddress");
+  write_address_or_null(json, contract_of(tx, receipt));
+  json.key("status").quantity(std::uint64_t{receipt.status == 0}).key("gasUsed").quantity(receipt.gas_used);
+  json.key("cumulativeGasUsed").quantity(receipt.cumulative_gas_used);
+  json.key("effectiveGasPrice").quantity(receipt.effective_gas_price);
+  if (!with_logs) {
+    json.key("logsBloom").null().key("logs").null();
+    return;
+  }
+  json.key("logsBloom").hex(bloom_of({&receipt, 1})).key("logs").begin_array();
+  for (std::uint32_t i = 0; i < receipt.logs.size(); ++i)
+    write_log(json, receipt.logs[i], place, tx.hash, receipt.first_log_index + i);
+  json.end_array();
 }
 
 }  // namespace
@@ -163,19 +191,14 @@ void write_log(JsonWriter& json, const LogEntry& log, const Place& place, const 
 }
 
 void write_receipt(JsonWriter& json, const Transaction& tx, const Receipt& receipt, const Place& place) {
-  json.begin_object().key("transactionHash").hex(tx.hash).key("type").quantity(std::uint64_t{envelope_type(tx)});
-  write_place(json, &place);
-  json.key("from").hex(tx.sender).key("to");
-  write_address_or_null(json, tx.to);
-  json.key("contractAddress");
-  write_address_or_null(json, contract_of(tx, receipt));
-  json.key("status").quantity(std::uint64_t{receipt.status == 0}).key("gasUsed").quantity(receipt.gas_used);
-  json.key("cumulativeGasUsed").quantity(receipt.cumulative_gas_used);
-  json.key("effectiveGasPrice").quantity(receipt.effective_gas_price);
-  json.key("logsBloom").hex(bloom_of({&receipt, 1})).key("logs").begin_array();
-  for (std::uint32_t i = 0; i < receipt.logs.size(); ++i)
-    write_log(json, receipt.logs[i], place, tx.hash, receipt.first_log_index + i);
-  json.end_array().end_object();
+  write_receipt_members(json.begin_object(), tx, receipt, place, true);
+  json.end_object();
+}
+
+void write_dated_receipt(JsonWriter& json, const Transaction& tx, const Receipt& receipt, const Place& place,
+                         bool with_logs) {
+  write_receipt_members(json.begin_object(), tx, receipt, place, with_logs);
+  json.key("timestamp").number(place.block_time_ms / 1000).end_object();
 }
 
 void write_head(JsonWriter& json, const WholeBlock& whole) {
@@ -188,12 +211,17 @@ void write_block(JsonWriter& json, const WholeBlock& whole, bool full) {
   json.end_object();
 }
 
+void write_block_summary(JsonWriter& json, const WholeBlock& whole) {
+  write_head_members(json, whole, false);
+  write_body_members(json, whole.block);
+  json.key("transactionCount").number(std::uint64_t{whole.block.transaction_hashes.size()});
+}
+
 void write_block_members(JsonWriter& json, const WholeBlock& whole, bool full) {
   const auto& [block, receipts, gas_limit, instead, pending] = whole;
   write_head_members(json, whole);
-  json.key("totalDifficulty").raw("\"0x0\"").key("uncles").begin_array().end_array();
-  json.key("withdrawals").begin_array().end_array();
-  json.key("size").quantity(std::uint64_t{block.size}).key("transactions").begin_array();
+  write_body_members(json, block);
+  json.key("transactions").begin_array();
   for (std::size_t i = 0; i < block.transaction_hashes.size(); ++i) {
     if (!full) {
       json.hex(block.transaction_hashes[i]);

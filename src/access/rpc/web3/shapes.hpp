@@ -27,6 +27,9 @@ void write_access_list(JsonWriter& json, const std::vector<AccessListEntry>& lis
 // `receipt` is null while it waits in the pool.
 void write_transaction(JsonWriter& json, const Transaction& tx, const Receipt* receipt, const Place* place);
 void write_receipt(JsonWriter& json, const Transaction& tx, const Receipt& receipt, const Place& place);
+// As Otterscan asks for it: with the time of its block, and null for logs that it does not want.
+void write_dated_receipt(JsonWriter& json, const Transaction& tx, const Receipt& receipt, const Place& place,
+                         bool with_logs);
 void write_log(JsonWriter& json, const LogEntry& log, const Place& place, const Hash& transaction_hash,
                std::uint32_t log_index);
 
@@ -40,6 +43,8 @@ struct WholeBlock {
 };
 void write_block(JsonWriter& json, const WholeBlock& whole, bool full);
 void write_head(JsonWriter& json, const WholeBlock& whole);  // without size and transactions
+// Without bloom and transactions, of an object that the caller closes.
+void write_block_summary(JsonWriter& json, const WholeBlock& whole);
 void write_block_members(JsonWriter& json, const WholeBlock& whole, bool full);  // of an object that the caller closes
 
 }  // namespace hanse::rpc::web3

@@ -1,0 +1,13 @@
+# SPDX-License-Identifier: Apache-2.0
+# Copyright the Hanse authors
+# The console's page as one object, and the Solidity compiler beside the program. web/build keeps what it made for the next clone.
+file(GLOB_RECURSE page_sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/web/src/* ${CMAKE_SOURCE_DIR}/web/templates/*)
+file(GLOB page_settings LIST_DIRECTORIES false ${CMAKE_SOURCE_DIR}/web/*)
+add_custom_command(
+  OUTPUT ${CMAKE_BINARY_DIR}/page.s
+  COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/web/build ${CMAKE_BINARY_DIR}
+  DEPENDS ${page_sources} ${page_settings}
+  COMMENT "page (vite)" VERBATIM)
+enable_language(ASM)
+add_library(page STATIC EXCLUDE_FROM_ALL ${CMAKE_BINARY_DIR}/page.s)
+target_link_libraries(room_management_console PUBLIC ZLIB::ZLIB INTERFACE page)   # programs wait for it, and no library does

@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/console/amop_tester.hpp"
+
+#include <future>
+
+#include "management/console/surroundings.hpp"
+
+namespace hanse::console {
+namespace {
+
+constexpr std::chrono::seconds kListensFor{10};
+constexpr std::size_t kTestedTopicsMax = 16, kMessagesKept = 50, kMessageShownMax = 4'096;
+
+std::string_view shown_part(BytesView data) { return as_text(data).substr(0, kMessageShownMax); }
+
+}  // namespace
+
+void AmopTester::Inbox::add(const amop::Message& message) {
+  const std::lock_guard lock(mutex);
+  const auto topic = topics.find(message.topic);
+  if (topic == topics.end()) return;
+  std::deque<Json>& messages = topic->second.messages;
+  messages.push_front({{"at_ms", wall_ms()}, {"text", shown_part(message.data)}, {"size", message.data.size()}});
+  messages.resize(std::min(messages.size(), kMessagesKept));
+}
+
+// With mutex_.
+bool AmopTester::subscribe() {
+  std::vector<std::string> names;
+  std::unique_lock lock(inbox_->mutex);
+  for (const auto& [name, topic] : inbox_->topics) names.push_back(name);
+  lock.unlock();
+  if (names.empty()) return client_.reset(), true;
+  if (!client_) {
+    const auto answer = [inbox = inbox_, &broker = broker_](std::uint64_t number, const amop::Message& message,
+                                                            amop::Read read) {
+      inbox->add(message), read();
+      std::unique_lock lock(inbox->mutex);
+      const auto client = inbox->client.lock();
+      lock.unlock();
+      if (client) broker.answer(*client, number, {.data = to_bytes("received by the console")});
+    };
+    client_ = broker_.join(
+        {answer, [inbox = inbox_](const amop::Message& message, amop::Read read) { inbox->add(message), read(); }});
+    lock.lock();
+    inbox_->client = client_;
+    lock.unlock();
+  }
+  return broker_.subscribe(*client_, std::move(names));
+}
+
+Result<Json> AmopTester::listen(const std::string& topic) {
+  const std::lock_guard changing(mutex_);
+  std::unique_lock lock(inbox_->mutex);
+  const bool is_new = !inbox_->topics.contains(topic);
+  if (is_new && inbox_->topics.size() == kTestedTopicsMax)
+    return fail(Code::rate_limited, "the console listens to {} topics at most", kTestedTopicsMax);
+  Topic& listened = inbox_->topics[topic];
+  listened.asked_at = std::chrono::steady_clock::now();
+  Json messages = listened.messages;
+  lock.unlock();
+  if (!is_new || subscribe()) return messages;
+  lock.lock();
+  inbox_->topics.erase(topic);
+  return fail(Code::rate_limited, "too many messages wait in this node; try again");
+}
+
+void AmopTester::forget_old_topics() {
+  const std::lock_guard changing(mutex_);
+  std::unique_lock lock(inbox_->mutex);
+  const auto too_old = std::chrono::steady_clock::now() - kListensFor;
+  const std::size_t gone =
+      std::erase_if(inbox_->topics, [&](const auto& one) { return one.second.asked_at < too_old; });
+  lock.unlock();
+  if (gone > 0 && !subscribe()) client_.reset(), lock.lock(), inbox_->topics.clear();
+}
+
+Result<Json> AmopTester::publish(amop::Message message, bool to_all) {
+  const auto client = broker_.join({[](std::uint64_t, const amop::Message&, amop::Read read) { read(); },
+                                    [](const amop::Message&, amop::Read read) { read(); }});
+  if (to_all) return broker_.broadcast(*client, std::move(message)), Json::object();
+  // Second owner: the callback. One that is dropped breaks no promise, so nothing throws.
+  const auto promise = std::make_shared<std::promise<amop::Answer>>();
+  auto future = promise->get_future();
+  broker_.request(*client, std::move(message),
+                  [promise](amop::Answer answer) { promise->set_value(std::move(answer)); });
+  if (future.wait_for(kListensFor) != std::future_status::ready)
+    return fail(Code::timeout, "no answer within {} s", kListensFor.count());
+  const amop::Answer answer = future.get();
+  if (answer.status != 0) return fail(Code::unreachable, "{} (status {})", shown_part(answer.data), answer.status);
+  return Json{{"answer", shown_part(answer.data)}};
+}
+
+}  // namespace hanse::console

@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/console/api.hpp"
+
+#include "base/text_encoding.hpp"
+
+namespace hanse::console {
+namespace {
+
+constexpr std::size_t kAnonymousBodyMax = 8u << 10;
+
+net::HttpResponse refusal(int status, const Error& error) {
+  net::HttpResponse response{
+      .status = status, .body = json_text({{"error", {{"code", static_cast<int>(error.code)}, {"text", error.text}}}})};
+  if (status == 401) response.fields.push_back({"WWW-Authenticate", "Bearer"});
+  return response;
+}
+
+net::HttpResponse refusal(const Error& error) {
+  switch (error.code) {
+    case Code::not_found:
+    case Code::group_not_found:
+    case Code::unknown_method:
+      return refusal(404, error);
+    case Code::refused:
+      return refusal(403, error);
+    case Code::rate_limited:
+      return refusal(429, error);
+    case Code::timeout:
+    case Code::unreachable:
+      return refusal(503, error);
+    case Code::internal:
+    case Code::io:
+    case Code::corrupt:
+      return refusal(500, error);
+    default:
+      return refusal(400, error);
+  }
+}
+
+// A token that is over gives no role, also on this machine: whoever sends it means to be that user.
+Result<Visitor> identify(const Services& services, const std::string& owner_token, const net::HttpRequest& request) {
+  const std::string token = token_of(request);
+  Result<Visitor> visitor;
+  if (token.empty()) visitor->role = is_local(request) ? services.node.config.console.local_role : Role::none;
+  else if (sha256(as_bytes(token)) == sha256(as_bytes(owner_token))) visitor->role = Role::admin;
+  else visitor = services.users.visitor_with(token, wall_ms());
+  if (visitor) visitor->address = address_of(request), visitor->token = token;
+  return visitor;
+}
+
+Result<Arguments> arguments_of(const net::HttpRequest& request, const Method& method, std::string_view web3_method) {
+  const std::size_t mark = request.target.find('?');
+  Json given = parse_query(mark == std::string::npos ? "" : std::string_view(request.target).substr(mark + 1));
+  const auto text = decode_text(request.body, "the request");
+  if (!text) return pass(text);
+  if (!trimmed(*text).empty()) {
+    const auto body = parse_json(*text);
+    if (!body || !body->is_object())
+      return fail(Code::bad_request, "the body is one JSON object{}", body ? "" : ": " + body.error().text);
+    given.update(*body);
+  }
+  if (!web3_method.empty()) given["method"] = web3_method;
+  return Arguments::check(std::move(given), method.fields);
+}
+
+Result<Ledger> ledger_of(const Services& services, const Method& method, const std::string& id) {
+  if (std::ranges::count(method.fields, "group", &Field::name) == 0) return Ledger();
+  for (Ledger& ledger : services.node.ledgers())
+    if (id.empty() || ledger.id() == id) return std::move(ledger);
+  return fail(Code::group_not_found, "no group{}{} runs on this node", id.empty() ? "" : " ", id);
+}
+
+// Tries that were turned away unread are left out, or anybody could fill the disk.
+void write_audit(const Services& services, const Visitor& visitor, const Method& method, Json arguments,
+                 const Result<Json>& result) {
+  if (method.effect != Effect::changes || (!result && result.error().code == Code::rate_limited)) return;
+  if (result && result->contains("hash")) arguments["transaction"] = result->at("hash");
+  const std::string summary = json_text(arguments);
+  const auto written = services.database.run(
+      "INSERT INTO audit VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6)",
+      {wall_ms(), visitor.name, visitor.address, method.name, summary, result ? "" : result.error().text});
+  if (!written)
+    services.node.log.error("not in the audit trail: {} {} by '{}' at {}: {}", method.name, summary, visitor.name,
+                            visitor.address, written.error().text);
+}
+
+}  // namespace
+
+net::HttpResponse answer_api(const Services& services, const std::string& owner_token,
+                             const net::HttpRequest& request) {
+  constexpr std::string_view kWeb3 = "web3/";
+  const std::string_view name =
+      std::string_view(request.target).substr(0, request.target.find('?')).substr(kApiPath.size());
+  const std::string_view web3_method = name.starts_with(kWeb3) ? name.substr(kWeb3.size()) : "";
+  const auto method = std::ranges::find(methods(), web3_method.empty() ? name : "web3", &Method::name);
+  if (method == methods().end())
+    return refusal({Code::unknown_method, "no such method; /api/v1/openapi.json lists them"});
+  if (request.method != "POST" && (request.method != "GET" || method->effect >= Effect::acts))
+    return refusal(405, {Code::bad_request, "POST expected"});
+  if (method->role == Role::none && is_cross_site(request))
+    return refusal({Code::refused, "another site's page may not call this"});
+  const auto visitor = guarded([&] { return identify(services, owner_token, request); });
+  if (!visitor) return refusal(visitor.error());
+  if (visitor->role < method->role) {
+    if (visitor->role == Role::none)
+      return refusal(401, {Code::refused, visitor->token.empty() ? "log in first" : "the login is over: log in again"});
+    const Error refused{Code::refused, fmt::format("{} needs the role {}, and yours is {}: log in", method->name,
+                                                   node::role_name(method->role), node::role_name(visitor->role))};
+    write_audit(services, *visitor, *method, Json::object(), std::unexpected(refused));
+    return refusal(refused);
+  }
+  if (visitor->role == Role::none && request.body.size() > kAnonymousBodyMax)
+    return refusal(413, {Code::too_large, "the request is too long"});
+  const auto arguments = arguments_of(request, *method, web3_method);
+  if (!arguments) return refusal(arguments.error());
+  auto ledger = ledger_of(services, *method, arguments->text("group"));
+  if (!ledger) return refusal(ledger.error());
+
+  const Call call{services, *visitor, *arguments, std::move(*ledger)};
+  Result<Json> result = guarded([&] { return method->handle(call); });
+  if (method->effect == Effect::changes)
+    write_audit(services, *visitor, *method, arguments->summary(method->fields), result);
+  if (!result) return refusal(result.error());
+  return {.body = method->effect == Effect::relays ? std::move(result->get_ref<std::string&>()) : json_text(*result)};
+}
+
+}  // namespace hanse::console

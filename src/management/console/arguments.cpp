@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/console/arguments.hpp"
+
+#include <charconv>
+#include <cmath>
+#include <ranges>
+
+#include "base/config_file.hpp"
+#include "base/text_encoding.hpp"
+#include "crypto/suite.hpp"
+
+namespace hanse::console {
+namespace {
+
+constexpr std::size_t kNameSizeMax = 200, kSecretSizeMax = 2'000, kTextSizeMax = 4u << 20;
+constexpr std::uint64_t kWholeMax = 1ull << 53;
+
+Result<Json> checked_text(std::string_view text, std::size_t size_max, bool is_one_line) {
+  if (text.size() > size_max) return fail(Code::too_large, "it is longer than {} bytes", size_max);
+  if (!is_utf8(text)) return fail(Code::bad_encoding, "it is no UTF-8");
+  if (is_one_line && std::ranges::any_of(text, [](unsigned char c) { return c < ' ' || c == 0x7f; }))
+    return fail(Code::bad_encoding, "it has a line end or another control character");
+  return text;
+}
+
+Result<Json> checked_hex(std::string_view text, std::optional<std::size_t> size) {
+  const auto bytes = from_hex(text);
+  if (!bytes) return pass(bytes);
+  if (size && bytes->size() != size)
+    return fail(Code::bad_hex, "{} bytes of hex expected, got {}", *size, bytes->size());
+  return to_hex0x(*bytes);
+}
+
+Result<Json> checked_decimal(std::string_view text) {
+  double number = 0;
+  const auto [end, error] = std::from_chars(text.begin(), text.end(), number);
+  if (error != std::errc() || end != text.end() || !std::isfinite(number))
+    return fail(Code::bad_request, "a number like 0.5 expected");
+  return number;
+}
+
+Result<Json> checked(const Json& given, const Field& field) {
+  const std::string whole = given.is_string() ? given.get<std::string>() : json_text(given);
+  const std::string_view text = trimmed(whole);
+  if (given.is_structured() && field.kind != Kind::list && field.kind != Kind::text)
+    return fail(Code::bad_request, "one value expected");
+  switch (field.kind) {
+    case Kind::name:
+      return checked_text(text, kNameSizeMax, true);
+    case Kind::text:
+      return checked_text(whole, kTextSizeMax, false);
+    case Kind::secret:
+      return checked_text(whole, kSecretSizeMax, true);
+    case Kind::choice:
+      if (std::ranges::count(choices_of(field), in_lower_case(text)) != 0) return in_lower_case(text);
+      return fail(Code::bad_request, "one of {} expected", fmt::join(choices_of(field), ", "));
+    case Kind::number:
+      if (const auto number = number_in(text, 0, kWholeMax)) return *number;
+      return fail(Code::bad_request, "a whole number from 0 to {} expected", kWholeMax);
+    case Kind::decimal:
+      return checked_decimal(text);
+    case Kind::flag:
+      if (const std::string word = in_lower_case(text); word == "true" || word == "false") return word == "true";
+      return fail(Code::bad_request, "true or false expected");
+    case Kind::address:
+      return checked_hex(text, Address::kSize);
+    case Kind::hash:
+      return checked_hex(text, Hash::kSize);
+    case Kind::data:
+      return checked_hex(text, std::nullopt);
+    case Kind::list:
+      break;
+  }
+  auto list = parse_json(text);
+  return !list || list->is_array() ? list : fail(Code::bad_request, "a list expected");
+}
+
+std::string percent_decoded(std::string_view text) {
+  std::string out;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    std::uint8_t byte = 0;
+    const bool is_escape = text[i] == '%' && i + 2 < text.size() &&
+                           std::from_chars(&text[i + 1], text.data() + i + 3, byte, 16).ptr == text.data() + i + 3;
+    out += is_escape ? static_cast<char>(byte) : text[i] == '+' ? ' ' : text[i];
+    if (is_escape) i += 2;
+  }
+  return out;
+}
+
+}  // namespace
+
+Result<Arguments> Arguments::check(Json given, std::span<const Field> fields) {
+  if (!given.is_object()) return fail(Code::bad_request, "the arguments are one JSON object");
+  Arguments arguments;
+  for (const Field& field : fields) {
+    const std::string name(field.name);
+    const Json value = std::move(given[name]);
+    given.erase(name);
+    auto good = value.is_null() ? value : checked(value, field);
+    if (!good) return fail(Code::bad_request, "{}: {}", name, good.error().text);
+    if (field.required && (good->is_null() || *good == "")) return fail(Code::bad_request, "{} is missing", name);
+    if (!good->is_null()) arguments.values_[name] = std::move(*good);
+  }
+  if (given.empty()) return arguments;
+  return fail(Code::bad_request, "there is no argument {}; there are: {}",
+              printable(given.begin().key().substr(0, kNameSizeMax)),
+              fmt::join(fields | std::views::transform(&Field::name), ", "));
+}
+
+const Json& Arguments::operator[](std::string_view name) const {
+  static const Json absent;
+  const auto found = values_.find(name);
+  return found == values_.end() ? absent : *found;
+}
+
+std::string Arguments::text(std::string_view name) const { return has(name) ? (*this)[name].get<std::string>() : ""; }
+
+std::int64_t Arguments::number_or(std::string_view name, std::int64_t otherwise) const {
+  return has(name) ? (*this)[name].get<std::int64_t>() : otherwise;
+}
+
+Json Arguments::summary(std::span<const Field> fields) const {
+  Json summary = Json::object();
+  for (const Field& field : fields) {
+    if (!has(field.name) || field.kind == Kind::secret) continue;
+    const Json& value = (*this)[field.name];
+    const std::string whole = value.is_string() ? text(field.name) : json_text(value);
+    summary[field.name] = whole.size() <= kNameSizeMax ? value : Json("sha256:" + to_hex(sha256(as_bytes(whole))));
+  }
+  return summary;
+}
+
+Json parse_query(std::string_view query) {
+  Json values = Json::object();
+  for (const auto part : std::views::split(query, '&')) {
+    const std::string_view pair(part.begin(), part.end());
+    const std::size_t sign = std::min(pair.find('='), pair.size());
+    if (!pair.empty())
+      values[percent_decoded(pair.substr(0, sign))] = percent_decoded(pair.substr(std::min(sign + 1, pair.size())));
+  }
+  return values;
+}
+
+std::vector<std::string> choices_of(const Field& field) {
+  std::vector<std::string> all;
+  for (const auto word : std::views::split(field.choices, ' ')) all.emplace_back(word.begin(), word.end());
+  return all;
+}
+
+std::string in_lower_case(std::string_view text) {
+  std::string lower(text);
+  for (char& c : lower)
+    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+  return lower;
+}
+
+}  // namespace hanse::console

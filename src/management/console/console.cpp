@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/console/console.hpp"
+
+#include <sys/stat.h>
+
+#include "access/net/browser_tls.hpp"
+#include "crypto/pem_file.hpp"
+#include "management/console/api.hpp"
+#include "management/console/page_files.hpp"
+
+namespace hanse::console {
+namespace {
+
+constexpr std::size_t kWorkerCount = 4;
+constexpr std::size_t kRequestBytesMax = 2 * kTransactionBytesMax + (64u << 10);
+constexpr std::chrono::seconds kTraceKeptFor{60};
+
+std::unique_ptr<Database> open_database(const Surroundings& node, std::vector<Finding>& troubles) {
+  const std::string folder = node::console_folder(node.config.folder);
+  ::mkdir(folder.c_str(), S_IRWXU);  // what is wrong with it shows below
+  auto opened = Database::open(node.config.storage == node::StorageEngine::memory ? "" : folder + "/console.db");
+  if (opened) return std::move(*opened);
+  node.log.error("users, labels and receivers are missing: {}", opened.error().text);
+  troubles.push_back({"database", "console", true, "",
+                      "users, labels and receivers are missing, and new ones are not kept: " + opened.error().text,
+                      "put that file right or move it away, and restart the node"});
+  return std::move(Database::open("").value());
+}
+
+std::string write_owner_token(const Surroundings& node) {
+  const std::string token = new_token();
+  if (const auto written =
+          write_small_file(node::console_token_file(node.config.folder), token + "\n", kSecretMode, false);
+      !written)
+    node.log.warn("`hanse console` cannot reach this node: {}", written.error().text);
+  return token;
+}
+
+Result<std::shared_ptr<const net::TlsContext>> tls_of(const node::NodeConfig& config) {
+  if (config.console.cert_file.empty()) return nullptr;
+  return net::browser_tls(config.console.cert_file, config.console.key_file);
+}
+
+}  // namespace
+
+struct Console::Impl {
+  Impl(Surroundings surroundings, std::shared_ptr<const net::TlsContext> tls)
+      : node(std::move(surroundings)), tls(std::move(tls)) {}
+  ~Impl() { stop.request_stop(); }
+
+  void handle(net::HttpRequest request, net::HttpReply reply);
+  void forget_old();
+
+  const Surroundings node;
+  const std::shared_ptr<const net::TlsContext> tls;  // second owner: the server
+  const std::vector<net::HttpField> fields = security_fields(node.config.console.signers);
+  std::stop_source stop;
+  std::vector<Finding> troubles;
+  const std::unique_ptr<Database> database = open_database(node, troubles);
+  const std::string owner_token = write_owner_token(node);
+  Users users{*database};
+  AmopTester amop{node.amop};
+  Kept kept;
+  Watch watch{node, *database, troubles, [this] { forget_old(); }, stop.get_token()};
+  const Services services{node, *database, users, watch, amop, kept, stop.get_token()};
+  Workers workers{kWorkerCount};
+};
+
+void Console::Impl::forget_old() {
+  amop.forget_old_topics();
+  const std::lock_guard lock(kept.mutex);
+  if (std::chrono::steady_clock::now() - kept.traced_at > kTraceKeptFor) kept.traced.clear(), kept.calls.reset();
+}
+
+void Console::Impl::handle(net::HttpRequest request, net::HttpReply reply) {
+  // Second owner: the job, which is dropped where the workers have no room.
+  const auto answer = [this, reply = std::make_shared<net::HttpReply>(std::move(reply))](net::HttpResponse response) {
+    response.fields.insert(response.fields.end(), fields.begin(), fields.end());
+    (*reply)(std::move(response));
+  };
+  if (!is_private(request, node.config.rpc.listen_host))
+    return answer(plain_response(
+        403, tls ? "from another machine the console is reached by https://"
+                 : "from another machine the console needs TLS: set [console] certificate and key, or use `ssh -L`"));
+  const std::string path = request.target.substr(0, request.target.find('?'));
+  const bool is_api = path.starts_with(kApiPath);
+  if (!is_api && request.method != "GET" && request.method != "HEAD")
+    return answer(plain_response(405, "GET expected"));
+  if (!is_api && !path.starts_with(kCompilerPath)) return answer(page_file(request, path));
+  const std::size_t bytes = request.body.size();
+  Workers::Job job = [this, request = std::move(request), path, is_api, answer] {
+    if (!is_api) return answer(compiler_file(request, path));
+    net::HttpResponse response = answer_api(services, owner_token, request);
+    response.fields.push_back({"Cache-Control", "no-store"});
+    answer(std::move(response));
+  };
+  if (!workers.post(job, bytes)) answer(plain_response(503, "too many requests wait for the console; try again"));
+}
+
+Console::Console(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
+Console::~Console() = default;
+
+Result<std::unique_ptr<Console>> Console::start(Surroundings node) {
+  auto tls = tls_of(node.config);
+  if (!tls) return pass(tls);
+  return std::unique_ptr<Console>(new Console(std::make_unique<Impl>(std::move(node), std::move(*tls))));
+}
+
+rpc::Pages Console::pages() { return {std::bind_front(&Impl::handle, impl_.get()), kRequestBytesMax, impl_->tls}; }
+
+Result<std::shared_ptr<const net::TlsContext>> Console::read_tls() const { return tls_of(impl_->node.config); }
+
+}  // namespace hanse::console

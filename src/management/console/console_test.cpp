@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include <gtest/gtest.h>
+
+#include <fstream>
+
+#include "base/temporary_folder.hpp"
+#include "management/console/arguments.hpp"
+#include "management/console/log_tail.hpp"
+#include "management/console/notify.hpp"
+#include "management/console/users.hpp"
+
+namespace hanse::console {
+namespace {
+
+net::HttpRequest request_from(std::string peer, std::vector<net::HttpField> fields) {
+  return {.fields = std::move(fields), .peer = std::move(peer)};
+}
+
+TEST(Visitor, OnlyAUserOfThisMachineIsLocal) {
+  for (const char* peer : {"127.0.0.1:4000", "[::1]:4000", "[::ffff:127.0.0.1]:4000"})
+    for (const char* host : {"127.0.0.1:8600", "LocalHost", "[::1]:8600"})
+      EXPECT_TRUE(is_local(request_from(peer, {{"Host", host}}))) << peer << host;
+  for (const char* host : {"127.0.0.1.example.org:8600", "localhost.example.org", ""})
+    EXPECT_FALSE(is_local(request_from("127.0.0.1:4000", {{"Host", host}}))) << host;
+  EXPECT_FALSE(is_local(request_from("192.0.2.1:4000", {{"Host", "localhost"}})));
+  EXPECT_TRUE(
+      is_local(request_from("127.0.0.1:4000", {{"Host", "localhost:8600"}, {"Origin", "http://localhost:8600"}})));
+  EXPECT_FALSE(
+      is_local(request_from("127.0.0.1:4000", {{"Host", "localhost:8600"}, {"Origin", "http://localhost:3000"}})));
+}
+
+TEST(Visitor, AnotherMachineNeedsTls) {
+  net::HttpRequest request = request_from("192.0.2.1:4000", {{"Host", "localhost"}, {"X-Forwarded-Proto", "https"}});
+  EXPECT_FALSE(is_private(request, "0.0.0.0"));
+  EXPECT_TRUE(is_private(request, "192.0.2.1")) << "as `hanse console` comes where the node listens at one address";
+  request.has_tls = true;
+  EXPECT_TRUE(is_private(request, "0.0.0.0"));
+  EXPECT_FALSE(is_local(request));
+}
+
+int guesses_in_an_hour(const auto& name_of, const auto& address_of) {
+  LoginThrottle throttle;
+  int guesses = 0;
+  for (int second = 0; second < 3'600; ++second)
+    guesses += throttle.begin(name_of(second), address_of(second), TimeMs{1'000} * second) == 0 ? 1 : 0;
+  return guesses;
+}
+
+TEST(LoginThrottle, BoundsGuessesByAddressAndByName) {
+  const auto same = [](int) { return "one"; };
+  const auto each_time_another = [](int second) { return std::to_string(second); };
+  EXPECT_LT(guesses_in_an_hour(each_time_another, same), 20);
+  EXPECT_LT(guesses_in_an_hour(same, each_time_another), 90);
+  EXPECT_EQ(guesses_in_an_hour(each_time_another, each_time_another), 3'600);
+}
+
+TEST(LoginThrottle, AnOwnLoginDoesNotForgiveGuessesAtOthers) {
+  LoginThrottle throttle;
+  int guesses = 0;
+  for (int i = 0; i < 100; ++i) {
+    guesses += throttle.begin(std::to_string(i), "here", 0) == 0 ? 1 : 0;
+    if (throttle.begin("own", "here", 0) == 0) throttle.succeed("own", "here");
+  }
+  EXPECT_EQ(guesses, 5);
+}
+
+TEST(Users, ASessionEndsWithItsTimeAndItsUser) {
+  const auto database = Database::open("").value();
+  Users users(*database);
+  EXPECT_FALSE(users.save("Ada", Role::admin, "九个字符的密码不够"));
+  ASSERT_TRUE(users.save("Ada", Role::admin, "long enough"));
+  EXPECT_EQ(users.log_in("ada", "Long enough", "here", 0, 100).error().text,
+            users.log_in("nobody", "x", "here", 0, 100).error().text);
+  const std::string token = users.log_in("ada", "long enough", "here", 0, 100).value();
+  ASSERT_TRUE(users.save("ADA", Role::viewer, ""));
+  EXPECT_EQ(users.visitor_with(token, 99)->role, Role::viewer);
+  EXPECT_EQ(users.visitor_with(token, 100)->role, Role::none);
+  EXPECT_FALSE(json_text(database->run("SELECT * FROM sessions, users").value()).contains(token));
+  ASSERT_TRUE(database->run("DELETE FROM users"));
+  ASSERT_TRUE(users.save("Ada", Role::admin, "somebody else"));
+  EXPECT_EQ(users.visitor_with(token, 99)->role, Role::none);
+}
+
+TEST(Database, OfALaterReleaseIsNotTouched) {
+  const TemporaryFolder folder("console");
+  const std::string path = folder.path() / "console.db";
+  ASSERT_TRUE(Database::open(path).value()->run("PRAGMA user_version = 2"));
+  EXPECT_EQ(Database::open(path).error().code, Code::newer_data);
+}
+
+TEST(Arguments, AreTheSameFromAQueryAndFromJson) {
+  const Field fields[] = {{"label"},
+                          {"count", Kind::number},
+                          {"all", Kind::flag},
+                          {"data", Kind::data},
+                          {"level", Kind::choice, true, "warn error"},
+                          {"password", Kind::secret}};
+  const auto query =
+      Arguments::check(parse_query("label=+%E9%BA%A6%25&count=7&all=TRUE&data=BEEF&level=Warn&password=x"), fields);
+  const Json given{{"label", "麦%"}, {"count", 7}, {"all", true}, {"data", "0xbeef"}, {"level", "warn"}};
+  EXPECT_EQ(query->summary(fields), given);
+  for (const Json& wrong : {Json{{"label", "a\nb"}}, Json{{"label", " "}}, Json{{"count", -1}}, Json{{"count", 1.5}},
+                            Json{{"level", "info"}}, Json{{"more", 1}}}) {
+    Json all = given;
+    all["password"] = "x";
+    all.update(wrong);
+    EXPECT_TRUE(Arguments::check(all, fields).error().text.contains(wrong.begin().key())) << wrong;
+  }
+}
+
+TEST(Json, LongListsAreReadAndBracketsInTextsDoNotCount) {
+  std::string list = R"(["\\", "\")" + std::string(100, '[') + '"';
+  for (int i = 0; i < 200'000; ++i) list += ",{}";
+  EXPECT_EQ(parse_json(list + "]").value().size(), 200'002u);
+  EXPECT_FALSE(parse_json(std::string(65, '[') + std::string(65, ']')));
+}
+
+TEST(Series, CountersBecomeRatesAndLabelsSelect) {
+  const Series before = parse_series("a_total{group=\"g\"} 10\nb 1\n"),
+               now = parse_series(
+                   "# HELP\na_total{group=\"g\"} 30\na_total{group=\"g2\"} 5\nb 4\nb_more 9\nb_bucket{le=\"1\"} 3\n");
+  EXPECT_EQ(with_rates(now, before, 2), (Series{{"a_total{group=\"g\"}", 10}, {"b", 4}, {"b_more", 9}}));
+  EXPECT_EQ(sum_of(now, "a_total"), 35);
+  EXPECT_EQ(sum_of(now, " a_total { group=\"g\" }"), 30);
+  EXPECT_EQ(sum_of(now, "b"), 4);
+  EXPECT_EQ(sum_of(now, "a"), std::nullopt);
+}
+
+TEST(Alerts, AMemberIsAwayOrBehindOrNeither) {
+  const auto node = [](std::uint8_t first) { return NodeId{{first}}; };
+  GroupFacts facts{
+      .self = node(0), .peers = {{node(1), 50}, {node(2), 49}}, .names = {{node(3), "bank"}}, .earlier_number = 50};
+  for (std::uint8_t i = 0; i < 4; ++i) facts.config.sealers.push_back({node(i)});
+  std::vector<Finding> found;
+  find_in_group(facts, found);
+  ASSERT_EQ(found.size(), 2u);
+  EXPECT_TRUE(found[0].kind == "member_behind" && found[0].text.starts_with("0200000000000000 is at block 49"));
+  EXPECT_TRUE(found[1].kind == "member_away" && found[1].text.starts_with("bank "));
+}
+
+TEST(Alerts, AreToldOnceWhenTheyHaveLastedWhenTheyGetWorseAndWhenTheyEnd) {
+  Alerts alerts;
+  Finding finding{.key = "k", .lasts_ms_min = 10};
+  EXPECT_TRUE(alerts.update({finding}, 0).empty());
+  EXPECT_TRUE(alerts.update({}, 5).empty());
+  EXPECT_TRUE(alerts.update({finding}, 10).empty() && alerts.raised().empty());
+  EXPECT_EQ(alerts.update({finding}, 20).at(0).since_ms, 10);
+  finding.text = "other words";
+  EXPECT_TRUE(alerts.update({finding}, 30).empty());
+  finding.is_error = true;
+  EXPECT_TRUE(alerts.update({finding}, 40).at(0).is_raised);
+  EXPECT_FALSE(alerts.update({}, 50).at(0).is_raised);
+}
+
+TEST(Notification, KeepsSecretsOutOfTheWordsAndTextOutOfTheHeaders) {
+  const Alert alert{{.kind = "rule", .text = "<!channel>\r\n.\r\nBcc: x"}, 0, true};
+  const Receiver receiver{"mail", "smtp://host/\"x\\", "a@b", "c@d", "me:secret"};
+  const Program mail = notification(receiver, "node\r\nBcc: y", {&alert, 1}, 0);
+  EXPECT_FALSE(fmt::format("{}", fmt::join(mail.words, " ")).contains("secret"));
+  EXPECT_TRUE(mail.secret_input.starts_with(R"(url = "smtp://host/\"x\\")") && mail.secret_input.contains("ssl-reqd"));
+  EXPECT_FALSE(mail.input.contains("\nBcc") || mail.input.contains("\n.\r"));
+  EXPECT_TRUE(notification({"slack"}, "node", {&alert, 1}, 0).input.contains("&lt;!channel&gt;"));
+  EXPECT_FALSE(check_receiver({"mail", "smtp://host", "a@b", "c@d> NOTIFY"}));
+}
+
+TEST(RunProgram, GivesInputsAndEndsWhatHangs) {
+  EXPECT_EQ(run_program({{"cat", "-", "/dev/fd/3"}, "one ", "two"}, {})->output, "one two");
+  EXPECT_FALSE(run_program({{"false"}}, {})->succeeded);
+  EXPECT_EQ(run_program({{"no-such-program"}}, {}).error().code, Code::not_found);
+  EXPECT_EQ(run_program({.words = {"sleep", "600"}, .time_max = std::chrono::seconds(0)}, {}).error().code,
+            Code::timeout);
+}
+
+TEST(LogTail, ReadsBackwardsOverChunksAndRotatedFiles) {
+  const TemporaryFolder folder("console");
+  const std::string file = folder.path() / "node.log";
+  std::vector<std::string> warnings;
+  for (const std::string& name : {file + ".1", file}) {
+    std::ofstream out(name);
+    for (int i = 0; i < 5'000; ++i) {
+      const std::string line = fmt::format("time {} Line {} of {}", i % 7 == 0 ? "warn" : "info", i, name);
+      out << line << "\n";
+      if (i % 7 == 0) warnings.insert(warnings.begin(), line);
+    }
+  }
+  EXPECT_EQ(log_tail(file, {LogLevel::warn, "", 10'000}).value(), warnings);
+  EXPECT_EQ(log_tail(file, {LogLevel::trace, "LINE 0 ", 1}).value(), std::vector{"time warn Line 0 of " + file});
+}
+
+}  // namespace
+}  // namespace hanse::console

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/console/database.hpp"
+
+#include <sqlite3.h>
+
+namespace hanse::console {
+namespace {
+
+constexpr std::int64_t kSchemaVersion = 1;
+constexpr char kSettings[] =
+    "PRAGMA busy_timeout = 2000; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA foreign_keys = ON";
+constexpr char kSchema[] = R"(BEGIN;
+CREATE TABLE users (name TEXT PRIMARY KEY COLLATE NOCASE, role TEXT NOT NULL, password TEXT NOT NULL);
+CREATE TABLE sessions (token TEXT PRIMARY KEY, name TEXT NOT NULL REFERENCES users ON DELETE CASCADE, until_ms INTEGER);
+CREATE TABLE labels (ledger TEXT, address TEXT, label TEXT NOT NULL, PRIMARY KEY (ledger, address));
+CREATE TABLE contracts (ledger TEXT, address TEXT, abi TEXT NOT NULL, source TEXT NOT NULL, PRIMARY KEY (ledger, address));
+CREATE TABLE sources (name TEXT PRIMARY KEY, text TEXT NOT NULL, author TEXT, at_ms INTEGER);
+CREATE TABLE rules (name TEXT PRIMARY KEY, metric TEXT NOT NULL, comparison TEXT NOT NULL, threshold REAL, for_s INTEGER);
+CREATE TABLE receivers (name TEXT PRIMARY KEY, kind TEXT, url TEXT, level TEXT, mail_from TEXT, mail_to TEXT, login TEXT,
+                        last_error TEXT NOT NULL DEFAULT '');
+CREATE TABLE alerts (id INTEGER PRIMARY KEY, key TEXT, kind TEXT, level TEXT, ledger TEXT, text TEXT, since_ms INTEGER,
+                     until_ms INTEGER);
+CREATE TABLE audit (id INTEGER PRIMARY KEY, at_ms INTEGER, name TEXT, address TEXT, method TEXT, arguments TEXT, error TEXT);
+CREATE TABLE samples (ledger TEXT, at_s INTEGER, rate REAL, latency_ms REAL, pending REAL, peers REAL, view_changes REAL,
+                      cores REAL, memory_bytes REAL, disk_free_bytes REAL, peer_bytes REAL, PRIMARY KEY (at_s, ledger)) WITHOUT ROWID;
+PRAGMA user_version = 1;
+COMMIT)";
+
+int bind_value(sqlite3_stmt* statement, int place, const Json& value) {
+  if (value.is_null()) return sqlite3_bind_null(statement, place);
+  if (value.is_number_integer()) return sqlite3_bind_int64(statement, place, value.get<std::int64_t>());
+  if (value.is_number()) return sqlite3_bind_double(statement, place, value.get<double>());
+  const auto& text = value.get_ref<const std::string&>();
+  return sqlite3_bind_text64(statement, place, text.data(), text.size(), SQLITE_STATIC, SQLITE_UTF8);
+}
+
+Json column_value(sqlite3_stmt* statement, int column) {
+  switch (sqlite3_column_type(statement, column)) {
+    case SQLITE_NULL:
+      return nullptr;
+    case SQLITE_INTEGER:
+      return std::int64_t{sqlite3_column_int64(statement, column)};
+    case SQLITE_FLOAT:
+      return sqlite3_column_double(statement, column);
+    default: {
+      const std::uint8_t* const text = sqlite3_column_text(statement, column);
+      return as_text({text, static_cast<std::size_t>(sqlite3_column_bytes(statement, column))});
+    }
+  }
+}
+
+}  // namespace
+
+Result<std::unique_ptr<Database>> Database::open(const std::string& path) {
+  std::unique_ptr<Database> made(new Database);
+  made->path_ = path.empty() ? ":memory:" : path;
+  const auto has_run = [&](const char* statements) {
+    return sqlite3_exec(made->handle_, statements, nullptr, nullptr, nullptr) == SQLITE_OK;
+  };
+  if (sqlite3_open(made->path_.c_str(), &made->handle_) != SQLITE_OK || !has_run(kSettings))
+    return std::unexpected(made->last_error());
+  const auto stored = made->run("PRAGMA user_version");
+  if (!stored) return pass(stored);
+  const std::int64_t version = stored->at(0).at("user_version");
+  if (version > kSchemaVersion) return fail(Code::newer_data, "{} was written by a later release", path);
+  if (version == 0 && !has_run(kSchema)) return std::unexpected(made->last_error());
+  return made;
+}
+
+Database::~Database() { sqlite3_close(handle_); }
+
+Error Database::last_error() const { return {Code::io, fmt::format("{}: {}", path_, sqlite3_errmsg(handle_))}; }
+
+Result<Json> Database::run(std::string_view statement, std::initializer_list<Json> values) {
+  const std::lock_guard lock(mutex_);
+  sqlite3_stmt* prepared = nullptr;
+  if (sqlite3_prepare_v2(handle_, statement.data(), static_cast<int>(statement.size()), &prepared, nullptr) !=
+      SQLITE_OK)
+    return std::unexpected(last_error());
+  const std::unique_ptr<sqlite3_stmt, int (*)(sqlite3_stmt*)> owner(prepared, sqlite3_finalize);
+  int place = 0;
+  for (const Json& value : values)
+    if (bind_value(prepared, ++place, value) != SQLITE_OK) return std::unexpected(last_error());
+  Json rows = Json::array();
+  int status = sqlite3_step(prepared);
+  for (; status == SQLITE_ROW; status = sqlite3_step(prepared)) {
+    Json& row = rows.emplace_back();
+    for (int column = 0; column < sqlite3_column_count(prepared); ++column)
+      row[sqlite3_column_name(prepared, column)] = column_value(prepared, column);
+  }
+  if (status != SQLITE_DONE) return std::unexpected(last_error());
+  return rows;
+}
+
+}  // namespace hanse::console

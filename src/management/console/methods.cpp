@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/console/methods.hpp"
+
+namespace hanse::console {
+
+std::span<const Method> methods() {
+  using enum Effect;
+  using enum node::ConsoleRole;
+  constexpr Field kGroup{"group", Kind::name, false}, kName{"name"}, kAddress{"address", Kind::address},
+      kHash{"hash", Kind::hash};
+  constexpr Field kBefore{"before", Kind::number, false}, kFrom{"from", Kind::number, false},
+      kCount{"count", Kind::number, false};
+  constexpr Field kPassword{"password", Kind::secret}, kTopic{"topic"};
+  // clang-format off: a table
+  static const Method kMethods[] = {
+      {"openapi.json", viewer, reads, {kGroup}, open_api, "this list, as OpenAPI"},
+      {"session", Role::none, reads, {}, session, "who asks and with which role; with a role also the node and its groups"},
+      {"login", Role::none, changes, {kName, kPassword}, log_in, "a token, for `Authorization: Bearer`"},
+      {"logout", viewer, changes, {}, log_out, "ends the token of this request"},
+      {"change-password", viewer, changes, {kPassword, {"new_password", Kind::secret}}, change_password, "of who is logged in; ends the user's sessions"},
+      {"users", admin, reads, {}, list_users, "names and roles"},
+      {"save-user", admin, changes, {kName, {"role", Kind::choice, true, "viewer developer admin"}, {"password", Kind::secret, false}}, save_user, "adds a user, or changes role or password"},
+      {"remove-user", admin, changes, {kName}, remove_user, "and the user's sessions"},
+      {"audit", admin, reads, {kBefore, kCount}, audit, "who changed what, the newest first"},
+
+      {"status", viewer, reads, {kGroup}, status, "head, consensus, members, settings, rate and raised alerts"},
+      {"blocks", viewer, reads, {kGroup, kBefore, kCount}, blocks, "the newest blocks before a number"},
+      {"block", viewer, reads, {kGroup, {"number", Kind::number}}, block, "its header, and who signed it"},
+      {"transactions", viewer, reads, {kGroup, {"address", Kind::address, false}, {"only", Kind::choice, false, "transfers events"}, {"block", Kind::number, false}, kBefore, kCount},
+       transactions, "the newest of the chain, a block or an address; `older` is the `before` of the next page"},
+      {"transaction", viewer, reads, {kGroup, kHash, kFrom}, transaction, "with its receipt, and 100 events from a place on"},
+      {"trace", viewer, reads, {kGroup, kHash, kFrom, kCount}, trace, "the calls of a transaction, a page at a time"},
+      {"account", viewer, reads, {kGroup, kAddress}, account, "balance, nonce, size of its code, and who created it"},
+      {"contracts", viewer, reads, {kGroup, kBefore, kCount}, contracts, "the newest contracts, whoever deployed them"},
+      {"search", viewer, reads, {kGroup, {"text"}}, search, "by number, hash, address, path, label or the name of a node"},
+      {"web3", viewer, relays, {kGroup, {"method"}, {"params", Kind::list, false}}, web3, "a method of Ethereum's JSON-RPC that only reads, in a group of any suite; also as web3/METHOD"},
+      {"send", developer, changes, {kGroup, {"transaction", Kind::data}, {"native", Kind::flag, false}}, send, "a signed transaction; answers its hash once it is in the pool"},
+      {"rebuild-index", admin, changes, {kGroup}, rebuild_index, "deletes the index and builds it again"},
+
+      {"labels", viewer, reads, {kGroup}, labels, "the names that people gave to addresses"},
+      {"set-label", developer, changes, {kGroup, kAddress, {"label", Kind::name, false}}, set_label, "without a label it removes it"},
+      {"contract", viewer, reads, {kGroup, kAddress, {"with_source", Kind::flag, false}}, contract, "the ABI that was saved here, or else came with the deployment; of a proxy also its implementation"},
+      {"save-contract", developer, changes, {kGroup, kAddress, {"abi", Kind::list}, {"source", Kind::text, false}, {"label", Kind::name, false}}, save_contract, "ABI and source of an address"},
+      {"sources", viewer, reads, {}, sources, "the files of the workbench"},
+      {"source", viewer, reads, {kName}, source, "one of them"},
+      {"save-source", developer, changes, {kName, {"text", Kind::text}}, save_source, "adds or replaces one"},
+      {"remove-source", developer, changes, {kName}, remove_source, "removes one"},
+
+      {"network", viewer, reads, {kGroup}, network, "connected processes, refusals, traffic and certificates"},
+      {"site", viewer, reads, {}, site_processes, "what `hanse site status` says of this node's processes"},
+      {"groups", viewer, reads, {}, groups, "what `hanse group list` says of this node"},
+      {"change-group", admin, changes, {kName, {"action", Kind::choice, true, "start stop remove recover"}}, change_group, "runs `hanse group ACTION` for this node"},
+      {"logs", viewer, reads, {{"process", Kind::name, false}, {"level", Kind::choice, false, "trace debug info warn error"}, {"text", Kind::name, false}, kCount}, logs, "the newest lines of the node or one of its services"},
+      {"amop-listen", developer, acts, {kTopic}, amop_listen, "subscribes for ten seconds, and answers what has come"},
+      {"amop-publish", developer, changes, {kTopic, {"text", Kind::text}, {"all", Kind::flag, false}}, amop_publish, "to one subscriber, who answers, or to all"},
+
+      {"samples", viewer, reads, {kGroup, {"seconds", Kind::number, false}}, samples, "rate, latency and resources of up to a day"},
+      {"alerts", viewer, reads, {kBefore, kCount}, alerts, "those that are raised, and the history"},
+      {"rules", viewer, reads, {}, rules, "the operator's rules over metrics"},
+      {"save-rule", admin, changes, {kName, {"metric"}, {"comparison", Kind::choice, true, "above below"}, {"threshold", Kind::decimal}, {"for_s", Kind::number, false}}, save_rule, "counters are compared by what they gain in a second"},
+      {"remove-rule", admin, changes, {kName}, remove_rule, "removes one"},
+      {"receivers", admin, reads, {}, receivers, "who is told of alerts, without secrets"},
+      {"save-receiver", admin, changes, {kName, {"kind", Kind::choice, true, "webhook mail slack wecom dingtalk feishu"}, {"url", Kind::secret}, {"level", Kind::choice, false, "warning error"},
+       {"mail_from", Kind::name, false}, {"mail_to", Kind::name, false}, {"login", Kind::secret, false}}, save_receiver, "`login` is name:password"},
+      {"remove-receiver", admin, changes, {kName}, remove_receiver, "removes one"},
+      {"test-receiver", admin, changes, {kName}, test_receiver, "sends it a test, and says why that failed"},
+  };
+  // clang-format on
+  return kMethods;
+}
+
+}  // namespace hanse::console

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The methods of /api/v1. A row says all that dispatch, the checks before its handler, the audit trail and OpenAPI need
+// to know. Handlers run on the console's workers, and may wait.
+#pragma once
+
+#include "access/port/ask.hpp"
+#include "access/rpc/call_list.hpp"
+#include "access/rpc/jsonrpc.hpp"
+#include "access/site/config.hpp"
+#include "base/metrics.hpp"
+#include "management/console/amop_tester.hpp"
+#include "management/console/arguments.hpp"
+#include "management/console/users.hpp"
+#include "management/console/watch.hpp"
+
+namespace hanse::console {
+
+// What handlers keep between requests.
+struct Kept {
+  const TimeMs started_ms = wall_ms();
+  std::mutex mutex;                          // of what follows
+  Registry unseen_metrics;                   // of the façades: the console's questions are no client's
+  std::map<std::string, rpc::JsonRpc> web3;  // by group
+  // The last trace, which is asked for page by page. Second owner: a request that reads it.
+  std::string traced;
+  std::shared_ptr<const std::vector<rpc::TracedCall>> calls;
+  std::chrono::steady_clock::time_point traced_at;
+};
+
+struct Services {
+  const Surroundings& node;
+  Database& database;
+  Users& users;
+  Watch& watch;
+  AmopTester& amop;
+  Kept& kept;
+  std::stop_token stop;
+};
+
+struct Call : Services {
+  const Visitor& visitor;
+  const Arguments& arguments;
+  Ledger ledger;  // of a method that has the argument `group`
+
+  template <class Request>
+  Result<typename Request::Reply> ask(Request request) const {
+    return port::ask(ledger.endpoint.node, std::move(request));
+  }
+};
+
+enum class Effect : std::uint8_t {
+  reads,    // by GET or POST
+  relays,   // likewise; its handler answers finished JSON, as a text
+  acts,     // by POST, again and again while a page is open
+  changes,  // by POST, and written to the audit trail
+};
+
+using Handler = Result<Json>(const Call& call);
+
+struct Method {
+  std::string_view name;
+  Role role;
+  Effect effect;
+  std::vector<Field> fields;
+  Handler* handle;
+  std::string_view doc;
+};
+
+std::span<const Method> methods();
+
+// chain_methods.cpp
+Handler status, blocks, block, account, search, rebuild_index, web3, send;
+// transaction_methods.cpp
+Handler transactions, transaction, trace, contracts;
+// record_methods.cpp
+Handler session, log_in, log_out, list_users, save_user, remove_user, change_password, audit;
+Handler labels, set_label, contract, save_contract, sources, source, save_source, remove_source;
+// node_methods.cpp
+Handler network, logs, groups, change_group, site_processes, amop_listen, amop_publish;
+// alert_methods.cpp
+Handler samples, alerts, rules, save_rule, remove_rule, receivers, save_receiver, remove_receiver, test_receiver;
+// open_api.cpp
+Handler open_api;
+
+std::int64_t page_count(const Call& call);                                // of the argument `count`
+Result<Json> page_of_rows(const Call& call, std::string_view selection);  // by falling id
+Result<Json> remove_named(const Call& call, std::string_view table);
+template <class Value>
+Result<Json> done_unless(const Result<Value>& failed) {
+  return failed ? Result<Json>(Json::object()) : pass(failed);
+}
+
+std::map<std::string, site::ServiceConfig> services_in(const node::NodeConfig& config);  // of its folder, by name
+
+bool is_relayed(std::string_view web3_method);  // those that only read
+// The whole answer of the group's web3 façade.
+std::string ask_web3(const Call& call, const std::string& method, const Json& params);
+
+}  // namespace hanse::console

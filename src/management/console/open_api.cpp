@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// OpenAPI 3.1, from the console's table of methods and that of the web3 façade.
+#include "management/console/methods.hpp"
+
+namespace hanse::console {
+namespace {
+
+Json schema_of(const Field& field) {
+  const auto hex = [](const char* count) {
+    return Json{{"type", "string"}, {"pattern", fmt::format("^(0x)?([0-9a-fA-F]{{2}}){}$", count)}};
+  };
+  switch (field.kind) {
+    case Kind::name:
+    case Kind::text:
+      return {{"type", "string"}};
+    case Kind::secret:
+      return {{"type", "string"}, {"format", "password"}};
+    case Kind::choice:
+      return {{"type", "string"}, {"enum", choices_of(field)}};
+    case Kind::number:
+      return {{"type", "integer"}, {"minimum", 0}};
+    case Kind::decimal:
+      return {{"type", "number"}};
+    case Kind::flag:
+      return {{"type", "boolean"}};
+    case Kind::address:
+      return hex("{20}");
+    case Kind::hash:
+      return hex("{32}");
+    case Kind::data:
+      return hex("*");
+    case Kind::list:
+      break;
+  }
+  return {{"type", "array"}, {"items", Json::object()}};
+}
+
+Json with_schema(Json schema) { return {{"application/json", {{"schema", std::move(schema)}}}}; }
+
+Json path_item(std::string_view name, std::string_view doc, Role role, Json properties, Json required) {
+  Json operation{{"operationId", name},
+                 {"summary", doc},
+                 {"x-role", node::role_name(role)},
+                 {"requestBody",
+                  {{"content", with_schema({{"type", "object"},
+                                            {"properties", std::move(properties)},
+                                            {"required", std::move(required)},
+                                            {"additionalProperties", false}})}}},
+                 {"responses",
+                  {{"200", {{"description", "the answer"}, {"content", with_schema(Json::object())}}},
+                   {"default", {{"$ref", "#/components/responses/Error"}}}}}};
+  if (role == Role::none) operation["security"] = Json::array();
+  return {{"post", std::move(operation)}};
+}
+
+Json path_item(const Method& method) {
+  Json properties = Json::object(), required = Json::array(), query = Json::array();
+  for (const Field& field : method.fields) {
+    properties[field.name] = schema_of(field);
+    if (field.required) required.push_back(field.name);
+    query.push_back(
+        {{"name", field.name}, {"in", "query"}, {"required", field.required}, {"schema", schema_of(field)}});
+  }
+  Json item = path_item(method.name, method.doc, method.role, std::move(properties), std::move(required));
+  if (method.effect != Effect::reads) return item;
+  Json& get = item["get"] = Json(item["post"]);
+  get.erase("requestBody");
+  get.update({{"operationId", fmt::format("get-{}", method.name)}, {"parameters", std::move(query)}});
+  return item;
+}
+
+Json web3_path_item(const Json& method) {
+  Json params{{"type", "array"}, {"items", false}};
+  for (const Json& param : method.at("params"))
+    (params["prefixItems"].emplace_back(param.at("schema")))["title"] = param.at("name");
+  return path_item(method.value("name", ""), method.value("summary", ""), Role::viewer,
+                   {{"group", {{"type", "string"}}}, {"params", std::move(params)}}, Json::array());
+}
+
+Json components() {
+  const Json error{{"type", "object"},
+                   {"properties", {{"code", {{"type", "integer"}}}, {"text", {{"type", "string"}}}}}};
+  const Json response{{"description", "`code` is stable, `text` is for people"},
+                      {"content", with_schema({{"type", "object"}, {"properties", {{"error", error}}}})}};
+  return {{"securitySchemes", {{"token", {{"type", "http"}, {"scheme", "bearer"}}}}},
+          {"responses", {{"Error", response}}}};
+}
+
+}  // namespace
+
+Result<Json> open_api(const Call& call) {
+  const auto discovered = parse_json(ask_web3(call, "rpc.discover", Json()));
+  if (!discovered) return discovered;
+  Json paths;
+  for (const Method& method : methods()) paths[fmt::format("/api/v1/{}", method.name)] = path_item(method);
+  for (const Json& method : discovered->at("result").at("methods"))
+    if (const std::string name = method.value("name", ""); is_relayed(name))
+      paths["/api/v1/web3/" + name] = web3_path_item(method);
+  return Json{{"openapi", "3.1.0"},
+              {"info", {{"title", "Hanse console"}, {"version", kVersion}}},
+              {"security", Json::array({{{"token", Json::array()}}})},
+              {"paths", std::move(paths)},
+              {"components", components()}};
+}
+
+}  // namespace hanse::console

@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Users, and what they write.
+#include "access/net/address.hpp"
+#include "management/console/methods.hpp"
+
+namespace hanse::console {
+namespace {
+
+constexpr std::int64_t kLabelsListedMax = 20'000;
+
+// Where commands reach the chain: at the node, or else at one of its RPC services.
+void add_client_addresses(const node::NodeConfig& config, Json& answer) {
+  const auto add = [&](const rpc::RpcConfig& rpc) {
+    for (const auto& [name, port] : {std::pair{"web3", rpc.web3_port}, {"native", rpc.native_port}})
+      if (port.value_or(0) != 0) answer.emplace(name, net::to_text({net::reachable_host(rpc.listen_host), *port}));
+  };
+  add(config.rpc);
+  for (const auto& [name, service] : services_in(config)) add(service.rpc);
+}
+
+Json ledgers_json(const Call& call) {
+  Json all = Json::array();
+  for (const Ledger& ledger : call.node.ledgers())
+    if (const auto genesis = port::ask(ledger.endpoint.node, port::GetBlock{BlockNumber{0}}))
+      all.push_back(
+          {{"id", ledger.id()}, {"is_sm", ledger.endpoint.suite == Suite::sm}, {"genesis", to_hex0x(genesis->hash)}});
+  return all;
+}
+
+std::optional<Address> address_in_word(BytesView word) {
+  if (word.size() != Hash::kSize || Hash::of(word).is_zero()) return std::nullopt;
+  return Address::of(word.last(Address::kSize));
+}
+
+// Of a minimal proxy (ERC-1167), or of one that names it or its beacon in the slots of ERC-1967.
+std::optional<Address> implementation_of(const Call& call, const Address& proxy, BytesView code) {
+  constexpr std::size_t kCloneSize = 45, kCloneTarget = 10;
+  if (code.empty()) return std::nullopt;
+  if (code.size() == kCloneSize && to_hex(code).starts_with("363d3d373d3d3d363d73"))
+    return Address::of(code.subspan(kCloneTarget));
+  const auto slot = [&](std::string_view name) {
+    U256 place = U256::from_be(keccak256(as_bytes(name)));
+    static_cast<void>(subtract_from(place, 1));
+    return address_in_word(call.ask(port::GetStorage{proxy, place.to_be()}).value_or(Hash()));
+  };
+  const auto beacon = slot("eip1967.proxy.beacon");
+  if (!beacon) return slot("eip1967.proxy.implementation");
+  const Hash selector = hash_of(call.ledger.endpoint.suite, as_bytes("implementation()"));
+  const auto asked =
+      call.ask(port::CallContract{.to = beacon, .input = to_bytes(BytesView(selector).first(4)), .gas_limit = 200'000});
+  return asked && asked->status == 0 ? address_in_word(asked->output) : std::nullopt;
+}
+
+}  // namespace
+
+std::int64_t page_count(const Call& call) {
+  constexpr std::int64_t kUsual = 25, kMost = 1'000;
+  return std::clamp<std::int64_t>(call.arguments.number_or("count", kUsual), 1, kMost);
+}
+
+Result<Json> page_of_rows(const Call& call, std::string_view selection) {
+  auto rows = call.database.run(
+      fmt::format("{} WHERE id < ?1 ORDER BY id DESC LIMIT ?2", selection),
+      {call.arguments.number_or("before", std::numeric_limits<std::int64_t>::max()), page_count(call)});
+  if (!rows) return rows;
+  Json older = std::ssize(*rows) == page_count(call) ? rows->back().at("id") : Json();
+  return Json{{"items", std::move(*rows)}, {"older", std::move(older)}};
+}
+
+Result<Json> remove_named(const Call& call, std::string_view table) {
+  const auto gone =
+      call.database.run(fmt::format("DELETE FROM {} WHERE name = ?1 RETURNING name", table), {call.arguments["name"]});
+  if (gone && gone->empty())
+    return fail(Code::not_found, "none of the {} is called {}", table, call.arguments.text("name"));
+  return done_unless(gone);
+}
+
+Result<Json> session(const Call& call) {
+  Json answer{{"name", call.visitor.name}, {"role", node::role_name(call.visitor.role)}};
+  if (call.visitor.role == Role::none) return answer;
+  const node::NodeConfig& config = call.node.config;
+  answer.update({{"node", config.name},
+                 {"folder", config.folder},
+                 {"version", kVersion},
+                 {"groups", ledgers_json(call)},
+                 {"is_development", config.console.is_development},
+                 {"is_site", config.site.has_services()},
+                 {"signers", config.console.signers}});
+  add_client_addresses(config, answer);
+  // The web3 port serves the first standard group that is listed.
+  for (const Ledger& ledger : call.node.ledgers())
+    if (ledger.id() == config.groups.front().id && ledger.endpoint.suite == Suite::standard)
+      answer["web3_group"] = ledger.id();
+  return answer;
+}
+
+Result<Json> log_in(const Call& call) {
+  const TimeMs now_ms = wall_ms(), until_ms = now_ms + TimeMs{60'000} * call.node.config.console.session_minutes;
+  const auto token = call.users.log_in(call.arguments.text("name"), call.arguments.text("password"),
+                                       call.visitor.address, now_ms, until_ms);
+  if (!token) return pass(token);
+  return Json{{"token", *token}, {"until_ms", until_ms}};
+}
+
+Result<Json> log_out(const Call& call) { return done_unless(call.users.log_out(call.visitor.token)); }
+
+Result<Json> change_password(const Call& call) {
+  const Visitor& visitor = call.visitor;
+  if (visitor.name.empty()) return fail(Code::bad_request, "nobody is logged in");
+  const auto known = call.users.log_in(visitor.name, call.arguments.text("password"), visitor.address, wall_ms(), 0);
+  return known ? done_unless(call.users.save(visitor.name, visitor.role, call.arguments.text("new_password")))
+               : pass(known);
+}
+
+Result<Json> list_users(const Call& call) { return call.database.run("SELECT name, role FROM users ORDER BY name"); }
+
+Result<Json> save_user(const Call& call) {
+  const Arguments& arguments = call.arguments;
+  return done_unless(
+      call.users.save(arguments.text("name"), *node::console_role(arguments.text("role")), arguments.text("password")));
+}
+
+Result<Json> remove_user(const Call& call) { return remove_named(call, "users"); }
+
+Result<Json> audit(const Call& call) { return page_of_rows(call, "SELECT * FROM audit"); }
+
+Result<Json> labels(const Call& call) {
+  return call.database.run("SELECT address, label FROM labels WHERE ledger = ?1 ORDER BY label LIMIT ?2",
+                           {call.ledger.id(), kLabelsListedMax});
+}
+
+Result<Json> set_label(const Call& call) {
+  const Json& address = call.arguments["address"];
+  const std::string label = call.arguments.text("label");
+  if (label.empty())
+    return done_unless(
+        call.database.run("DELETE FROM labels WHERE ledger = ?1 AND address = ?2", {call.ledger.id(), address}));
+  return done_unless(
+      call.database.run("INSERT OR REPLACE INTO labels VALUES (?1, ?2, ?3)", {call.ledger.id(), address, label}));
+}
+
+Result<Json> contract(const Call& call) {
+  const auto saved =
+      call.database.run("SELECT abi, iif(?3, source, '') AS source FROM contracts WHERE ledger = ?1 AND address = ?2",
+                        {call.ledger.id(), call.arguments["address"], call.arguments.flag("with_source") ? 1 : 0});
+  if (!saved) return saved;
+  const Address address = Address::of(call.arguments.bytes("address"));
+  const auto deployed = call.ask(port::GetAccount{address});
+  if (!deployed) return pass(deployed);
+  Json answer = saved->empty() ? Json{{"abi", deployed->abi}, {"source", ""}} : saved->front();
+  answer["implementation"] = hex_or_null(implementation_of(call, address, deployed->code));
+  return answer;
+}
+
+Result<Json> save_contract(const Call& call) {
+  const Arguments& arguments = call.arguments;
+  const auto saved = call.database.run(
+      "INSERT OR REPLACE INTO contracts VALUES (?1, ?2, ?3, ?4)",
+      {call.ledger.id(), arguments["address"], json_text(arguments["abi"]), arguments.text("source")});
+  return saved && arguments.has("label") ? set_label(call) : done_unless(saved);
+}
+
+Result<Json> sources(const Call& call) {
+  return call.database.run("SELECT name, author, at_ms FROM sources ORDER BY name");
+}
+
+Result<Json> source(const Call& call) {
+  const auto found = call.database.run("SELECT * FROM sources WHERE name = ?1", {call.arguments["name"]});
+  if (!found) return found;
+  if (found->empty()) return fail(Code::not_found, "none of the sources is called {}", call.arguments.text("name"));
+  return found->front();
+}
+
+Result<Json> save_source(const Call& call) {
+  return done_unless(call.database.run("INSERT OR REPLACE INTO sources VALUES (?1, ?2, ?3, ?4)",
+                                       {call.arguments["name"], call.arguments["text"], call.visitor.name, wall_ms()}));
+}
+
+Result<Json> remove_source(const Call& call) { return remove_named(call, "sources"); }
+
+}  // namespace hanse::console

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What a console is given of its node. All of it outlives the console, and may be used from any thread.
+#pragma once
+
+#include "access/rpc/server.hpp"
+#include "node/folder/node_config.hpp"
+#include "node/group/network.hpp"
+#include "node/index/group_index.hpp"
+
+namespace hanse::console {
+
+// A group that runs on this node.
+struct Ledger {
+  rpc::GroupEndpoint endpoint;
+  node::GroupIndex* index = nullptr;
+  std::function<node::NetworkFacts()> network;
+
+  const std::string& id() const { return endpoint.group_id; }
+};
+
+struct Surroundings {
+  node::NodeConfig config;  // as the node started
+  std::function<std::vector<Ledger>()> ledgers;
+  rpc::Neighbours neighbours;
+  amop::Broker& amop;
+  Registry& metrics;
+  Log log;
+};
+
+inline TimeMs wall_ms() {
+  return std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::system_clock::now().time_since_epoch())
+      .count();
+}
+
+}  // namespace hanse::console

@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/console/methods.hpp"
+
+namespace hanse::console {
+namespace {
+
+using node::index::Position;
+
+constexpr BlockNumber kBlocksLookedAtMax = 2'000;  // for one page: most blocks of a quiet chain may be empty
+constexpr std::size_t kEventsOfPage = 100, kEventsInList = 20;
+constexpr std::size_t kDataShownMax = 64u << 10, kDataInListMax = 2'048;
+
+std::string hex_of_first(BytesView bytes, std::size_t count) {
+  return to_hex0x(bytes.first(std::min(bytes.size(), count)));
+}
+
+Json event_json(const LogEntry& log, std::size_t place, std::size_t data_max) {
+  Json topics = Json::array();
+  for (const Hash& topic : log.topics) topics.push_back(to_hex0x(topic));
+  return {{"place", place},
+          {"address", to_hex0x(log.address)},
+          {"topics", std::move(topics)},
+          {"data", hex_of_first(log.data, data_max)},
+          {"data_size", log.data.size()}};
+}
+
+Json transaction_summary(const port::TransactionView& view) {
+  const Transaction& tx = view.transaction;
+  Json summary{{"hash", to_hex0x(tx.hash)},      {"from", to_hex0x(tx.sender)},        {"to", hex_or_null(tx.to)},
+               {"value", tx.value.to_decimal()}, {"input", hex_of_first(tx.input, 4)}, {"block", nullptr}};
+  if (const auto& receipt = view.receipt)
+    summary.update({{"block", receipt->block_number},
+                    {"place", receipt->transaction_index},
+                    {"time_ms", view.block_time_ms},
+                    {"status", receipt->status},
+                    {"gas_used", receipt->gas_used},
+                    {"created", receipt->status == 0 ? hex_or_null(receipt->contract_address) : Json()},
+                    {"event_count", receipt->logs.size()}});
+  return summary;
+}
+
+// Those that the address emitted, or that name it.
+Json events_about(const Receipt& receipt, const Address& address) {
+  const auto names_it = [&](const Hash& topic) { return equal(BytesView(topic).last(Address::kSize), address); };
+  Json events = Json::array();
+  for (std::size_t i = 0; i < receipt.logs.size() && events.size() < kEventsInList; ++i)
+    if (const LogEntry& log = receipt.logs[i]; log.address == address || std::ranges::any_of(log.topics, names_it))
+      events.push_back(event_json(log, i, kDataInListMax));
+  return events;
+}
+
+Result<node::index::Found> newest_in_chain(const Call& call, Position before, std::size_t count) {
+  using namespace node::index;
+  const auto head = call.ask(port::GetHead{});
+  if (!head) return pass(head);
+  const BlockNumber lowest = call.arguments.number_or("block", 1),
+                    highest =
+                        std::min({head->number, block_of(before), call.arguments.number_or("block", head->number)});
+  Found found;
+  for (BlockNumber number = highest; number >= lowest; --number) {
+    if (highest - number == kBlocksLookedAtMax) return found.older = position_of(number + 1), found;
+    const auto block = call.ask(port::GetBlock{number});
+    if (!block) return pass(block);
+    for (auto place = static_cast<std::uint32_t>(block->transaction_hashes.size()); place-- > 0;) {
+      const Position position = position_of(number, place);
+      if (position >= before) continue;
+      if (found.positions.size() == count) return found.older = position + 1, found;
+      found.positions.push_back(position);
+    }
+  }
+  return found;
+}
+
+Result<node::index::Found> newest_of_address(const Call& call, Position before, std::size_t count) {
+  using namespace node::index;
+  const std::string only = call.arguments.text("only");
+  const unsigned parts = only == "transfers" ? kInTransfer : only == "events" ? kEmitted : kAnyPart;
+  Result<Found> found;
+  const auto read = call.ledger.index->read([&](const kv::Snapshot& rows) {
+    found = newest_before(rows, Address::of(call.arguments.bytes("address")), parts, before, count);
+  });
+  return read ? found : pass(read);
+}
+
+Position position_before(const Call& call) {
+  return static_cast<Position>(call.arguments.number_or("before", node::index::kPositionEnd));
+}
+
+Result<std::shared_ptr<const std::vector<rpc::TracedCall>>> traced_calls(const Call& call) {
+  const Hash hash = Hash::of(call.arguments.bytes("hash"));
+  const auto view = call.ask(port::GetTransaction{hash});
+  if (!view) return pass(view);
+  const std::string name = to_hex(hash) + to_hex(view->block_hash);
+  std::unique_lock lock(call.kept.mutex);
+  if (call.kept.traced == name) return call.kept.traced_at = std::chrono::steady_clock::now(), call.kept.calls;
+  lock.unlock();
+  const auto text = call.ask(port::TraceTransaction{hash, {.tracer = port::TracerKind::calls, .timeout_ms = 30'000}});
+  auto calls = text ? rpc::list_calls(*text) : pass(text);
+  if (!calls) return pass(calls);
+  lock.lock();
+  call.kept.traced = name, call.kept.traced_at = std::chrono::steady_clock::now();
+  return call.kept.calls = std::make_shared<const std::vector<rpc::TracedCall>>(std::move(*calls));
+}
+
+}  // namespace
+
+Result<Json> transactions(const Call& call) {
+  const Arguments& arguments = call.arguments;
+  if (arguments.has("address") ? arguments.has("block") : arguments.has("only"))
+    return fail(Code::bad_request, "`only` goes with `address`, and `block` does not");
+  const auto count = static_cast<std::size_t>(page_count(call));
+  const auto found = arguments.has("address") ? newest_of_address(call, position_before(call), count)
+                                              : newest_in_chain(call, position_before(call), count);
+  if (!found) return pass(found);
+  Json items = Json::array();
+  const auto read = node::visit_transactions(
+      call.ledger.endpoint.node, found->positions, [&](const port::TransactionView& view) -> Result<void> {
+        Json& item = items.emplace_back(transaction_summary(view));
+        if (arguments.has("only"))
+          item["events"] = events_about(*view.receipt, Address::of(arguments.bytes("address")));
+        return {};
+      });
+  if (!read) return pass(read);
+  return Json{{"items", std::move(items)}, {"older", found->older ? Json(*found->older) : Json()}};
+}
+
+Result<Json> transaction(const Call& call) {
+  const auto view = call.ask(port::GetTransaction{Hash::of(call.arguments.bytes("hash"))});
+  if (!view) return pass(view);
+  const Transaction& tx = view->transaction;
+  const bool is_native = tx.kind == TransactionKind::native;
+  Json answer = transaction_summary(*view);
+  answer.update({{"input", to_hex0x(tx.input)},
+                 {"is_native", is_native},
+                 {"nonce", is_native ? tx.nonce_text : std::to_string(tx.nonce)},
+                 {"gas_limit", tx.gas_limit}});
+  if (!view->receipt) return answer;
+  const Receipt& receipt = *view->receipt;
+  Json events = Json::array();
+  for (auto i = static_cast<std::size_t>(call.arguments.number_or("from", 0));
+       i < receipt.logs.size() && events.size() < kEventsOfPage; ++i)
+    events.push_back(event_json(receipt.logs[i], i, kDataShownMax));
+  answer.update({{"output", hex_of_first(receipt.output, kDataShownMax)},
+                 {"message", receipt.message},
+                 {"gas_price", receipt.effective_gas_price.to_decimal()},
+                 {"events", std::move(events)}});
+  return answer;
+}
+
+Result<Json> trace(const Call& call) {
+  const auto traced = traced_calls(call);
+  if (!traced) return pass(traced);
+  const std::vector<rpc::TracedCall>& calls = **traced;
+  Json items = Json::array();
+  for (auto i = static_cast<std::size_t>(call.arguments.number_or("from", 0));
+       i < calls.size() && std::ssize(items) < page_count(call); ++i) {
+    const rpc::TracedCall& one = calls[i];
+    items.push_back({{"place", i},
+                     {"depth", one.depth},
+                     {"type", one.type},
+                     {"from", to_hex0x(one.from)},
+                     {"to", hex_or_null(one.to)},
+                     {"value", one.value.to_decimal()},
+                     {"gas_used", one.gas_used},
+                     {"input", hex_of_first(one.input, kDataInListMax)},
+                     {"input_size", one.input.size()},
+                     {"output", hex_of_first(one.output, kDataInListMax)},
+                     {"error", one.error}});
+  }
+  return Json{{"items", std::move(items)}, {"count", calls.size()}};
+}
+
+Result<Json> contracts(const Call& call) {
+  Result<std::vector<node::index::Creation>> found;
+  const auto count = static_cast<std::size_t>(page_count(call));
+  const auto read = call.ledger.index->read(
+      [&](const kv::Snapshot& rows) { found = node::index::creations_before(rows, position_before(call), count); });
+  if (!read || !found) return read ? pass(found) : pass(read);
+  Json items = Json::array();
+  for (const node::index::Creation& one : *found)
+    items.push_back({{"address", to_hex0x(one.contract)},
+                     {"creator", to_hex0x(one.creator)},
+                     {"block", node::index::block_of(one.position)}});
+  return Json{{"items", std::move(items)}, {"older", found->size() >= count ? Json(found->back().position) : Json()}};
+}
+
+}  // namespace hanse::console

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/console/users.hpp"
+
+#include <openssl/crypto.h>
+#include <openssl/evp.h>
+#include <openssl/rand.h>
+
+#include "base/check.hpp"
+#include "management/console/arguments.hpp"
+
+namespace hanse::console {
+namespace {
+
+constexpr std::size_t kPasswordSizeMin = 10;
+constexpr std::size_t kSaltSize = 64;  // hex digits, in front of the hash
+
+// 16 MiB and five passes, one of the settings that OWASP holds equal: several workers may do this at once.
+std::string salted_hash(const std::string& password, std::string_view salt) {
+  constexpr std::uint64_t kCost = 1u << 14, kBlockSize = 8, kPasses = 5, kMemoryMax = 32u << 20;
+  Hash hash;
+  CHECK(EVP_PBE_scrypt(password.data(), password.size(), as_bytes(salt).data(), salt.size(), kCost, kBlockSize, kPasses,
+                       kMemoryMax, hash.bytes.data(), Hash::kSize) == 1);
+  return std::string(salt) + to_hex(hash);
+}
+
+std::string stored_token(const std::string& token) { return to_hex(sha256(as_bytes(token))); }
+
+Result<void> without_rows(const Result<Json>& rows) { return rows ? Result<void>() : pass(rows); }
+
+}  // namespace
+
+std::string new_token() {
+  Hash token;
+  CHECK(RAND_bytes(token.bytes.data(), Hash::kSize) == 1);
+  return to_hex(token);
+}
+
+Result<void> Users::save(const std::string& name, Role role, const std::string& password) {
+  if (password.empty()) {
+    const auto changed =
+        database_.run("UPDATE users SET role = ?2 WHERE name = ?1 RETURNING name", {name, node::role_name(role)});
+    return changed && changed->empty() ? fail(Code::bad_request, "a new user needs a password") : without_rows(changed);
+  }
+  const auto letters = std::ranges::count_if(password, [](unsigned char c) { return (c & 0xc0) != 0x80; });
+  if (std::cmp_less(letters, kPasswordSizeMin))
+    return fail(Code::bad_request, "a password has at least {} characters", kPasswordSizeMin);
+  const auto saved =
+      database_.run("INSERT INTO users VALUES (?1, ?2, ?3) ON CONFLICT DO UPDATE SET role = ?2, password = ?3",
+                    {name, node::role_name(role), salted_hash(password, new_token())});
+  return saved ? without_rows(database_.run("DELETE FROM sessions WHERE name = ?1 COLLATE NOCASE", {name}))
+               : pass(saved);
+}
+
+Result<std::string> Users::log_in(const std::string& name, const std::string& password, const std::string& address,
+                                  TimeMs now_ms, TimeMs until_ms) {
+  std::unique_lock lock(throttle_mutex_);
+  if (const TimeMs wait_ms = throttle_.begin(in_lower_case(name), address, now_ms); wait_ms > 0)
+    return fail(Code::rate_limited, "too many wrong passwords: try again in {} s", (wait_ms + 999) / 1000);
+  lock.unlock();
+  const auto found = database_.run("SELECT name, password FROM users WHERE name = ?1", {name});
+  if (!found) return pass(found);
+  // An unknown name takes as long as a known one.
+  const std::string kept = found->empty() ? std::string(2 * kSaltSize, '-') : found->front().value("password", "");
+  const std::string given = salted_hash(password, kept.substr(0, kSaltSize));
+  if (given.size() != kept.size() || CRYPTO_memcmp(given.data(), kept.data(), kept.size()) != 0)
+    return fail(Code::refused, "the name or the password is wrong");
+  lock.lock();
+  throttle_.succeed(in_lower_case(name), address);
+  lock.unlock();
+  const std::string token = new_token();
+  auto stored = database_.run("DELETE FROM sessions WHERE until_ms <= ?1", {now_ms});
+  if (stored)
+    stored = database_.run("INSERT INTO sessions VALUES (?1, ?2, ?3)",
+                           {stored_token(token), found->front().at("name"), until_ms});
+  return stored ? Result<std::string>(token) : pass(stored);
+}
+
+Result<void> Users::log_out(const std::string& token) {
+  return without_rows(database_.run("DELETE FROM sessions WHERE token = ?1", {stored_token(token)}));
+}
+
+Result<Visitor> Users::visitor_with(const std::string& token, TimeMs now_ms) {
+  const auto found =
+      database_.run("SELECT name, role FROM sessions JOIN users USING (name) WHERE token = ?1 AND until_ms > ?2",
+                    {stored_token(token), now_ms});
+  if (!found) return pass(found);
+  if (found->empty()) return Visitor();
+  return Visitor{found->front().value("name", ""),
+                 node::console_role(found->front().value("role", "")).value_or(Role::none)};
+}
+
+}  // namespace hanse::console

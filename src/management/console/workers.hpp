@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Threads for work that waits: for the node, the database, or another program.
+#pragma once
+
+#include <condition_variable>
+#include <deque>
+#include <functional>
+#include <mutex>
+#include <thread>
+#include <vector>
+
+namespace hanse::console {
+
+class Workers {
+ public:
+  using Job = std::move_only_function<void()>;
+  explicit Workers(std::size_t count);
+  ~Workers();  // waits for the jobs that run, and drops the others
+
+  // False: too many jobs or bytes wait, and `job` is left as it is.
+  [[nodiscard]] bool post(Job& job, std::size_t bytes = 0);
+
+ private:
+  void work(const std::stop_token& stop);
+
+  std::mutex mutex_;
+  std::condition_variable_any wakes_;
+  std::deque<std::pair<Job, std::size_t>> jobs_;
+  std::size_t bytes_ = 0;
+  std::vector<std::jthread> threads_;
+};
+
+}  // namespace hanse::console

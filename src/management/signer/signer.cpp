@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/signer/signer.hpp"
+
+#include <fcntl.h>
+#include <fmt/chrono.h>
+#include <unistd.h>
+
+#include <mutex>
+
+#include "access/net/browser_tls.hpp"
+#include "access/net/http_server.hpp"
+#include "access/rpc/jsonrpc.hpp"
+#include "access/sdk/account.hpp"
+#include "codec/json_writer.hpp"
+#include "crypto/pem_file.hpp"
+
+namespace hanse::signer {
+namespace {
+
+constexpr int kNotSigned = -32000;
+
+// Pages of any origin may call: the token says who it is.
+const std::vector<net::HttpField> kCrossOrigin{{"Access-Control-Allow-Origin", "*"},
+                                               {"Access-Control-Allow-Headers", "Authorization, Content-Type"}};
+
+Transaction read_web3(rpc::Params& params) {
+  port::UnsignedTransaction order = params.unsigned_transaction(0);
+  order.fields.chain_id = params.contract_call(0).chain_id;
+  order.fields.nonce = order.nonce.value_or(0);
+  if (!order.nonce || !order.fields.chain_id || order.fields.gas_limit == 0)
+    params.refuse("the transaction needs nonce, gas and chainId: a signer asks no node");
+  return std::move(order.fields);
+}
+
+Transaction read_native(rpc::Params& params) {
+  Transaction tx = params.unsigned_transaction(0).fields;
+  tx.kind = TransactionKind::native;
+  tx.chain_text = params.text(1, "chain"), tx.group_text = params.text(2, "group");
+  tx.block_limit = params.integer(3, "block limit");
+  if (params.has(4)) tx.abi = params.text(4, "abi");
+  return tx;
+}
+
+std::string log_line(const Caller& caller, const std::string& peer, const Transaction& tx,
+                     const Result<Bytes>& signed_bytes, Suite suite) {
+  JsonWriter json;
+  json.begin_object().key("time").text(fmt::format("{:%FT%TZ}", fmt::gmtime(std::time(nullptr))));
+  json.key("caller").text(caller.name).key("peer").text(peer).key("from").hex(tx.sender).key("to");
+  tx.to ? json.hex(*tx.to) : json.null();
+  json.key("value")
+      .text(tx.value.to_decimal())
+      .key("selector")
+      .hex(BytesView(tx.input).first(std::min<std::size_t>(4, tx.input.size())));
+  if (!signed_bytes) json.key("refused").text(signed_bytes.error().text);
+  else if (const auto read = decode_transaction(suite, tx.kind, *signed_bytes)) json.key("hash").hex(read->hash);
+  return json.end_object().take() + "\n";
+}
+
+}  // namespace
+
+Key key_in_memory(const KeyPair& key) {
+  return {key.suite,
+          [account = sdk::Account{key, address_of(key.suite, key.public_key)}](const Transaction& tx) -> Result<Bytes> {
+            if (tx.kind == TransactionKind::native)
+              return sdk::sign_native(account, {tx.chain_text, tx.group_text, tx.block_limit, tx.to, tx.value, tx.input,
+                                                tx.gas_limit, tx.abi});
+            if (account.key.suite == Suite::sm)
+              return fail(Code::not_supported, "a key of SM2 signs with hanse_signTransaction");
+            return sign_web3_transaction(account.key, tx);
+          }};
+}
+
+struct Signer::Impl {
+  ~Impl() {
+    server.reset();
+    if (log >= 0) ::close(log);
+  }
+  void handle(const net::HttpRequest& request, net::HttpReply reply);
+  std::optional<Caller> caller_of(const net::HttpRequest& request);
+  rpc::Outcome answer(const Caller& caller, const std::string& peer, std::string_view method,
+                      rpc::Params& params) const;
+
+  std::map<Address, Key> keys;
+  std::mutex callers_mutex;
+  std::vector<Caller> callers;
+  int log = -1;
+  net::IoPool io{1};  // it waits for the disk: the lines of the log are in the order of the answers
+  std::unique_ptr<net::HttpServer> server;
+};
+
+std::optional<Caller> Signer::Impl::caller_of(const net::HttpRequest& request) {
+  constexpr std::string_view kScheme = "Bearer ";
+  const std::string_view field = request.field("Authorization");
+  if (!net::equal_ignoring_case(field.substr(0, kScheme.size()), kScheme)) return std::nullopt;
+  const std::lock_guard lock(callers_mutex);
+  const auto found = std::ranges::find(callers, sha256(as_bytes(field.substr(kScheme.size()))), &Caller::token_hash);
+  return found == callers.end() ? std::nullopt : std::optional(*found);
+}
+
+rpc::Outcome Signer::Impl::answer(const Caller& caller, const std::string& peer, std::string_view method,
+                                  rpc::Params& params) const {
+  if (method == "eth_accounts") {
+    JsonWriter json;
+    json.begin_array();
+    for (const Address& account : caller.accounts) json.hex(account);
+    return json.end_array().take();
+  }
+  if (method != "eth_signTransaction" && method != "hanse_signTransaction")
+    return rpc::refuse(rpc::kMethodNotFound, "there are eth_accounts, eth_signTransaction and hanse_signTransaction");
+  const Transaction tx = method.starts_with("eth") ? read_web3(params) : read_native(params);
+  if (!params.ok()) return params.refusal();
+  const auto allowed = check_rights(caller, tx);
+  const Result<Bytes> signed_bytes = allowed ? keys.at(tx.sender).sign(tx) : pass(allowed);
+  const std::string line =
+      log_line(caller, peer, tx, signed_bytes, allowed ? keys.at(tx.sender).suite : Suite::standard);
+  if (::write(log, line.data(), line.size()) != std::ssize(line) || ::fdatasync(log) != 0)
+    return rpc::refuse(kNotSigned, "nothing is signed while signed.log cannot be written");
+  if (!signed_bytes) return rpc::refuse(kNotSigned, signed_bytes.error().text);
+  return JsonWriter().hex(*signed_bytes).take();
+}
+
+void Signer::Impl::handle(const net::HttpRequest& request, net::HttpReply reply) {
+  if (request.method == "OPTIONS") return reply({.status = 204, .content_type = "", .fields = kCrossOrigin});
+  const auto caller = caller_of(request);
+  if (!caller)
+    return reply(
+        {.status = 401,
+         .fields = kCrossOrigin,
+         .body = R"({"jsonrpc":"2.0","id":null,"error":{"code":-32000,"message":"no caller has this token"}})"});
+  const rpc::JsonRpc rpc({}, [&](std::string_view method, rpc::Params& params, rpc::Reply done) {
+    done(answer(*caller, request.peer, method, params));
+  });
+  rpc.handle(request.body, [reply = std::move(reply)](std::string body) mutable {
+    reply({.fields = kCrossOrigin, .body = std::move(body)});
+  });
+}
+
+Signer::Signer(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
+Signer::~Signer() = default;
+
+Result<std::unique_ptr<Signer>> Signer::start(SignerConfig config, std::map<Address, Key> keys) {
+  std::unique_ptr<Signer> signer(new Signer(std::make_unique<Impl>()));
+  Impl& impl = *signer->impl_;
+  impl.keys = std::move(keys);
+  if (const auto set = signer->set_callers(std::move(config.callers)); !set) return pass(set);
+  const std::string log_file = config.folder + "/signed.log";
+  impl.log = ::open(log_file.c_str(), O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, kSecretMode);
+  if (impl.log < 0) return fail(Code::io, "{}: {}", log_file, std::strerror(errno));
+  net::HttpServerConfig http{
+      .host = config.listen_host, .port = config.port, .refusal_fields = kCrossOrigin, .plain = net::Plain::loopback};
+  http.limits.body_bytes_max = 3 * kTransactionBytesMax;
+  if (!config.cert_file.empty()) {
+    auto tls = net::browser_tls(config.cert_file, config.key_file);
+    if (!tls) return pass(tls);
+    http.tls = std::move(*tls);
+  }
+  auto started = net::HttpServer::start(impl.io, std::move(http), std::bind_front(&Impl::handle, &impl));
+  if (!started) return pass(started);
+  impl.server = std::move(*started);
+  return signer;
+}
+
+Result<void> Signer::set_callers(std::vector<Caller> callers) {
+  for (const Caller& caller : callers)
+    for (const Address& account : caller.accounts)
+      if (!impl_->keys.contains(account))
+        return fail(Code::bad_config, "caller {} has the account {}, whose key was not in keys/ at the start",
+                    caller.name, to_hex0x(account));
+  const std::lock_guard lock(impl_->callers_mutex);
+  impl_->callers = std::move(callers);
+  return {};
+}
+
+std::uint16_t Signer::port() const { return impl_->server->port(); }
+
+}  // namespace hanse::signer

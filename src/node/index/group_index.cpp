@@ -1,0 +1,320 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/index/group_index.hpp"
+
+#include <pthread.h>
+
+#include <filesystem>
+
+#include "access/port/ask.hpp"
+#include "node/index/index_batch.hpp"
+
+namespace hanse::node {
+namespace {
+
+using Node = port::Caller<port::NodePort>;
+
+constexpr std::chrono::seconds kFollowEvery{1}, kRetryAfter{10};
+constexpr std::chrono::milliseconds kBatchWithin{250};  // so long a question waits for the thread
+constexpr std::chrono::seconds kCatchUpWithin{3};       // and so long for the blocks that are missing
+constexpr std::size_t kBatchSizeMax = 100'000, kJobsMax = 1'024;
+constexpr std::size_t kAnswerBytesMax = 64u << 20;
+constexpr kv::StoreMemory kStoreMemory{8u << 20, 16u << 20};
+
+Result<void> add_calls(const Node& node, const port::BlockView& block, const Log& log, index::Batch& batch) {
+  constexpr std::uint64_t kPlainGas = 21'000;
+  if (block.header.gas_used <= kPlainGas * block.transactions.size() &&
+      std::ranges::all_of(block.transactions, [](const Transaction& tx) { return tx.input.empty(); }))
+    return {};
+  const auto trace =
+      port::ask(node, port::TraceBlock{block.hash, {.tracer = port::TracerKind::calls, .timeout_ms = 30'000}});
+  if (!trace) {
+    const Code code = trace.error().code;
+    const bool is_past_limits = code == Code::too_large || code == Code::execution_failed;
+    if (is_past_limits) log.warn("block {} is indexed without its calls: {}", block.header.number, trace.error().text);
+    return is_past_limits || code == Code::not_supported ? Result<void>()
+                                                         : pass(trace);  // the latter: its state is not kept
+  }
+  const auto calls = rpc::list_calls(*trace);
+  if (!calls) return pass(calls);
+  for (const rpc::TracedCall& call : *calls) batch.add(block.header.number, call);
+  return {};
+}
+
+Result<void> add_block(const Node& node, const port::BlockView& block, IndexDepth depth, const Log& log,
+                       index::Batch& batch) {
+  if (block.transactions.empty()) return {};
+  const auto receipts = port::ask(node, port::GetBlockReceipts{block.hash});
+  if (!receipts) return pass(receipts);
+  for (std::size_t i = 0; i < std::min(block.transactions.size(), receipts->size()); ++i)
+    batch.add(block.transactions[i], (*receipts)[i]);
+  return depth == IndexDepth::calls ? add_calls(node, block, log, batch) : Result<void>();
+}
+
+// The positions that a search answers, and whether there are more.
+Result<std::pair<std::vector<index::Position>, bool>> search(const kv::Snapshot& rows,
+                                                             const port::SearchTransactions& request,
+                                                             BlockNumber head) {
+  using namespace index;
+  const Position top = position_of(head + 1);
+  Position first = request.is_after ? position_of(std::min(request.block, head) + 1) : 0;
+  Position end = request.is_after || request.block == 0 ? top : position_of(request.block);
+  if (request.is_after) {
+    const auto oldest = oldest_from(rows, request.address, first, end, request.count);
+    if (!oldest) return pass(oldest);
+    end = oldest->empty() ? first : position_of(block_of(oldest->front()) + 1);
+  } else {
+    const auto newest = newest_before(rows, request.address, kAnyPart, end, request.count);
+    if (!newest) return pass(newest);
+    first = newest->positions.empty() ? end : position_of(block_of(newest->positions.back()));
+  }
+  auto found = newest_before(rows, request.address, kAnyPart, end, request.count + kTxCountLimitMax, first);
+  const auto beyond = request.is_after ? newest_before(rows, request.address, kAnyPart, top, 1, end)
+                                       : newest_before(rows, request.address, kAnyPart, first, 1);
+  if (!found || !beyond) return pass(found ? beyond : found);
+  return std::pair{std::move(found->positions), !beyond->positions.empty()};
+}
+
+Result<Hash> hash_at(const Node& node, index::Position position) {
+  Hash hash;
+  const auto read = visit_transactions(node, {&position, 1}, [&](const port::TransactionView& view) {
+    hash = view.transaction.hash;
+    return Result<void>();
+  });
+  return read ? Result<Hash>(hash) : pass(read);
+}
+
+Result<std::vector<port::TransactionView>> transactions_at(const Node& node,
+                                                           std::span<const index::Position> positions) {
+  std::vector<port::TransactionView> found;
+  std::size_t bytes = 0;
+  const auto read = visit_transactions(node, positions, [&](port::TransactionView& view) -> Result<void> {
+    bytes += view.transaction.encoded.size() + view.receipt->output.size();
+    for (const LogEntry& log : view.receipt->logs) bytes += sizeof log + log.data.size();
+    if (bytes > kAnswerBytesMax)
+      return fail(Code::too_large, "these transactions have more than {} MiB: ask for fewer", kAnswerBytesMax >> 20);
+    found.push_back(std::move(view));
+    return {};
+  });
+  if (!read) return pass(read);
+  return found;
+}
+
+}  // namespace
+
+Result<void> visit_transactions(const Node& node, std::span<const index::Position> positions,
+                                const std::function<Result<void>(port::TransactionView&)>& visit) {
+  Result<port::BlockView> block;
+  for (const index::Position position : positions) {
+    const BlockNumber number = index::block_of(position);
+    if (block->header.number != number) block = port::ask(node, port::GetBlock{number});
+    if (!block) return pass(block);
+    const std::vector<Hash>& hashes = block->transaction_hashes;
+    auto view = index::place_of(position) < hashes.size()
+                    ? port::ask(node, port::GetTransaction{hashes[index::place_of(position)]})
+                    : port::TransactionView();
+    if (!view) return pass(view);
+    if (!view->receipt) return fail(Code::not_found, "block {} was taken back: ask again", number);
+    if (auto visited = visit(*view); !visited) return visited;
+  }
+  return {};
+}
+
+void GroupIndex::open(IndexConfig config, Node node, Log log) {
+  if (config.depth == IndexDepth::off) return;
+  config_ = std::move(config), node_ = std::move(node), log_ = std::move(log);
+  const std::lock_guard lock(mutex_);
+  progress_ = {.depth = config_.depth};
+  is_open_ = true;
+  thread_ = std::thread([this] { run(); });
+}
+
+void GroupIndex::close() {
+  {
+    const std::lock_guard lock(mutex_);
+    is_open_ = false;
+    progress_ = {};
+  }
+  wakes_.notify_all();
+  if (thread_.joinable()) thread_.join();
+}
+
+IndexProgress GroupIndex::progress() const {
+  const std::lock_guard lock(mutex_);
+  return progress_;
+}
+
+void GroupIndex::rebuild() {
+  const std::lock_guard lock(mutex_);
+  must_rebuild_ = is_open_;
+  wakes_.notify_all();
+}
+
+void GroupIndex::post(Job job) {
+  std::unique_lock lock(mutex_);
+  if (is_open_ && jobs_.size() < kJobsMax) {
+    jobs_.push_back(std::move(job));
+    return wakes_.notify_all();
+  }
+  const bool is_open = is_open_;
+  lock.unlock();
+  job(is_open ? fail(Code::rate_limited, "too many questions wait for the index")
+              : fail(Code::not_supported,
+                     "this node keeps no index of the group: [console] index = transactions makes one"));
+}
+
+void GroupIndex::run() {
+  ::pthread_setname_np(::pthread_self(), "hanse-index");
+  Result<bool> is_current = config_.is_on_demand;
+  std::unique_lock lock(mutex_);
+  for (;;) {
+    const auto has_work = [this] { return !is_open_ || must_rebuild_ || !jobs_.empty(); };
+    if (is_current.value_or(true) && config_.is_on_demand) wakes_.wait(lock, has_work);
+    else if (is_current.value_or(true)) wakes_.wait_for(lock, is_current ? kFollowEvery : kRetryAfter, has_work);
+    if (!is_open_) break;
+    std::deque<Job> jobs = std::exchange(jobs_, {});
+    if (std::exchange(must_rebuild_, false)) head_.reset();
+    lock.unlock();
+    const auto until = std::chrono::steady_clock::now() + kCatchUpWithin;
+    do is_current = follow();
+    while (is_current == false && !jobs.empty() && std::chrono::steady_clock::now() < until);
+    lock.lock();
+    const std::string trouble = is_current ? "" : is_current.error().text;
+    if (!trouble.empty() && trouble != progress_.trouble && is_open_)
+      log_.warn("the index does not go on: {}", trouble);
+    if (is_open_) progress_.number = head_ ? head_->number : 0, progress_.trouble = trouble;
+    lock.unlock();
+    serve(std::move(jobs), is_current);
+    lock.lock();
+  }
+  std::deque<Job> left = std::exchange(jobs_, {});
+  lock.unlock();
+  serve(std::move(left), fail(Code::unreachable, "the group is stopping"));
+  if (store_) store_->settle();
+  store_.reset(), head_.reset();
+}
+
+void GroupIndex::serve(std::deque<Job> jobs, const Result<bool>& is_current) {
+  for (Job& job : jobs)
+    if (!is_current) job(pass(is_current));
+    else if (!*is_current)
+      job(fail(Code::unreachable, "the index is being built, and has reached block {}", head_ ? head_->number : 0));
+    else job(store_->snapshot().get());
+}
+
+Result<void> GroupIndex::open_store() {
+  store_.reset(), head_.reset();
+  auto opened = config_.folder.empty() ? kv::open_memory() : kv::open_rocksdb(config_.folder, kStoreMemory);
+  if (!opened) return pass(opened);
+  store_ = std::move(*opened);
+  const auto head = index::read_head(*store_->snapshot());
+  if (!head) return pass(head);
+  head_ = *head;
+  return {};
+}
+
+Result<void> GroupIndex::begin_anew() {
+  const auto genesis = port::ask(node_, port::GetBlock{BlockNumber{0}});
+  if (!genesis) return pass(genesis);
+  store_.reset();
+  std::error_code failed;
+  if (!config_.folder.empty()) std::filesystem::remove_all(config_.folder, failed);
+  if (failed) return fail(Code::io, "{}: {}", config_.folder, failed.message());
+  if (auto opened = open_store(); !opened) return opened;
+  head_ = {config_.depth, 0, genesis->hash};
+  return {};
+}
+
+Result<bool> GroupIndex::follow() {
+  if (const auto broken = store_ ? store_->broken() : std::nullopt; broken && broken->code == Code::corrupt) {
+    head_.reset();
+  } else if (!store_ || broken) {
+    const auto opened = open_store();
+    const auto can_replace = [](Code code) {
+      return code == Code::corrupt || code == Code::newer_data || code == Code::older_data;
+    };
+    if (!opened && !can_replace(opened.error().code)) return pass(opened);
+  }
+  const auto chain = port::ask(node_, port::GetHead{});
+  if (!chain) return pass(chain);
+  if (head_ && head_->depth == config_.depth && head_->hash == chain->hash) return true;
+  const auto known = head_ ? port::ask(node_, port::GetBlock{head_->number}) : port::BlockView();
+  if (!known && known.error().code != Code::not_found) return pass(known);
+  if (!known || head_ != index::Head{config_.depth, known->header.number, known->hash})
+    if (const auto begun = begin_anew(); !begun) return pass(begun);
+  if (const auto added = add_blocks(chain->number); !added) return pass(added);
+  return head_->number >= chain->number;
+}
+
+Result<void> GroupIndex::add_blocks(BlockNumber last) {
+  const auto until = std::chrono::steady_clock::now() + kBatchWithin;
+  index::Batch batch(config_.suite);
+  index::Head head = *head_;
+  while (head.number < last && batch.size() < kBatchSizeMax && std::chrono::steady_clock::now() < until) {
+    const auto block = port::ask(node_, port::GetBlock{head.number + 1, true});
+    if (!block) return pass(block);
+    if (block->header.parent_hash != head.hash) break;  // the next look begins anew
+    if (auto added = add_block(node_, *block, config_.depth, log_, batch); !added) return added;
+    head.number = block->header.number, head.hash = block->hash;
+  }
+  // Not synced: what a power cut takes is read again.
+  auto written = store_->write(std::move(batch).rows(head), false);
+  if (written) head_ = head;
+  return written;
+}
+
+template <class Request, class Answer>
+void GroupIndex::answer(port::ReplyTo<Request> reply, Answer answer) {
+  post([reply = std::move(reply), answer = std::move(answer)](Result<const kv::Snapshot*> rows) mutable {
+    if (rows) reply(answer(**rows));
+    else reply(pass(rows));
+  });
+}
+
+Result<void> GroupIndex::read(const Read& read) {
+  std::promise<Result<void>> promise;
+  auto future = promise.get_future();
+  post([&read, promise = std::move(promise)](Result<const kv::Snapshot*> rows) mutable {
+    if (rows) read(**rows);
+    promise.set_value(rows ? Result<void>() : pass(rows));
+  });
+  return future.get();
+}
+
+void GroupIndex::handle(port::SearchTransactions request, port::ReplyTo<port::SearchTransactions> reply) {
+  using Page = port::SearchTransactions::Reply;
+  answer<port::SearchTransactions>(std::move(reply), [this, request](const kv::Snapshot& rows) -> Result<Page> {
+    const auto found = search(rows, request, head_->number);
+    if (!found) return pass(found);
+    auto transactions = transactions_at(node_, found->first);
+    if (!transactions) return pass(transactions);
+    return Page{std::move(*transactions), found->second};
+  });
+}
+
+void GroupIndex::handle(port::FindByNonce request, port::ReplyTo<port::FindByNonce> reply) {
+  answer<port::FindByNonce>(std::move(reply), [this, request](const kv::Snapshot& rows) -> Result<std::optional<Hash>> {
+    const auto position = index::find_nonce(rows, request.sender, request.nonce);
+    if (!position) return pass(position);
+    if (!*position) return std::nullopt;
+    const auto hash = hash_at(node_, **position);
+    if (!hash) return pass(hash);
+    return *hash;
+  });
+}
+
+void GroupIndex::handle(port::FindCreator request, port::ReplyTo<port::FindCreator> reply) {
+  answer<port::FindCreator>(std::move(reply),
+                            [this, request](const kv::Snapshot& rows) -> Result<port::FindCreator::Reply> {
+                              const auto creation = index::find_creation(rows, request.contract);
+                              if (!creation) return pass(creation);
+                              const auto account = port::ask(node_, port::GetAccount{request.contract});
+                              if (!account) return pass(account);
+                              if (!*creation || account->code.empty()) return std::nullopt;
+                              const auto hash = hash_at(node_, (*creation)->position);
+                              if (!hash) return pass(hash);
+                              return port::FindCreator::Creation{*hash, (*creation)->creator};
+                            });
+}
+
+}  // namespace hanse::node

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The console of a node behind services, and of groups that stop and start.
+import assert from 'node:assert/strict';
+import { existsSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { accounts, rpc, until } from '../accept/chain.mjs';
+import { choose, go, press, see, shownFor, withBrowser } from './browser.mjs';
+import { api, shell, walletAt, withChain } from './nodes.mjs';
+
+async function indexOutlasts(chain) {
+  const url = chain.console(0), folder = join(chain.node(0), 'groups/group0/index'), wallet = walletAt(chain.web3(0)), sent = [];
+  const expectAll = () => until('the index has all', 30_000, async () => {
+    assert.deepEqual((await api(url, 'transactions', { address: accounts[7].address })).items.map(one => one.hash), sent);
+    return true;
+  });
+  for (const between of [() => {}, () => rmSync(folder, { recursive: true }), () => shell(`echo broken > ${folder}/CURRENT`)]) {
+    sent.unshift((await (await wallet.sendTransaction({ to: accounts[7].address, value: 1 })).wait()).hash);
+    await expectAll();
+    chain.stop();
+    assert(existsSync(folder));
+    await between();
+    chain.start();
+    await expectAll();
+  }
+  await api(url, 'rebuild-index');
+  await expectAll();
+  await assert.rejects(rpc(chain.web3(0), 'ots_searchTransactionsBefore', wallet.address, 0, 5), /an RPC service has no index/);
+}
+
+export const run = () => withChain({ nodes: 1, form: 'pro', args: ['--console', 'admin', '--rpcs', '1', '--gateways', '1', '--group', 'group0', '--group', 'trade'] }, async chain => {
+  chain.start();
+  const { console: port } = chain.processes().find(one => one.role === 'node');
+  chain.console = () => `http://127.0.0.1:${port}`;
+  await indexOutlasts(chain);
+  await withBrowser(async newTab => {
+    const page = await newTab(), trade = page.locator('[data-group=trade]');
+    await page.goto(`${chain.console()}/#/group0/block/1`);
+    assert.match(await shell(await shownFor(page)), /0x[\da-f]{64}/);
+    await go(page, 'group0/nodes');
+    await see(page.locator('[data-process=gateway0]'), /^ready/);
+    await go(page, 'group0/logs');
+    await choose(page, 'Process', 'rpc0');
+    await see(page.locator('[data-log]'), 'serves 1 node(s)');
+
+    await go(page, 'trade/groups');
+    await press(page, 'Stop: trade');
+    await press(page.getByRole('dialog'), 'Stop');
+    await see(trade, 'stopped');
+    await press(page, 'Start: trade');
+    await shell(await shownFor(page.getByRole('dialog')));
+    await press(page, 'Close');
+    await see(trade, 'running');
+    await go(page, 'trade/');
+    await page.locator('[data-block="0"]').waitFor();
+  });
+});

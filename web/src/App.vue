@@ -1,0 +1,61 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+import { computed, ref, watch, watchEffect } from 'vue';
+import { RouterLink, RouterView, useRoute } from 'vue-router';
+import { isOffline } from './api/client';
+import { group, link, session, status, statusError } from './api/node';
+import ErrorNote from './components/ErrorNote.vue';
+import LoginDialog from './components/LoginDialog.vue';
+import TopBar from './components/TopBar.vue';
+import mark from './mark.svg';
+import { pages } from './router';
+import { t } from './text/language';
+import { widgetColours, widgetTheme } from './theme';
+import { NConfigProvider } from './ui';
+
+const route = useRoute();
+const main = ref<HTMLElement>();
+const isMenuOpen = ref(false);
+const title = computed(() => (route.meta.page ? t(...route.meta.page.title) : ''));
+const sections = computed(() => [['chain', t('Chain', '链')], ['build', t('Build', '开发')], ['operate', t('Operate', '运维')]]);
+const canShow = computed(() => session.value?.node !== undefined && (route.meta.page?.isOfNode || status.value));
+
+watchEffect(() => { document.title = [title.value, session.value?.node, 'Hanse'].filter(Boolean).join(' · '); });
+watch(() => route.path, () => {
+  isMenuOpen.value = false;
+  main.value?.focus({ preventScroll: true });
+});
+</script>
+
+<template>
+  <NConfigProvider :theme="widgetTheme" :theme-overrides="widgetColours" preflight-style-disabled class="shell">
+    <nav class="menu" :class="{ open: isMenuOpen }" :aria-label="t('Pages', '页面')">
+      <button class="skip" @click="main?.focus()">{{ t('Skip the menu', '跳过菜单') }}</button>
+      <div class="brand">
+        <img :src="mark" alt="" width="26" height="26"> <strong>Hanse</strong> <span>{{ session?.node }}</span>
+        <button class="menu-switch" :aria-expanded="isMenuOpen" @click="isMenuOpen = !isMenuOpen">{{ t('Menu', '菜单') }}</button>
+      </div>
+      <div v-for="[section, name] in sections" :key="section" class="menu-section">
+        <p>{{ name }}</p>
+        <RouterLink v-for="page in pages.filter(one => one.section === section)" :key="page.path" :to="link(page.path)" :class="{ here: route.meta.page === page }">
+          {{ t(...page.title) }}
+          <span v-if="page.path === 'alerts' && status?.alerts.length" class="count">{{ status.alerts.length }}</span>
+        </RouterLink>
+      </div>
+      <p class="menu-section version">{{ session?.version }} <a href="/licences.txt">{{ t('Licences', '许可证') }}</a></p>
+    </nav>
+    <div class="beside">
+      <TopBar />
+      <main ref="main" tabindex="-1">
+        <p v-if="isOffline" class="note error" role="alert">
+          {{ t('The node does not answer. What you see is old; the page goes on when the node is back.', '节点无响应。当前内容已过时；节点恢复后页面将自动继续。') }}
+        </p>
+        <h1>{{ title }}</h1>
+        <ErrorNote v-if="!isOffline && !route.meta.page?.isOfNode" :error="statusError" />
+        <RouterView v-if="canShow" :key="group + route.path" />
+      </main>
+    </div>
+    <LoginDialog />
+  </NConfigProvider>
+</template>

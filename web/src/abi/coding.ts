@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Calls, answers, events and errors of an ABI. Selectors and topics follow the hash of the group's suite.
+import { AbiCoder, Fragment } from 'ethers/abi';
+import { keccak256 } from 'ethers/crypto';
+import { getBytes, toUtf8Bytes } from 'ethers/utils';
+import { sm3 } from 'sm-crypto-v2';
+import { status } from '../api/node';
+import type { LogEntry } from '../api/types';
+import { t } from '../text/language';
+import { itemsOf, textOf, typeOf, type Parameter, type Value } from './values';
+
+export interface Entry { type: string; name: string; inputs: Parameter[]; outputs: Parameter[]; stateMutability: string }
+export interface Shown { name: string; type: string; text: string }
+export interface Decoded { entry: Entry; values: Shown[] }
+
+const coder = AbiCoder.defaultAbiCoder();
+const hashes = new Map<string, string>();
+
+export const signatureOf = (entry: Entry): string => `${entry.name}(${entry.inputs.map(typeOf).join(',')})`;
+export const onlyReads = (entry: Entry): boolean => entry.stateMutability === 'view' || entry.stateMutability === 'pure';
+
+function topicOf(entry: Entry): string {
+  const isSm = status.value?.is_sm, signature = signatureOf(entry), key = `${isSm} ${signature}`;
+  if (!hashes.has(key)) hashes.set(key, isSm ? `0x${sm3(toUtf8Bytes(signature))}` : keccak256(toUtf8Bytes(signature)));
+  return hashes.get(key)!;
+}
+export const selectorOf = (entry: Entry): string => topicOf(entry).slice(0, 10);
+
+function parametersIn(given: unknown): Parameter[] {
+  return (Array.isArray(given) ? given : []).map(one => {
+    if (typeof one?.type !== 'string' || !/^[a-z]+[\dx]*(\[\d*\])*$/.test(one.type)) throw new Error(t('a parameter of the ABI has no proper type', 'ABI 中有参数类型无效'));
+    return { name: String(one.name ?? ''), type: one.type, indexed: Boolean(one.indexed), components: one.type.startsWith('tuple') ? parametersIn(one.components) : undefined };
+  });
+}
+
+/** From JSON, also that of older compilers, or from lines like `function name(uint8) view returns (bool)`. */
+export function entriesOf(abi: unknown[]): Entry[] {
+  return abi.map(given => {
+    const one = typeof given === 'string' ? JSON.parse(Fragment.from(given).format('json')) : given ?? {};
+    return { type: String(one.type ?? 'function'), name: String(one.name ?? ''), inputs: parametersIn(one.inputs), outputs: parametersIn(one.outputs),
+      stateMutability: String(one.stateMutability ?? (one.constant ? 'view' : one.payable ? 'payable' : 'nonpayable')) };
+  });
+}
+export const entryOf = (line: string): Entry => entriesOf([line])[0];
+
+export function encode(parameters: Parameter[], values: unknown[]): string {
+  return coder.encode(parameters.map(one => typeOf(one).replaceAll('function', 'bytes24')), values);
+}
+export const encodeCall = (entry: Entry, values: unknown[]): string => selectorOf(entry) + encode(entry.inputs, values).slice(2);
+
+// Texts are read as bytes, so that one that is no UTF-8 does not hide the other values.
+export function decode(parameters: Parameter[], data: string): Value[] {
+  const plain = (parameter: Parameter, value: unknown): Value => {
+    if (Array.isArray(value)) return [...value].map((one, i) => plain(itemsOf(parameter)?.item ?? parameter.components![i], one));
+    if (parameter.type === 'string') return new TextDecoder('utf-8', { ignoreBOM: true }).decode(getBytes(value as string));
+    return parameter.type === 'address' ? String(value).toLowerCase() : value as Value;
+  };
+  const values = coder.decode(parameters.map(one => typeOf(one).replaceAll('function', 'bytes24').replaceAll('string', 'bytes')), data);
+  return parameters.map((one, i) => plain(one, values[i]));
+}
+
+export function shown(parameters: Parameter[], values: Value[]): Shown[] {
+  return parameters.map((one, i) => ({ name: one.name || String(i), type: typeOf(one), text: textOf(one, values[i]) }));
+}
+
+// Several entries may have one selector; the first that the data fits is taken.
+function firstThatFits(entries: Entry[], read: (entry: Entry) => Value[]): Decoded | undefined {
+  for (const entry of entries) {
+    try {
+      return { entry, values: shown(entry.inputs, read(entry)) };
+    } catch { /* the next one may fit */ }
+  }
+  return undefined;
+}
+
+export const withSelector = (abi: Entry[], type: string, data: string): Entry[] => abi.filter(one => one.type === type && data.startsWith(selectorOf(one)));
+
+export function decodeCall(abi: Entry[], data: string, type = 'function'): Decoded | undefined {
+  return firstThatFits(withSelector(abi, type, data), entry => decode(entry.inputs, `0x${data.slice(10)}`));
+}
+
+export function decodeEvent(abi: Entry[], log: LogEntry): Decoded | undefined {
+  const fits = (one: Entry): boolean => one.type === 'event' && topicOf(one) === log.topics[0] && one.inputs.filter(input => input.indexed).length === log.topics.length - 1;
+  return firstThatFits(abi.filter(fits), entry => {
+    const topics = log.topics.slice(1), rest = decode(entry.inputs.filter(one => !one.indexed), log.data);
+    const isHashed = (one: Parameter): boolean => /^(string|bytes|tuple)$|\]$/.test(one.type);
+    return entry.inputs.map(one => (!one.indexed ? rest.shift()! : isHashed(one) ? `hash ${topics.shift()}` : decode([one], topics.shift()!)[0]));
+  });
+}
+
+const PANICS: Record<string, [string, string]> = {
+  1: ['an assertion failed', '断言失败'], 17: ['a number overflowed', '数值溢出'], 18: ['division by zero', '除以零'], 33: ['no such value of an enum', '枚举值无效'],
+  49: ['pop of an empty array', '对空数组执行 pop'], 50: ['an index is out of bounds', '数组下标越界'], 65: ['too much memory', '内存分配过大'],
+};
+
+/** What a contract reverted with; empty where nothing tells. */
+export function reasonOf(abi: Entry[], output: string): string {
+  const { entry, values } = decodeCall(abi, output, 'error') ?? {};
+  if (!entry || !values) return '';
+  if (signatureOf(entry) === 'Error(string)') return values[0].text;
+  if (signatureOf(entry) === 'Panic(uint256)' && PANICS[values[0].text]) return t(...PANICS[values[0].text]);
+  return `${entry.name}(${values.map(one => `${one.name}: ${one.text}`).join(', ')})`;
+}

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The ABIs that the page knows: those that were saved for an address, the standards, and the built-in contracts.
+import { watch } from 'vue';
+import { ApiError, generation } from '../api/client';
+import { builtIn, callGroup, group, web3 } from '../api/node';
+import { decode, encodeCall, entriesOf, entryOf, reasonOf, type Entry } from './coding';
+
+export const SYSTEM_CONFIG = builtIn(0x1000), TABLES = builtIn(0x1002), PERMISSIONS = builtIn(0x1005), FILES = builtIn(0x100e);
+export const COMMITTEE_MANAGER = builtIn(0x10001), ACCOUNTS = builtIn(0x10003), COMMITTEE = builtIn(0x10011), PROPOSALS = builtIn(0x10012);
+export const CHANGE = '(uint8 kind, address account, address contract_, string name, string value, uint32 weight, uint8 rate, bool adds)';
+
+const KNOWN = entriesOf([
+  'error Error(string reason)',
+  'error Panic(uint256 code)',
+  'function transfer(address to, uint256 amount)',
+  'function transferFrom(address from, address to, uint256 amount)',
+  'function approve(address spender, uint256 amount)',
+  'function safeTransferFrom(address from, address to, uint256 id)',
+  'function setApprovalForAll(address operator, bool approved)',
+  'event Transfer(address indexed from, address indexed to, uint256 amount)',
+  'event Transfer(address indexed from, address indexed to, uint256 indexed id)',
+  'event Approval(address indexed owner, address indexed spender, uint256 amount)',
+  'event ApprovalForAll(address indexed owner, address indexed operator, bool approved)',
+  'event TransferSingle(address indexed operator, address indexed from, address indexed to, uint256 id, uint256 amount)',
+  'event TransferBatch(address indexed operator, address indexed from, address indexed to, uint256[] ids, uint256[] amounts)',
+  'function setValueByKey(string key, string value)',
+  'function addSealer(string node, uint256 weight)',
+  'function addObserver(string node)',
+  'function setWeight(string node, uint256 weight)',
+  'function rotateWorkingSealer(string key, string input, string proof)',
+  'function userAdd(string user, uint256 balance)',
+  'function userTransfer(string from, string to, uint256 amount)',
+  'function mkdir(string path)',
+  'function link(string path, string target, string abi)',
+  'function createTable(string name, (string key, string[] columns) table)',
+  'function insert((string key, string[] values) row)',
+  'function update(string key, (string column, string value)[] changes)',
+  'function remove(string key)',
+  'function setContractStatus(address contract_, uint8 status)',
+  'function setMethodAuthType(address contract_, bytes4 method, uint8 rule)',
+  'function openMethodAuth(address contract_, bytes4 method, address account)',
+  'function closeMethodAuth(address contract_, bytes4 method, address account)',
+  'function createUpdateGovernorProposal(address account, uint32 weight, uint256 blocks)',
+  'function createSetRateProposal(uint8 voted, uint8 agreed, uint256 blocks)',
+  'function createSetDeployAuthTypeProposal(uint8 rule, uint256 blocks)',
+  'function createModifyDeployAuthProposal(address account, bool allowed, uint256 blocks)',
+  'function createResetAdminProposal(address account, address contract_, uint256 blocks)',
+  'function createSetConsensusWeightProposal(string node, uint32 weight, bool adds, uint256 blocks)',
+  'function createRmNodeProposal(string node, uint256 blocks)',
+  'function createSetSysConfigProposal(string key, string value, uint256 blocks)',
+  `function createProposal(${CHANGE}[] changes, uint256 blocks)`,
+  'function voteProposal(uint256 id, bool agrees)',
+  'function revokeProposal(uint256 id)',
+]);
+
+export const known = (name: string): Entry => KNOWN.find(one => one.name === name)!;
+
+/** Of a proxy, `abi` has the entries of its implementation too. It is empty where what was saved or deployed is no ABI. */
+export interface Contract { abi: Entry[]; implementation: string | null }
+
+const KEPT_MS = 10_000, saved = new Map<string, { at: number; contract: Promise<Contract> }>();
+export const forgetAbis = (): void => saved.clear();
+watch([group, generation], forgetAbis, { flush: 'sync' });
+
+function entriesIn(json: string): Entry[] {
+  try {
+    return entriesOf(JSON.parse(json));
+  } catch {
+    return [];
+  }
+}
+
+async function readContract(address: string): Promise<Contract> {
+  const { abi, implementation } = await callGroup<{ abi: string; implementation: string | null }>('contract', { address });
+  const behind = implementation ? (await callGroup<{ abi: string }>('contract', { address: implementation })).abi : '';
+  return { abi: [...entriesIn(behind), ...entriesIn(abi)], implementation };
+}
+
+export function contractAt(address: string): Promise<Contract> {
+  if (Date.now() - (saved.get(address)?.at ?? 0) > KEPT_MS) saved.set(address, { at: Date.now(), contract: readContract(address).catch(() => ({ abi: [], implementation: null })) });
+  return saved.get(address)!.contract;
+}
+
+export const abiOf = async (address: string | null): Promise<Entry[]> => [...(address ? (await contractAt(address)).abi : []), ...KNOWN];
+
+/** An error of a call that reverted gets the contract's own words. */
+export async function explained<Answer>(asked: Promise<Answer>, abi: Entry[]): Promise<Answer> {
+  try {
+    return await asked;
+  } catch (error) {
+    const reason = error instanceof ApiError && reasonOf([...abi, ...KNOWN], error.data);
+    throw reason ? new Error(reason) : error;
+  }
+}
+
+/** Asks a contract, by a line like `count(string) returns (uint32)`. */
+export async function read<Values extends unknown[]>(to: string, line: string, ...values: unknown[]): Promise<Values> {
+  const entry = entryOf(`function ${line}`);
+  return decode(entry.outputs, await explained(web3<string>('eth_call', { to, data: encodeCall(entry, values) }, 'latest'), [])) as Values;
+}

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What is known of the node at each moment. A tab that is seen asks once a second; a hidden one does not ask.
+import { computed, ref, shallowRef, watch } from 'vue';
+import { messageOf, short, visible } from '../text/format';
+import { ApiError, askForLogin, call, generation, type Arguments } from './client';
+import type { Role, Session, Status } from './types';
+
+export const group = ref('');
+export const session = shallowRef<Session>();
+export const status = shallowRef<Status>();
+export const statusError = ref('');
+export const labels = shallowRef(new Map<string, string>());
+/** Changes with every new block, and not with each answer. */
+export const head = computed(() => status.value?.hash);
+
+const ROLES: Role[] = ['none', 'viewer', 'developer', 'admin'];
+export const may = (role: Role): boolean => ROLES.indexOf(session.value?.role ?? 'none') >= ROLES.indexOf(role);
+export const link = (path: string, of = group.value): string => `/${encodeURIComponent(of || '-')}/${path}`;
+export const nameOf = (address: string): string => visible(labels.value.get(address.toLowerCase()) ?? short(address));
+
+export const callGroup = <Answer>(method: string, given: Arguments = {}): Promise<Answer> => call(method, { group: group.value, ...given });
+
+export async function web3<Answer>(method: string, ...params: unknown[]): Promise<Answer> {
+  const { result, error } = await callGroup<{ result: Answer; error?: { message: string; data?: string } }>(`web3/${method}`, { params });
+  if (error) throw new ApiError(error.message, 200, error.data);
+  return result;
+}
+
+export const builtIn = (number: number): string => `0x${number.toString(16).padStart(40, '0')}`;
+export const BUILT_IN_NAMES = new Map(Object.entries({ SystemConfig: 0x1000, TableManager: 0x1002, Consensus: 0x1003, ContractAuth: 0x1005, BFS: 0x100e,
+  WorkingSealerManager: 0x100b, DagTransfer: 0x100c, CommitteeManager: 0x10001, AccountManager: 0x10003 }).map(([name, number]) => [builtIn(number), name]));
+let labelsReadAt = 0;
+
+export async function readLabels(): Promise<void> {
+  const all = await callGroup<{ address: string; label: string }[]>('labels');
+  labels.value = new Map([...BUILT_IN_NAMES, ...all.map((one): [string, string] => [one.address, one.label])]);
+  labelsReadAt = Date.now();
+}
+
+export async function readSession(): Promise<void> {
+  let known = await call<Session>('session');
+  while (known.role === 'none') {
+    await askForLogin();
+    known = await call<Session>('session');
+  }
+  // Another chain answers at this address: nothing that the page holds is true of it.
+  if (known.groups?.some(one => session.value?.groups?.some(before => before.id === one.id && before.genesis !== one.genesis))) location.reload();
+  session.value = known;
+  if (!group.value || group.value === '-') group.value = known.groups?.[0]?.id ?? '';
+}
+
+let readFor = '';
+
+export async function refresh(): Promise<void> {
+  try {
+    const wanted = `${generation.value} ${group.value}`, isNew = wanted !== readFor;
+    if (isNew) await readSession();
+    const now = await callGroup<Status>('status');
+    if (status.value && status.value.started_ms !== now.started_ms) generation.value++;
+    if (now.group === group.value) status.value = now;
+    statusError.value = '';
+    if (isNew || Date.now() - labelsReadAt > 60_000) await readLabels();
+    readFor = wanted;
+  } catch (error) {
+    readFor = '';
+    statusError.value = messageOf(error);
+  }
+}
+
+export async function follow(): Promise<never> {
+  watch(group, () => { status.value = undefined; }, { flush: 'sync' });
+  watch([group, generation], () => { if (session.value) void refresh(); });
+  for (;;) {
+    if (!document.hidden || !session.value) await refresh();
+    await new Promise(done => setTimeout(done, 1_000));
+  }
+}

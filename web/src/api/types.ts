@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The answers of /api/v1 that several pages read. Amounts of wei are decimal texts.
+
+export type Role = 'none' | 'viewer' | 'developer' | 'admin';
+
+/** Without a role it has only the first two members. */
+export interface Session {
+  name: string;
+  role: Role;
+  node?: string;
+  folder?: string;
+  version?: string;
+  groups?: { id: string; is_sm: boolean; genesis: string }[];
+  is_development?: boolean;
+  is_site?: boolean;
+  signers?: string[];
+  web3?: string;
+  native?: string;
+  web3_group?: string;
+}
+
+export interface Member {
+  id: string;
+  name: string;
+  role: 'sealer' | 'candidate' | 'observer';
+  weight: number;
+  is_self: boolean;
+  is_leader: boolean;
+  number: number | null;  // null: not connected
+}
+
+export interface Alert { key: string; kind: string; level: 'warning' | 'error'; group: string; text: string; fix: string; since_ms: number }
+
+export interface Status {
+  group: string;
+  chain: string;
+  started_ms: number;
+  chain_id: number;
+  is_sm: boolean;
+  consensus: string;
+  is_governed: boolean;
+  number: number;
+  hash: string;
+  epoch: number;
+  view: number;
+  pending: number;
+  transaction_count: number;
+  rate: number;
+  latency_ms: number | null;
+  quorum: number;
+  members: Member[];
+  settings: { key: string; value: string; since: number }[];
+  alerts: Alert[];
+  indexed: number | null;
+}
+
+export interface Page<Item> { items: Item[]; older: number | null }
+
+export interface BlockSummary { number: number; hash: string; time_ms: number; transaction_count: number; gas_used: number; proposer: string }
+
+export interface Block extends BlockSummary {
+  parent_hash: string;
+  state_root: string;
+  transactions_root: string;
+  receipts_root: string;
+  epoch: number;
+  view: number;
+  sealers: { id: string; name: string; weight: number; has_signed: boolean }[];
+}
+
+export interface LogEntry { place: number; address: string; topics: string[]; data: string; data_size: number }
+
+/** Of one that waits, `block` is null and the members after it are missing. */
+export interface TransactionSummary {
+  hash: string;
+  from: string;
+  to: string | null;
+  value: string;
+  input: string;
+  block: number | null;
+  time_ms: number;
+  status: number;
+  gas_used: number;
+  created: string | null;
+  event_count: number;
+  events?: LogEntry[];
+}
+
+export interface Transaction extends TransactionSummary { is_native: boolean; nonce: string; gas_limit: number; gas_price: string; output: string; message: string }
+
+export interface Network {
+  neighbours: { address: string; certificate: string; nodes: { group: string; id: string; name: string }[] }[];
+  peers: string[];
+  allow: string[];
+  deny: string[];
+  counters: Record<string, number>;
+  certificates: { kind: string; name: string; file: string; until_ms: number; is_revoked: boolean }[];
+}

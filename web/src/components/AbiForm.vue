@@ -1,0 +1,65 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+import { computed, ref } from 'vue';
+import { entriesOf } from '../abi/coding';
+import { forgetAbis } from '../abi/contracts';
+import { call } from '../api/client';
+import { consoleCommand, request } from '../api/equivalents';
+import { callGroup, group, may } from '../api/node';
+import { useAction, useQuery } from '../api/query';
+import { messageOf, visible } from '../text/format';
+import { t } from '../text/language';
+import { NButton } from '../ui';
+import ErrorNote from './ErrorNote.vue';
+import FileField from './FileField.vue';
+import SameAs from './SameAs.vue';
+import TextField from './TextField.vue';
+
+const props = defineProps<{ address: string }>();
+const emit = defineEmits<{ saved: [] }>();
+const abi = ref(''), source = ref(''), action = useAction();
+
+useQuery(async () => {
+  const saved = await callGroup<{ abi: string; source: string }>('contract', { address: props.address, with_source: true });
+  abi.value ||= saved.abi;
+  source.value ||= saved.source;
+});
+
+// The list itself, or an artifact of Hardhat, Foundry or Truffle.
+const read = computed(() => {
+  try {
+    const given = JSON.parse(abi.value.trim()), list = Array.isArray(given) ? given : given.abi;
+    if (!Array.isArray(list)) throw new Error(t('it has no list of methods', '其中没有方法列表'));
+    entriesOf(list);
+    return { given: { group: group.value, address: props.address, abi: list, source: source.value || undefined } };
+  } catch (error) {
+    return { error: `ABI: ${messageOf(error)}` };
+  }
+});
+
+const save = (): Promise<void> => action.run(async () => {
+  if (!read.value.given) throw new Error(read.value.error);
+  await call('save-contract', read.value.given);
+  forgetAbis();
+  emit('saved');
+});
+</script>
+
+<template>
+  <template v-if="may('developer')">
+    <TextField v-model="abi" :label="t('ABI, or the JSON that a compiler wrote', 'ABI 或编译器生成的 JSON')" type="textarea" />
+    <div class="row">
+      <FileField :label="t('ABI from a file', '从文件读取 ABI')" :take="text => abi = text" />
+      <FileField :label="t('Source from a file', '从文件读取源码')" :take="text => source = text" />
+    </div>
+    <div><NButton type="primary" :disabled="action.isBusy" @click="save">{{ t('Save the ABI', '保存 ABI') }}</NButton></div>
+    <ErrorNote :error="action.error" />
+    <SameAs v-if="read.given" :command="consoleCommand('save-contract', read.given)" :request="request('save-contract', read.given)" />
+  </template>
+  <pre v-else tabindex="0">{{ visible(abi) || t('Nobody has saved an ABI.', '尚未保存 ABI。') }}</pre>
+  <template v-if="source">
+    <p class="faint">{{ t('The source, as somebody saved it here. It was not compared with the code on the chain.', '以下源码由用户保存，未与链上代码比对。') }}</p>
+    <pre tabindex="0">{{ visible(source, false) }}</pre>
+  </template>
+</template>

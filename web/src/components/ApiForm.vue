@@ -1,0 +1,53 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+// A form for one method of /api/v1. Fields that stay empty are left out.
+import { computed, reactive } from 'vue';
+import { call, type Arguments } from '../api/client';
+import { consoleCommand, request } from '../api/equivalents';
+import { useAction } from '../api/query';
+import { t } from '../text/language';
+import { NButton } from '../ui';
+import ChoiceField from './ChoiceField.vue';
+import ErrorNote from './ErrorNote.vue';
+import SameAs from './SameAs.vue';
+import TextField from './TextField.vue';
+
+export interface FormField {
+  name: string;
+  label: string;
+  hint?: string;
+  first?: string;
+  choices?: (string | string[])[];
+  type?: 'password' | 'textarea';
+  when?: (values: Record<string, string>) => boolean;
+}
+
+const props = defineProps<{ method: string; fields: FormField[]; button: string; fixed?: Arguments; command?: (given: Arguments) => string }>();
+const emit = defineEmits<{ done: [answer: unknown] }>();
+
+const values = reactive(Object.fromEntries(props.fields.map(field => [field.name, field.first ?? [field.choices?.[0] ?? ''].flat()[0]])));
+const shown = computed(() => props.fields.filter(field => field.when?.(values) ?? true));
+const given = computed(() => ({ ...props.fixed, ...Object.fromEntries(shown.value.map(field => [field.name, values[field.name] || undefined])) }));
+const action = useAction();
+
+const submit = (): Promise<void> => action.run(async () => {
+  emit('done', await call(props.method, given.value));
+  for (const field of props.fields) if (field.type === 'password') values[field.name] = '';
+});
+</script>
+
+<template>
+  <form class="stack" :aria-label="button" @submit.prevent="submit">
+    <div class="row fields">
+      <template v-for="field in shown" :key="field.name">
+        <ChoiceField v-if="field.choices" v-model="values[field.name]" :label="field.label" :choices="field.choices" />
+        <TextField v-else v-model="values[field.name]" :label="field.label" :hint="field.hint" :type="field.type" :autocomplete="field.type === 'password' ? 'new-password' : 'off'" />
+      </template>
+      <NButton type="primary" attr-type="submit" :disabled="action.isBusy">{{ button }}</NButton>
+    </div>
+    <ErrorNote :error="action.error" />
+    <p v-if="action.isDone" class="good" role="status">{{ t('Done.', '已完成。') }}</p>
+    <SameAs :command="command?.(given) ?? consoleCommand(method, given)" :request="request(method, given)" />
+  </form>
+</template>

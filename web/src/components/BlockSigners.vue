@@ -1,0 +1,20 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+import { computed } from 'vue';
+import type { Block } from '../api/types';
+import { visible } from '../text/format';
+import { t } from '../text/language';
+
+const props = defineProps<{ block: Block }>();
+const signers = computed(() => props.block.sealers.filter(one => one.has_signed));
+const weightOf = (some: Block['sealers']): number => some.reduce((sum, one) => sum + one.weight, 0);
+</script>
+
+<template>
+  <span v-if="signers.length" class="row" data-signers>
+    <span v-for="one in signers" :key="one.id" class="tag good" :title="one.id">{{ visible(one.name) }}</span>
+    <span class="faint">{{ t('weight', '权重') }} {{ weightOf(signers) }} / {{ weightOf(block.sealers) }}</span>
+  </span>
+  <span v-else class="faint">{{ t('nobody: a genesis block, or one of a development chain', '无：创世块或开发链的区块') }}</span>
+</template>

@@ -1,0 +1,66 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+// What the administrator of a contract decides in a governed group: whether it is frozen, and who may call each method.
+import { computed, ref } from 'vue';
+import { onlyReads, selectorOf, signatureOf, type Entry } from '../abi/coding';
+import { known, PERMISSIONS, read } from '../abi/contracts';
+import { hexOf } from '../abi/values';
+import { head } from '../api/node';
+import { useQuery } from '../api/query';
+import { builtInOrder, type Order } from '../keys/send';
+import { cut, visible } from '../text/format';
+import { t } from '../text/language';
+import AddressLink from './AddressLink.vue';
+import ChoiceField from './ChoiceField.vue';
+import ErrorNote from './ErrorNote.vue';
+import SendButton from './SendButton.vue';
+import TextField from './TextField.vue';
+
+const props = defineProps<{ address: string; abi: Entry[] }>();
+const methods = computed(() => props.abi.filter(one => one.type === 'function' && !onlyReads(one)).map(one => [selectorOf(one), cut(visible(signatureOf(one)), 80)]));
+const method = ref(methods.value[0]?.[0] ?? ''), rule = ref('1'), caller = ref('');
+const rules = computed(() => [t('everybody may call it', '所有人可调用'), t('only those who are allowed', '仅白名单可调用'), t('all but those who are denied', '黑名单之外可调用')]);
+
+const state = useQuery(async () => ({
+  administrator: (await read<[string]>(PERMISSIONS, 'getAdmin(address) returns (address)', props.address))[0],
+  isAvailable: (await read<[boolean]>(PERMISSIONS, 'contractAvailable(address) returns (bool)', props.address))[0],
+}), [head]);
+const rights = useQuery(async () => (method.value
+  ? read<[bigint, string[], string[]]>(PERMISSIONS, 'getMethodAuth(address, bytes4) returns (uint8, string[], string[])', props.address, hexOf(method.value, 4)) : undefined), [head, method]);
+
+const order = (name: string, ...values: (string | bigint)[]): Order => builtInOrder(PERMISSIONS, known(name), [props.address, ...values]);
+</script>
+
+<template>
+  <ErrorNote :error="state.error" />
+  <template v-if="state.value">
+    <dl class="facts">
+      <dt>{{ t('Administrator', '管理员') }}</dt><dd><AddressLink :address="state.value.administrator" is-whole /></dd>
+      <dt>{{ t('State', '状态') }}</dt><dd data-state>{{ state.value.isAvailable ? t('in use', '可用') : t('frozen or abolished', '已冻结或废止') }}</dd>
+    </dl>
+    <SendButton is-plain :button="state.value.isAvailable ? t('Freeze', '冻结') : t('Unfreeze', '解冻')" :order="() => order('setContractStatus', state.value!.isAvailable ? 1n : 0n)" />
+  </template>
+  <h3 class="item">{{ t('Who may call a method', '方法调用权限') }}</h3>
+  <ChoiceField v-if="methods.length" v-model="method" :label="t('Method', '方法')" :choices="methods" />
+  <TextField v-else v-model="method" :label="t('Selector of the method', '方法选择器')" hint="0xa9059cbb" />
+  <ErrorNote :error="rights.error" />
+  <template v-if="rights.value">
+    <dl class="facts">
+      <dt>{{ t('Rule', '规则') }}</dt><dd data-rule>{{ rules[Number(rights.value[0])] }}</dd>
+      <dt>{{ t('Allowed', '允许') }}</dt><dd class="row"><AddressLink v-for="one in rights.value[1].slice(0, 200)" :key="one" :address="`0x${one}`" /></dd>
+      <dt>{{ t('Denied', '禁止') }}</dt><dd class="row"><AddressLink v-for="one in rights.value[2].slice(0, 200)" :key="one" :address="`0x${one}`" /></dd>
+    </dl>
+    <div class="columns">
+      <div class="stack">
+        <ChoiceField v-model="rule" :label="t('New rule', '新规则')" :choices="rules.map((name, i) => [String(i), name])" />
+        <SendButton is-plain :button="t('Set the rule', '设置规则')" :order="() => order('setMethodAuthType', hexOf(method, 4), BigInt(rule))" />
+      </div>
+      <div class="stack">
+        <TextField v-model="caller" :label="t('Account', '账户')" hint="0x…" />
+        <SendButton is-plain :button="t('Allow', '允许')" :order="() => order('openMethodAuth', hexOf(method, 4), hexOf(caller, 20))" />
+        <SendButton is-plain :button="t('Deny', '禁止')" :order="() => order('closeMethodAuth', hexOf(method, 4), hexOf(caller, 20))" />
+      </div>
+    </div>
+  </template>
+</template>

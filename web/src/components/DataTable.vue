@@ -1,0 +1,22 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+import { t } from '../text/language';
+
+/** `count` is undefined until the rows are known. */
+defineProps<{ label: string; heads: string[]; count: number | undefined; empty?: string }>();
+</script>
+
+<template>
+  <div v-if="count" class="scrolls" role="group" :aria-label="label" tabindex="0">
+    <table>
+      <thead>
+        <tr>
+          <th v-for="(head, i) in heads" :key="i" scope="col"><span :class="{ unseen: !head }">{{ head || t('Actions', '操作') }}</span></th>
+        </tr>
+      </thead>
+      <tbody><slot /></tbody>
+    </table>
+  </div>
+  <p v-else-if="count === 0" class="faint">{{ empty ?? t('None.', '暂无。') }}</p>
+</template>

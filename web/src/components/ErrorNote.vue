@@ -1,0 +1,11 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+import { cut, visible } from '../text/format';
+
+defineProps<{ error: string }>();
+</script>
+
+<template>
+  <p v-if="error" class="note error" role="alert">{{ visible(cut(error.trim(), 2_000)) }}</p>
+</template>

@@ -1,0 +1,26 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+import { RouterLink } from 'vue-router';
+import { link } from '../api/node';
+import { usePages } from '../api/query';
+import type { LogEntry, TransactionSummary } from '../api/types';
+import { short, time } from '../text/format';
+import { t } from '../text/language';
+import EventItem from './EventItem.vue';
+import PageTurner from './PageTurner.vue';
+
+const props = defineProps<{ address: string; only: 'events' | 'transfers' }>();
+const pages = usePages<TransactionSummary>('transactions', () => ({ address: props.address, only: props.only, count: 10 }));
+const wanted = (one: TransactionSummary): LogEntry[] => (one.events ?? []).filter(event => props.only === 'transfers' || event.address === props.address).reverse();
+</script>
+
+<template>
+  <template v-for="one in pages.query.value?.items" :key="one.hash">
+    <EventItem v-for="event in wanted(one)" :key="event.place" :event="event">
+      <RouterLink class="mono" :to="link(`transaction/${one.hash}`)">{{ short(one.hash) }}</RouterLink> <span class="faint">{{ time(one.time_ms) }}</span>
+    </EventItem>
+  </template>
+  <p v-if="pages.query.value?.items.length === 0" class="faint">{{ t('None.', '暂无。') }}</p>
+  <PageTurner :pages="pages" />
+</template>

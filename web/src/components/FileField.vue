@@ -1,0 +1,24 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+import { useAction } from '../api/query';
+import { readText } from '../text/files';
+import ErrorNote from './ErrorNote.vue';
+
+const props = defineProps<{ label: string; take: (text: string, name: string) => unknown }>();
+const action = useAction();
+
+async function read(event: Event): Promise<void> {
+  const input = event.target as HTMLInputElement, [file] = input.files ?? [];
+  if (file) await action.run(async () => props.take(await readText(file), file.name));
+  input.value = '';
+}
+</script>
+
+<template>
+  <div class="field">
+    <span>{{ label }}</span>
+    <input type="file" :aria-label="label" @change="read">
+    <ErrorNote :error="action.error" />
+  </div>
+</template>

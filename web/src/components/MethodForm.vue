@@ -1,0 +1,71 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+import { computed, ref, shallowRef } from 'vue';
+import { decode, encodeCall, onlyReads, shown, type Entry, type Shown } from '../abi/coding';
+import { abiOf, explained } from '../abi/contracts';
+import { blank, typeOf, valueOf, type Typed, type Value } from '../abi/values';
+import { command, consoleCommand, groupOptions, request } from '../api/equivalents';
+import { group, web3 } from '../api/node';
+import { useAction } from '../api/query';
+import type { Transaction } from '../api/types';
+import { account } from '../keys/accounts';
+import { callWords, orderOf, type Order } from '../keys/send';
+import { t } from '../text/language';
+import { NButton } from '../ui';
+import ErrorNote from './ErrorNote.vue';
+import EventItem from './EventItem.vue';
+import SameAs from './SameAs.vue';
+import SendButton from './SendButton.vue';
+import TextField from './TextField.vue';
+import ValueField from './ValueField.vue';
+import ValueList from './ValueList.vue';
+
+const props = defineProps<{ address: string; entry: Entry }>();
+const typed = shallowRef<Typed[]>(props.entry.inputs.map(one => blank(one))), wei = ref('');
+const answer = shallowRef<Shown[]>(), last = shallowRef<Transaction>(), action = useAction();
+
+const values = (): Value[] => props.entry.inputs.map((one, i) => valueOf(one, typed.value[i]));
+const asked = (): unknown[] => [{ from: account.value?.address, to: props.address, data: encodeCall(props.entry, values()) }, 'latest'];
+const order = (): Order => orderOf(props.address, props.entry, values(), valueOf({ name: 'wei', type: 'uint256' }, wei.value || '0') as bigint);
+const show = (output: string): void => { answer.value = shown(props.entry.outputs, decode(props.entry.outputs, output)); };
+
+const ask = (): Promise<void> => action.run(async () => {
+  answer.value = undefined;
+  show(await explained(web3<string>('eth_call', ...asked()), await abiOf(props.address)));
+});
+
+function showDecided(transaction: Transaction): void {
+  last.value = transaction;
+  if (transaction.output !== '0x') show(transaction.output);
+}
+
+const same = computed(() => {
+  try {
+    const words = callWords(props.entry, values(), `(${props.entry.outputs.map(typeOf).join(',')})`);
+    const given = { group: group.value, params: asked() }, from = account.value ? ['--from', account.value.address] : [];
+    // The port of FISCO BCOS takes no caller that has not signed.
+    const line = from.length && groupOptions().includes('--group') ? consoleCommand('web3/eth_call', given) : command('contract', 'call', props.address, ...words, ...from, ...groupOptions());
+    return { command: line, request: request('web3/eth_call', given) };
+  } catch {
+    return undefined;
+  }
+});
+const onEnter = (event: KeyboardEvent): unknown => onlyReads(props.entry) && event.target instanceof HTMLInputElement && ask();
+if (onlyReads(props.entry) && !props.entry.inputs.length) void ask();
+</script>
+
+<template>
+  <div class="stack" @keydown.enter="onEnter">
+    <ValueField v-for="(one, i) in entry.inputs" :key="i" :parameter="one" :name="one.name || String(i)" :model-value="typed[i]" @update:model-value="typed = typed.with(i, $event)" />
+    <TextField v-if="entry.stateMutability === 'payable'" v-model="wei" :label="t('Coins to send, in wei', '随交易发送的金额（wei）')" hint="1.5 ether" />
+    <template v-if="onlyReads(entry)">
+      <div><NButton :disabled="action.isBusy" @click="ask">{{ t('Call', '调用') }}</NButton></div>
+      <ErrorNote :error="action.error" />
+      <SameAs v-if="same" v-bind="same" />
+    </template>
+    <SendButton v-else :button="t('Send', '发送')" :order="order" :after="showDecided" />
+    <div aria-live="polite" data-answer><ValueList v-if="answer" :values="answer" /></div>
+    <EventItem v-for="event in last?.events?.slice(0, 10)" :key="`${last?.hash} ${event.place}`" :event="event" />
+  </div>
+</template>

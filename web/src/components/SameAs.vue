@@ -1,0 +1,15 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+import { t } from '../text/language';
+
+defineProps<{ command: string; request?: string; isOpen?: boolean }>();
+</script>
+
+<template>
+  <details class="equivalent" :open="isOpen">
+    <summary>{{ t('The same as a command', '等效的命令') }}{{ request ? t(' or a request', '或请求') : '' }}</summary>
+    <pre tabindex="0" data-shows="command">{{ command }}</pre>
+    <pre v-if="request" tabindex="0" data-shows="request">{{ request }}</pre>
+  </details>
+</template>

@@ -1,0 +1,73 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+// Signs and sends what a form wants, and shows what became of it.
+import { computed, shallowRef } from 'vue';
+import { RouterLink } from 'vue-router';
+import { reasonOf } from '../abi/coding';
+import { abiOf } from '../abi/contracts';
+import { request } from '../api/equivalents';
+import { group, link, may, status } from '../api/node';
+import { useAction } from '../api/query';
+import type { Transaction } from '../api/types';
+import { account } from '../keys/accounts';
+import { decided, submit, type Order } from '../keys/send';
+import { short } from '../text/format';
+import { t } from '../text/language';
+import { NButton } from '../ui';
+import ErrorNote from './ErrorNote.vue';
+import SameAs from './SameAs.vue';
+
+/** `order` throws while the form is not right. */
+const props = defineProps<{ button: string; order: () => Order; after?: (transaction: Transaction) => unknown; isPlain?: boolean }>();
+const action = useAction();
+const sent = shallowRef<{ hash: string; transaction?: string; data: string }>();
+
+const REFUSALS: Record<number, [string, string]> = {
+  [-50000]: ['This account may not do that', '该账户无此权限'], [-50001]: ['There is such a table', '表已存在'], [-51506]: ['A row has this key', '主键已存在'],
+  [-51507]: ['No row has this key', '主键不存在'], [-51508]: ['No row has this key', '主键不存在'], [-53002]: ['This name is taken', '名称已被占用'], [-53005]: ['Nothing can have this path', '路径无效'],
+};
+
+const wanted = computed(() => {
+  try {
+    return props.order();
+  } catch {
+    return undefined;
+  }
+});
+const sameRequest = computed(() => {
+  const transaction = (sent.value?.data === wanted.value?.data && sent.value?.transaction) || 'SIGNED_TRANSACTION';
+  return request('send', { group: group.value, transaction, native: status.value?.is_sm || undefined });
+});
+
+async function check(order: Order, found: Transaction): Promise<void> {
+  if (found.status !== 0) throw new Error(reasonOf(order.abi ?? await abiOf(found.to), found.output) || found.message);
+  const code = order.answersCode && found.output.length === 66 ? BigInt.asIntN(32, BigInt(found.output)) : 0n;
+  if (code < 0n) throw new Error(`${t(...REFUSALS[Number(code)] ?? ['The contract refused', '合约拒绝执行'])} (${code})`);
+}
+
+const send = (): Promise<void> => action.run(async () => {
+  const order = props.order();
+  sent.value = undefined;
+  sent.value = { ...await submit(account.value!, order), data: order.data };
+  const found = await decided(sent.value.hash);
+  await check(order, found);
+  await props.after?.(found);
+});
+</script>
+
+<template>
+  <div class="stack">
+    <div class="row">
+      <NButton :type="isPlain ? 'default' : 'primary'" :disabled="!account || !may('developer') || action.isBusy" @click="send">{{ button }}</NButton>
+      <span v-if="!may('developer')" class="faint">{{ t('Sending takes the role developer.', '发送交易需要开发者角色。') }}</span>
+      <RouterLink v-else-if="!account" :to="link('keys')">{{ t('Add a key first', '请先添加密钥') }}</RouterLink>
+      <span v-if="sent" role="status">
+        <span :class="{ good: action.isDone }">{{ action.isDone ? t('Decided:', '已确认：') : t('Sent:', '已发送：') }}</span>
+        {{ ' ' }}<RouterLink class="mono" :to="link(`transaction/${sent.hash}`)" :title="sent.hash">{{ short(sent.hash) }}</RouterLink>
+      </span>
+    </div>
+    <ErrorNote :error="action.error" />
+    <SameAs v-if="wanted" :command="wanted.command" :request="sameRequest" />
+  </div>
+</template>

@@ -1,0 +1,50 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+import { RouterLink } from 'vue-router';
+import { withSelector } from '../abi/coding';
+import { abiOf } from '../abi/contracts';
+import type { Arguments } from '../api/client';
+import { link } from '../api/node';
+import { usePages, useQuery } from '../api/query';
+import type { TransactionSummary } from '../api/types';
+import { csv, download } from '../text/files';
+import { coins, count, cut, short, time, visible } from '../text/format';
+import { t } from '../text/language';
+import { NButton } from '../ui';
+import AddressLink from './AddressLink.vue';
+import DataTable from './DataTable.vue';
+import PageTurner from './PageTurner.vue';
+
+const props = defineProps<{ of?: Arguments }>();
+const pages = usePages<TransactionSummary>('transactions', () => props.of ?? {});
+
+async function methodOf(one: TransactionSummary): Promise<[string, string]> {
+  return [one.hash, one.to && one.input !== '0x' ? withSelector(await abiOf(one.to), 'function', one.input)[0]?.name ?? one.input : ''];
+}
+const methods = useQuery(async () => new Map(await Promise.all((pages.query.value?.items ?? []).map(methodOf))), [() => pages.query.value]);
+
+const save = (): void => download('transactions.csv', csv([['hash', 'block', 'time', 'from', 'to', 'method', 'wei', 'status'],
+  ...pages.query.value!.items.map(one => [one.hash, one.block, new Date(one.time_ms).toISOString(), one.from, one.to, methods.value?.get(one.hash), one.value, one.status])]));
+</script>
+
+<template>
+  <DataTable :label="t('Transactions', '交易')" :count="pages.query.value?.items.length" :empty="t('No transactions here.', '暂无交易。')"
+             :heads="[t('Hash', '哈希'), t('Block', '区块'), t('Time', '时间'), t('From', '发送方'), t('To', '接收方'), t('Method', '方法'), t('Coins', '金额')]">
+    <tr v-for="one in pages.query.value?.items" :key="one.hash">
+      <td>
+        <RouterLink class="mono" :to="link(`transaction/${one.hash}`)">{{ short(one.hash) }}</RouterLink>
+        {{ ' ' }}<span v-if="one.status" class="tag error">{{ t('failed', '失败') }}</span>
+      </td>
+      <td><RouterLink :to="link(`block/${one.block}`)">#{{ count(one.block) }}</RouterLink></td>
+      <td>{{ time(one.time_ms) }}</td>
+      <td><AddressLink :address="one.from" /></td>
+      <td><AddressLink v-if="one.to ?? one.created" :address="(one.to ?? one.created)!" /></td>
+      <td>{{ one.to ? cut(visible(methods.value?.get(one.hash) ?? ''), 32) : t('deployment', '部署合约') }}</td>
+      <td>{{ coins(one.value) }}</td>
+    </tr>
+  </DataTable>
+  <PageTurner :pages="pages">
+    <NButton v-if="pages.query.value?.items.length" size="small" @click="save">{{ t('This page as CSV', '导出本页 CSV') }}</NButton>
+  </PageTurner>
+</template>

@@ -1,0 +1,52 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+import { computed } from 'vue';
+import { head } from '../api/node';
+import { useQuery } from '../api/query';
+import AddressLink from '../components/AddressLink.vue';
+import SendButton from '../components/SendButton.vue';
+import { account } from '../keys/accounts';
+import { count, cut, visible } from '../text/format';
+import { t } from '../text/language';
+import { word } from '../text/words';
+import { effectOf } from './changes';
+import { committeeOrder, stateAfterAgreeing, voteOrder, type Committee, type Proposal } from './committee';
+
+const props = defineProps<{ proposal: Proposal; committee: Committee }>();
+const isOpen = computed(() => props.proposal.state === 'open');
+const weightOf = (governors: Iterable<string>): number => [...governors].reduce((sum, one) => sum + (props.committee.weights.get(one) ?? 0), 0);
+const missing = computed(() => [...props.committee.weights.keys()].filter(one => ![...props.proposal.agree, ...props.proposal.against].includes(one)));
+const effects = computed(() => props.proposal.changes.map((change, i) => ({ ...effectOf(change, props.committee), ...isOpen.value ? {} : { now: props.proposal.replaced[i], outlook: undefined } })));
+const after = useQuery(async () => (isOpen.value && account.value ? stateAfterAgreeing(props.proposal.id, account.value.address) : undefined), [head, () => account.value?.address]);
+</script>
+
+<template>
+  <article class="stack item" :data-proposal="proposal.id" :data-state="proposal.state">
+    <div class="row">
+      <h3>{{ t('Proposal', '提案') }} {{ proposal.id }}</h3>
+      <span class="tag" :class="{ warning: isOpen, good: proposal.state === 'passed' }">{{ word(proposal.state) }}</span>
+      <span class="faint">{{ t('by', '发起人') }} <AddressLink :address="proposal.proposer" /></span>
+      <span v-if="isOpen" class="faint">{{ t('until block', '截止区块') }} {{ count(proposal.deadline) }}</span>
+    </div>
+    <template v-for="(effect, i) in effects" :key="i">
+      <p class="wraps" data-effect>{{ cut(visible(effect.what), 200) }}: <template v-if="effect.now">{{ cut(visible(effect.now), 200) }} → </template><strong>{{ cut(visible(effect.then), 200) }}</strong></p>
+      <p v-if="effect.outlook" class="note" :class="effect.outlook.level">{{ t('Afterwards', '变更之后') }} {{ effect.outlook.text }}</p>
+    </template>
+    <progress v-if="isOpen" :value="weightOf(proposal.agree)" :max="weightOf(committee.weights.keys())" :aria-label="t('Weight that agrees', '同意的权重')" />
+    <dl class="facts">
+      <template v-for="[name, governors] in ([[t('Agree', '同意'), proposal.agree], [t('Against', '反对'), proposal.against], [t('Not voted', '未投票'), isOpen ? missing : []]] as const)" :key="name">
+        <template v-if="governors.length"><dt>{{ name }}</dt><dd class="row"><AddressLink v-for="one in governors" :key="one" :address="one" /></dd></template>
+      </template>
+    </dl>
+    <template v-if="isOpen">
+      <template v-if="after.value">
+        <p class="note">{{ after.value === 'passed' ? t('If you agree, it is decided and takes effect.', '如果您同意，提案即通过并生效。') : t('If you agree, it still waits for others.', '如果您同意，仍需等待其他委员投票。') }}</p>
+        <SendButton :button="t('Agree', '同意')" :order="() => voteOrder(proposal.id, true)" />
+        <SendButton is-plain :button="t('Vote against', '反对')" :order="() => voteOrder(proposal.id, false)" />
+      </template>
+      <p v-else class="faint">{{ t('The account that signs has voted, or has no vote.', '当前签名账户已投票，或没有投票权。') }}</p>
+      <SendButton v-if="account?.address === proposal.proposer" is-plain :button="t('Withdraw', '撤回')" :order="() => committeeOrder('revokeProposal', [BigInt(proposal.id)], 'withdraw', [String(proposal.id)])" />
+    </template>
+  </article>
+</template>

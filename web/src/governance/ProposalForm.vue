@@ -1,0 +1,25 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue';
+import ChoiceField from '../components/ChoiceField.vue';
+import SendButton from '../components/SendButton.vue';
+import TextField from '../components/TextField.vue';
+import { t } from '../text/language';
+import { kinds, proposalOrder } from './changes';
+
+const name = ref('setting'), typed = ref<string[]>([]);
+const kind = computed(() => kinds().find(one => one.name === name.value)!);
+watch(name, () => { typed.value = kind.value.fields.map(field => [field.choices?.[0] ?? ''].flat()[0]); }, { immediate: true, flush: 'sync' });
+</script>
+
+<template>
+  <ChoiceField v-model="name" :label="t('What is to change', '变更类型')" :choices="kinds().map(one => [one.name, one.title])" />
+  <div :key="name" class="row fields">
+    <template v-for="(field, i) in kind.fields" :key="i">
+      <ChoiceField v-if="field.choices" v-model="typed[i]" :label="field.label" :choices="field.choices" />
+      <TextField v-else v-model="typed[i]" :label="field.label" />
+    </template>
+  </div>
+  <SendButton :button="t('Propose, and agree', '发起提案并同意')" :order="() => proposalOrder(kind, typed)" />
+</template>

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What a committee can change: as a form, as a transaction, and in words with its effect.
+import { hexOf, valueOf, type Value } from '../abi/values';
+import { status } from '../api/node';
+import type { Member } from '../api/types';
+import type { Order } from '../keys/send';
+import { t } from '../text/language';
+import { word } from '../text/words';
+import { committeeOrder, VOTING_BLOCKS, type Change, type Committee } from './committee';
+import { outlookOf, type Outlook } from './quorum';
+
+const ZERO = `0x${'0'.repeat(40)}`, ACCOUNT_STATES = ['normal', 'frozen', 'abolished'];
+const deployers = (): string[] => [t('everybody', '所有人'), t('only who has the right', '仅白名单'), t('all but who lost the right', '黑名单之外')];
+
+interface Field { label: string; type: 'address' | 'uint32' | 'uint8' | 'string' | 'node'; choices?: (string | string[])[] }
+export interface Kind { name: string; title: string; fields: Field[]; call: (values: Value[]) => [method: string, ...values: Value[]] }
+
+/** `name` is that of `hanse proposal new`. */
+export function kinds(): Kind[] {
+  const account: Field = { label: t('Account', '账户'), type: 'address' }, node: Field = { label: t('Node id', '节点 ID'), type: 'node' };
+  const keys = status.value!.settings.map(one => [one.key, one.key]).sort(([a], [b]) => Number(b === 'tx_count_limit') - Number(a === 'tx_count_limit'));
+  return [
+    { name: 'setting', title: t('A setting', '系统配置'), call: values => ['createSetSysConfigProposal', ...values],
+      fields: [{ label: t('Key', '配置项'), type: 'string', choices: keys }, { label: t('Value', '值'), type: 'string' }] },
+    { name: 'node', title: t('Add a node, or change its weight', '添加节点或修改权重'), call: values => ['createSetConsensusWeightProposal', ...values, true],
+      fields: [node, { label: t('Weight; 0 observes', '权重；0 为观察节点'), type: 'uint32' }] },
+    { name: 'remove-node', title: t('Remove a node', '移除节点'), call: values => ['createRmNodeProposal', ...values], fields: [node] },
+    { name: 'governor', title: t('A governor', '委员'), call: values => ['createUpdateGovernorProposal', ...values],
+      fields: [account, { label: t('Weight; 0 removes it', '权重；0 为移除'), type: 'uint32' }] },
+    { name: 'rates', title: t('The rates of voting', '投票阈值'), call: values => ['createSetRateProposal', ...values],
+      fields: [{ label: t('Must vote, in percent', '参与率（%）'), type: 'uint8' }, { label: t('Must agree, in percent', '通过率（%）'), type: 'uint8' }] },
+    { name: 'deployers', title: t('Who may deploy', '部署策略'), call: values => ['createSetDeployAuthTypeProposal', ...values],
+      fields: [{ label: t('Rule', '规则'), type: 'uint8', choices: deployers().map((name, i) => [String(i), name]) }] },
+    { name: 'deployer', title: t('The right to deploy', '账户部署权限'), call: ([address, right]) => ['createModifyDeployAuthProposal', address, right === 1n],
+      fields: [account, { label: t('Right', '权限'), type: 'uint8', choices: [['1', t('give it', '授予')], ['0', t('take it', '收回')]] }] },
+    { name: 'admin', title: t('The administrator of a contract', '合约管理员'), call: ([contract, address]) => ['createResetAdminProposal', address, contract],
+      fields: [{ label: t('Contract', '合约'), type: 'address' }, account] },
+    { name: 'account', title: t('Freeze or abolish an account', '冻结或废止账户'), fields: [account, { label: t('State', '状态'), type: 'string', choices: ACCOUNT_STATES }],
+      call: ([address, state]) => ['createProposal', [[61n, address, ZERO, state, '', BigInt(ACCOUNT_STATES.indexOf(String(state))), 0n, false]]] },
+  ];
+}
+
+/** Numbers may be typed as in every form, where the setting is a decimal one. */
+export function settingValue(key: string, typed: string): string {
+  const isDecimal = /^\d+$/.test(status.value!.settings.find(one => one.key === key)?.value ?? '');
+  return isDecimal ? String(valueOf({ name: key, type: 'uint256' }, typed)) : typed.trim();
+}
+
+export function proposalOrder(kind: Kind, typed: string[]): Order {
+  const values = kind.fields.map(({ label, type }, i) => {
+    const text = (typed[i] ?? '').trim();
+    if (!text) throw new Error(t(`${label} is missing`, `请填写${label}`));
+    if (kind.name === 'setting' && i === 1) return settingValue(typed[0], text);
+    return type === 'node' ? hexOf(status.value!.members.find(one => one.name === text)?.id ?? text, 64).slice(2) : valueOf({ name: label, type }, text);
+  });
+  const [method, ...given] = kind.call(values);
+  return committeeOrder(method, [...given, VOTING_BLOCKS], 'new', [kind.name, ...values.map(String)]);
+}
+
+export interface Effect { what: string; now?: string; then: string; outlook?: Outlook }
+
+// A node that is no member yet is taken to be away: it has to fetch the blocks first.
+function effectOnNode(id: string, weight?: number): Effect {
+  const { members, consensus } = status.value!, member = members.find(one => one.id === id);
+  const roleOf = (votes?: number): string => (votes === undefined ? t('no member', '非成员') : votes ? `${word('sealer')}, ${t('weight', '权重')} ${votes}` : word('observer'));
+  const changed: Member[] = weight ? [{ id, name: '', is_self: false, is_leader: false, number: member?.number ?? null, role: 'sealer', weight }] : [];
+  return { what: `${t('Node', '节点')} ${member?.name ?? id}`, now: roleOf(member?.weight), then: roleOf(weight),
+    outlook: consensus === 'rpbft' ? undefined : outlookOf([...members.filter(one => one !== member), ...changed], consensus) };
+}
+
+export function effectOf([kind, account, contract, name, value, weight, rate, adds]: Change, committee: Committee): Effect {
+  switch (Number(kind)) {
+    case 11: return { what: `${t('Weight of governor', '委员权重')} ${account}`, now: String(committee.weights.get(account) ?? 0), then: String(weight) };
+    case 12: return { what: t('Must vote, must agree', '参与率、通过率'), now: `${committee.voted} %, ${committee.agreed} %`, then: `${weight} %, ${rate} %` };
+    case 13: return { what: t('The contract that counts votes', '计票合约'), then: account };
+    case 21: return { what: t('Who may deploy', '部署策略'), then: deployers()[Number(weight)] };
+    case 22: return { what: `${t('Right to deploy of', '部署权限')} ${account}`, then: adds ? t('given', '授予') : t('taken', '收回') };
+    case 31: return { what: `${t('Administrator of', '合约管理员')} ${contract}`, then: account };
+    case 41: return { what: name, now: status.value!.settings.find(one => one.key === name)?.value || '–', then: value };
+    case 51: return effectOnNode(name, Number(weight));
+    case 52: return effectOnNode(name);
+    case 61: return { what: `${t('Account', '账户')} ${account}`, then: word(name) };
+    case 101: return { what: `${t('Threshold for', '通过阈值')} ${name}`, then: `${rate} %` };
+    default: return { what: t(`A change of kind ${kind}`, `类型为 ${kind} 的变更`), then: [account, name, value, weight].join(' ') };
+  }
+}

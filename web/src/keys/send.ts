@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// From what a form wants to a decided transaction.
+import { SigningKey } from 'ethers/crypto';
+import { Transaction as Envelope } from 'ethers/transaction';
+import { toQuantity } from 'ethers/utils';
+import { encodeCall, signatureOf, type Entry } from '../abi/coding';
+import { abiOf, explained } from '../abi/contracts';
+import type { Value } from '../abi/values';
+import { ApiError } from '../api/client';
+import { command, groupOptions } from '../api/equivalents';
+import { callGroup, refresh, status, web3 } from '../api/node';
+import type { Transaction } from '../api/types';
+import { t } from '../text/language';
+import { fromOption, type Account } from './accounts';
+
+export interface Order {
+  to?: string;            // none: it deploys
+  data: string;
+  value?: bigint;
+  abi?: Entry[];          // for the errors of a contract that is not saved yet
+  command: string;        // that does the same
+  answersCode?: boolean;  // a built-in contract, which refuses with a negative number
+}
+
+interface Wallet { request: (asked: { method: string; params?: unknown[] }) => Promise<unknown> }
+
+export function wallet(): Wallet {
+  const found = (window as { ethereum?: Wallet }).ethereum;
+  if (!found) throw new Error(t('this browser has no wallet', '此浏览器未安装钱包'));
+  return found;
+}
+
+export async function askSigner<Answer>(signer: { url: string; token: string }, method: string, ...params: unknown[]): Promise<Answer> {
+  const asked = { method: 'POST', headers: { Authorization: `Bearer ${signer.token}` }, body: JSON.stringify({ jsonrpc: '2.0', id: 1, method, params }) };
+  const response = await fetch(signer.url, asked).catch(() => { throw new Error(t(`${signer.url} does not answer`, `${signer.url} 无响应`)); });
+  const { result, error } = await response.json();
+  if (error) throw new Error(error.message);
+  return result;
+}
+
+/** The function and its values, where a command line can hold each as one plain word; else the encoded call. */
+export function callWords(entry: Entry, values: Value[], answers = ''): string[] {
+  const isPlain = (value: Value): boolean => !Array.isArray(value) && !/^-|\0/.test(String(value));
+  const isSimple = values.every(isPlain) && /^\w+$/.test(entry.name) && !(signatureOf(entry) + answers).includes('function');
+  return isSimple ? [signatureOf(entry) + answers, ...values.map(String)] : ['--data', encodeCall(entry, values)];
+}
+
+export const sendOptions = (value?: bigint): string[] => [...(value ? ['--value', String(value)] : []), '--from', fromOption(), ...groupOptions()];
+
+export function orderOf(to: string, entry: Entry, values: Value[], value?: bigint): Order {
+  return { to, value, data: encodeCall(entry, values), command: command('contract', 'send', to, ...callWords(entry, values), ...sendOptions(value)) };
+}
+export const builtInOrder = (to: string, entry: Entry, values: Value[]): Order => ({ ...orderOf(to, entry, values), answersCode: true });
+
+interface Fields { from: string; to?: string; data: string; value: string; gas: string; chainId: string }
+
+async function signed(from: Exclude<Account, { kind: 'wallet' }>, fields: Fields): Promise<string> {
+  const { is_sm: isSm, chain, group, number } = status.value!;
+  if (isSm && from.kind === 'signer') return askSigner(from, 'hanse_signTransaction', fields, chain, group, number + 500);
+  const [nonce, price] = await Promise.all([web3<string>('eth_getTransactionCount', from.address, 'pending'), web3<string>('eth_gasPrice')]);
+  const fees = { maxFeePerGas: price, maxPriorityFeePerGas: price };
+  if (from.kind === 'signer') return askSigner(from, 'eth_signTransaction', { ...fields, ...fees, nonce });
+  const envelope = Envelope.from({ ...fees, type: 2, chainId: fields.chainId, nonce: Number(nonce), to: fields.to, data: fields.data, value: fields.value, gasLimit: fields.gas });
+  envelope.signature = new SigningKey(from.secret).sign(envelope.unsignedHash);
+  return envelope.serialized;
+}
+
+async function sendByWallet(fields: Fields): Promise<string> {
+  if (BigInt(String(await wallet().request({ method: 'eth_chainId' }))) !== BigInt(fields.chainId))
+    await wallet().request({ method: 'wallet_switchEthereumChain', params: [{ chainId: fields.chainId }] });
+  return String(await wallet().request({ method: 'eth_sendTransaction', params: [fields] }));
+}
+
+/** Answers its hash, and what was sent to the node unless a wallet did. A call that would revert is not sent. */
+export async function submit(from: Account, order: Order): Promise<{ hash: string; transaction?: string }> {
+  const asked = { from: from.address, to: order.to, data: order.data, value: toQuantity(order.value ?? 0n) };
+  const needed = BigInt(await explained(web3<string>('eth_estimateGas', asked), order.abi ?? await abiOf(order.to ?? null)));
+  const most = BigInt(status.value!.settings.find(one => one.key === 'tx_gas_limit')?.value ?? needed), roomy = needed * 3n / 2n;
+  const fields = { ...asked, gas: toQuantity(roomy < most ? roomy : most), chainId: toQuantity(status.value!.chain_id) };
+  if (from.kind === 'wallet') return { hash: await sendByWallet(fields) };
+  const transaction = await signed(from, fields);
+  return { transaction, ...await callGroup<{ hash: string }>('send', { transaction, native: status.value!.is_sm }) };
+}
+
+/** Waits through a restart of the node, for a minute. */
+export async function decided(hash: string): Promise<Transaction> {
+  for (let pause = 20, waited = 0; waited < 60_000; waited += pause, pause = Math.min(2 * pause, 1_000)) {
+    await new Promise(done => setTimeout(done, pause));
+    const found = await callGroup<Transaction>('transaction', { hash }).catch(error => {
+      if (!(error instanceof ApiError) || error.status === 401) throw error;
+    });
+    if (found && found.block !== null) return refresh().then(() => found);
+  }
+  throw new Error(t('It is not decided after a minute, and still may be: look for it before you send it again.', '一分钟后仍未确认，之后仍可能上链：重发前请先查询。'));
+}

@@ -1,0 +1,10 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+import { createApp } from 'vue';
+import App from './App.vue';
+import { follow } from './api/node';
+import { router } from './router';
+import './style.css';
+
+createApp(App).use(router).mount('#app');
+void router.isReady().then(follow);

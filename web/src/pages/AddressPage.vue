@@ -1,0 +1,91 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+import { computed, ref } from 'vue';
+import { RouterLink, useRoute, useRouter } from 'vue-router';
+import { ACCOUNTS, contractAt, read } from '../abi/contracts';
+import { valueOf } from '../abi/values';
+import { command } from '../api/equivalents';
+import { callGroup, group, head, labels, link, may, readLabels, status } from '../api/node';
+import { useQuery } from '../api/query';
+import AbiForm from '../components/AbiForm.vue';
+import AddressLink from '../components/AddressLink.vue';
+import ApiForm from '../components/ApiForm.vue';
+import ContractRules from '../components/ContractRules.vue';
+import ErrorNote from '../components/ErrorNote.vue';
+import EventList from '../components/EventList.vue';
+import MethodList from '../components/MethodList.vue';
+import SendButton from '../components/SendButton.vue';
+import StorageSlots from '../components/StorageSlots.vue';
+import TextField from '../components/TextField.vue';
+import TransactionList from '../components/TransactionList.vue';
+import { sendOptions, type Order } from '../keys/send';
+import { bytes, coins, count, short, visible } from '../text/format';
+import { t } from '../text/language';
+import { word } from '../text/words';
+import { NButton } from '../ui';
+
+interface Account { balance: string; nonce: number; code_size: number; creator: string | null; created_by: string | null }
+
+const props = defineProps<{ address: string }>();
+const own = props.address.toLowerCase(), wei = ref(''), route = useRoute(), router = useRouter();
+const tab = computed({ get: () => String(route.query.tab ?? 'transactions'), set: name => void router.replace({ query: { tab: name } }) });
+const account = useQuery(() => callGroup<Account>('account', { address: own }), [head]);
+const contract = useQuery(() => contractAt(own)), abi = computed(() => contract.value?.abi ?? []);
+useQuery(readLabels);
+const state = useQuery(async () => (status.value!.is_governed ? ['normal', 'frozen', 'abolished'][Number((await read<[bigint]>(ACCOUNTS, 'getAccountStatus(address) returns (uint8)', own))[0])] : undefined), [head]);
+
+const tabs = computed(() => [
+  ['transactions', t('Transactions', '交易')], ['transfers', t('Token transfers', '代币转账')],
+  ...account.value?.code_size || abi.value.length ? [['methods', t('Methods', '方法')], ['events', t('Events', '事件')], ['storage', t('Storage', '存储')], ['abi', t('ABI and source', 'ABI 与源码')]] : [],
+  ...account.value?.code_size && status.value!.is_governed ? [['rules', t('Permissions', '权限')]] : [],
+  ['pay', t('Pay', '转账')],
+]);
+
+function payment(): Order {
+  const value = valueOf({ name: 'wei', type: 'uint256' }, wei.value) as bigint;
+  return { to: own, data: '0x', value, command: command('contract', 'send', own, '--data', '0x', ...sendOptions(value)) };
+}
+</script>
+
+<template>
+  <div class="stack">
+    <ErrorNote :error="account.error" />
+    <template v-if="account.value && contract.value">
+      <section class="panel">
+        <h2><span class="mono">{{ own }}</span> <bdi v-if="labels.has(own)" data-label>{{ visible(labels.get(own)!) }}</bdi></h2>
+        <dl class="facts">
+          <dt>{{ t('Kind', '类型') }}</dt>
+          <dd>{{ account.value.code_size ? `${word('contract')}, ${bytes(account.value.code_size)}` : t('account', '账户') }} <span v-if="state.value && state.value !== 'normal'" class="tag error">{{ word(state.value) }}</span></dd>
+          <dt>{{ t('Coins', '余额') }}</dt><dd data-balance>{{ coins(account.value.balance) }}</dd>
+          <dt>Nonce</dt><dd>{{ count(account.value.nonce) }}</dd>
+          <template v-if="contract.value.implementation"><dt>{{ t('Proxy of', '代理的实现合约') }}</dt><dd data-implementation><AddressLink :address="contract.value.implementation" is-whole /></dd></template>
+          <template v-if="account.value.creator">
+            <dt>{{ t('Created by', '创建者') }}</dt>
+            <dd><AddressLink :address="account.value.creator" /> · <RouterLink class="mono" :to="link(`transaction/${account.value.created_by}`)">{{ short(account.value.created_by!) }}</RouterLink></dd>
+          </template>
+        </dl>
+        <details v-if="may('developer')">
+          <summary class="faint">{{ t('Give it a label', '设置标签') }}</summary>
+          <ApiForm method="set-label" :fixed="{ group, address: own }" :button="t('Set the label', '设置标签')" :fields="[{ name: 'label', label: t('Label', '标签'), first: labels.get(own) }]" @done="readLabels" />
+        </details>
+      </section>
+      <div class="row" role="group" :aria-label="t('What is shown', '显示内容')">
+        <NButton v-for="[name, title] in tabs" :key="name" :type="tab === name ? 'primary' : 'default'" :aria-pressed="tab === name" @click="tab = name">{{ title }}</NButton>
+      </div>
+      <section :key="tab" class="panel">
+        <h2 class="unseen">{{ tabs.find(([name]) => name === tab)?.[1] }}</h2>
+        <TransactionList v-if="tab === 'transactions'" :of="{ address: own }" />
+        <EventList v-else-if="tab === 'transfers' || tab === 'events'" :address="own" :only="tab" />
+        <MethodList v-else-if="tab === 'methods' && abi.some(one => one.type === 'function')" :address="own" :abi="abi" />
+        <StorageSlots v-else-if="tab === 'storage'" :address="own" />
+        <ContractRules v-else-if="tab === 'rules'" :address="own" :abi="abi" />
+        <template v-else-if="tab === 'pay'">
+          <TextField v-model="wei" :label="t('Coins to send, in wei', '转账金额（wei）')" hint="1.5 ether" />
+          <SendButton :button="t('Send', '发送')" :order="payment" />
+        </template>
+        <AbiForm v-else :address="own" @saved="contract.reload().then(() => tab = 'methods')" />
+      </section>
+    </template>
+  </div>
+</template>

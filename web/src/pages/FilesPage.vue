@@ -1,0 +1,77 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+import { computed, ref, watch } from 'vue';
+import { RouterLink, useRoute, type RouteLocationRaw } from 'vue-router';
+import { FILES, known, read, TABLES } from '../abi/contracts';
+import { hexOf } from '../abi/values';
+import { head, link } from '../api/node';
+import { useQuery } from '../api/query';
+import AddressLink from '../components/AddressLink.vue';
+import ChoiceField from '../components/ChoiceField.vue';
+import DataTable from '../components/DataTable.vue';
+import ErrorNote from '../components/ErrorNote.vue';
+import PartTurner from '../components/PartTurner.vue';
+import SendButton from '../components/SendButton.vue';
+import TableRows from '../components/TableRows.vue';
+import TextField from '../components/TextField.vue';
+import { builtInOrder, type Order } from '../keys/send';
+import { visible } from '../text/format';
+import { t } from '../text/language';
+import { word } from '../text/words';
+
+const SIZE = 50, route = useRoute(), first = ref(0);
+const parts = computed(() => String(route.query.path ?? '').split('/').filter(Boolean));
+const path = computed(() => `/${parts.value.join('/')}`);
+const placeOf = (names: string[]): RouteLocationRaw => ({ path: link('files'), query: { path: `/${names.join('/')}` } });
+watch(path, () => { first.value = 0; });
+
+const found = useQuery(async () => {
+  const at = path.value, [address] = await read<[string]>(FILES, 'readlink(string) returns (address)', at);
+  if (BigInt(address)) return { at, address, files: [], total: 0 };
+  const [left, files] = await read<[bigint, [string, string][]]>(FILES, 'list(string, uint256, uint256) returns (int256, (string, string, string[])[])', at, first.value, SIZE);
+  if (left < 0n) throw new Error(t(`There is no ${at}`, `${at} 不存在`));
+  return { at, files, total: first.value + files.length + Number(left) };
+}, [path, first, head]);
+
+const kind = ref('table'), name = ref(''), target = ref(''), key = ref(''), columns = ref('');
+
+function order(): Order {
+  const given = name.value.trim();
+  if (!given) throw new Error(t('The name is missing.', '请填写名称。'));
+  if (kind.value === 'table') return builtInOrder(TABLES, known('createTable'), [given, [key.value.trim(), columns.value.split(/[,，]/).map(one => one.trim())]]);
+  const at = given.startsWith('/') ? given : `/apps/${given}`;
+  return kind.value === 'link' ? builtInOrder(FILES, known('link'), [at, hexOf(target.value, 20), '']) : builtInOrder(FILES, known('mkdir'), [at]);
+}
+</script>
+
+<template>
+  <div class="stack">
+    <section class="panel">
+      <h2 class="row">
+        <RouterLink :to="placeOf([])">{{ t('Root', '根目录') }}</RouterLink>
+        <template v-for="(part, i) in parts" :key="i">/ <RouterLink :to="placeOf(parts.slice(0, i + 1))">{{ visible(part) }}</RouterLink></template>
+      </h2>
+      <ErrorNote :error="found.error" />
+      <p v-if="found.value?.address">{{ t('It stands for', '指向') }} <AddressLink :address="found.value.address" is-whole /></p>
+      <DataTable v-else-if="!found.error" :label="t('Files', '文件')" :count="found.value?.files.length" :heads="[t('Name', '名称'), t('Kind', '类型')]" :empty="t('This folder is empty.', '此目录为空。')">
+        <tr v-for="[file, type] in found.value?.files" :key="file"><td><RouterLink :to="placeOf([...parts, file])">{{ visible(file) }}</RouterLink></td><td>{{ word(type) }}</td></tr>
+      </DataTable>
+      <PartTurner v-model="first" :total="found.value?.total ?? 0" :size="SIZE" />
+    </section>
+    <TableRows v-if="found.value?.address && found.value.at.startsWith('/tables/')" :key="found.value.at" :path="found.value.at" :address="found.value.address" />
+    <section v-else class="panel">
+      <h2>{{ t('Make one', '新建') }}</h2>
+      <div class="row fields">
+        <ChoiceField v-model="kind" :label="t('Kind', '类型')" :choices="[['table', t('a table', '表')], ['link', t('a name for a contract', '合约别名')], ['folder', t('a folder', '目录')]]" />
+        <TextField v-model="name" :label="t('Name', '名称')" :hint="kind === 'table' ? 'orders' : '/apps/trade'" />
+        <template v-if="kind === 'table'">
+          <TextField v-model="key" :label="t('Key column', '主键列')" hint="id" />
+          <TextField v-model="columns" :label="t('Other columns', '其他列')" hint="buyer, amount" />
+        </template>
+        <TextField v-if="kind === 'link'" v-model="target" :label="t('Contract', '合约地址')" hint="0x…" />
+      </div>
+      <SendButton :key="kind + path" :button="t('Make it', '创建')" :order="order" />
+    </section>
+  </div>
+</template>

@@ -1,0 +1,49 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+import { watch } from 'vue';
+import { RouterLink } from 'vue-router';
+import { call } from '../api/client';
+import { command, folder, request } from '../api/equivalents';
+import { link, may, readSession, session } from '../api/node';
+import { useQuery } from '../api/query';
+import ApiButton from '../components/ApiButton.vue';
+import DataTable from '../components/DataTable.vue';
+import ErrorNote from '../components/ErrorNote.vue';
+import SameAs from '../components/SameAs.vue';
+import { visible } from '../text/format';
+import { t } from '../text/language';
+import { word } from '../text/words';
+
+interface Group { group: string; status: string; suite: string; consensus?: string; digest?: string; note?: string }
+
+const ACTIONS: Record<string, string[]> = { running: ['stop', 'remove'], stopped: ['start', 'remove'], removed: ['recover'] };
+const groups = useQuery(async () => (await call<{ groups: Group[] }>('groups')).groups, [], 4_000);
+watch(() => groups.value?.map(one => one.status).join(), () => readSession().catch(() => undefined));
+</script>
+
+<template>
+  <div class="stack">
+    <section class="panel">
+      <h2>{{ t('The groups of this node', '本节点的群组') }}</h2>
+      <ErrorNote :error="groups.error" />
+      <DataTable :label="t('Groups', '群组')" :count="groups.value?.length" :heads="[t('Group', '群组'), t('State', '状态'), t('Consensus', '共识'), t('Suite', '密码套件'), t('Digits of its genesis', '创世块摘要'), '']">
+        <tr v-for="one in groups.value" :key="one.group" :data-group="one.group">
+          <td><RouterLink :to="link('', one.group)">{{ one.group }}</RouterLink></td>
+          <td class="wraps"><span class="tag" :class="one.status === 'running' ? 'good' : 'warning'">{{ word(one.status) }}</span> {{ visible(one.note ?? '') }}</td>
+          <td>{{ one.consensus }}</td><td>{{ one.suite }}</td><td class="mono">{{ one.digest }}</td>
+          <td class="row">
+            <ApiButton v-for="action in may('admin') && !session?.is_development ? ACTIONS[one.status] : []" :key="action" method="change-group" :given="{ name: one.group, action }"
+                       :button="word(action)" :subject="one.group" :command="command('group', action, folder(), one.group)" @done="groups.reload" />
+          </td>
+        </tr>
+      </DataTable>
+      <SameAs :command="command('group', 'list', folder())" :request="request('groups', {})" />
+    </section>
+    <section class="panel">
+      <h2>{{ t('A new group', '新建群组') }}</h2>
+      <p class="faint">{{ t('Founding, joining and leaving are signed with the keys in an organisation\'s folder, so they are commands:', '创建、加入和退出群组需要用机构目录中的密钥签名，因此请使用命令：') }}</p>
+      <pre tabindex="0">{{ ['new', 'join', 'leave', 'usage'].map(verb => command('group', verb, '--help')).join('\n') }}</pre>
+    </section>
+  </div>
+</template>

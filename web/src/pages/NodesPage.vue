@@ -1,0 +1,77 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+import { computed } from 'vue';
+import { RouterLink } from 'vue-router';
+import { call } from '../api/client';
+import { command, folder, request } from '../api/equivalents';
+import { callGroup, group, link, session, status } from '../api/node';
+import { useQuery } from '../api/query';
+import type { Network } from '../api/types';
+import DataTable from '../components/DataTable.vue';
+import ErrorNote from '../components/ErrorNote.vue';
+import SameAs from '../components/SameAs.vue';
+import { outlookOf } from '../governance/quorum';
+import { count, time, visible } from '../text/format';
+import { t } from '../text/language';
+import { word } from '../text/words';
+
+interface Process { name: string; role: string; pid: number | null; build: string | null; ready: boolean; links: { up: boolean }[] }
+
+const network = useQuery(() => callGroup<Network>('network'), [], 5_000);
+const site = useQuery(async () => (session.value?.is_site ? (await call<{ processes: Process[] }>('site')).processes : undefined), [], 15_000);
+const outlook = computed(() => outlookOf(status.value!.members, status.value!.consensus));
+const members = computed(() => status.value!.members.map(one => ({ ...one, without: outlookOf(status.value!.members, status.value!.consensus, one.id) })));
+const daysLeft = (ms: number): number => Math.floor((ms - Date.now()) / 86_400_000);
+</script>
+
+<template>
+  <div class="stack">
+    <p class="note" :class="outlook.level" data-outlook>{{ t('As it stands,', '当前状态：') }} {{ outlook.text }}</p>
+    <section class="panel">
+      <div class="row spread">
+        <h2>{{ t('Members', '成员') }}</h2>
+        <span class="faint">
+          {{ status!.consensus.toUpperCase() }} · {{ t('epoch', '纪元') }} {{ status!.epoch }} · {{ t('view', '视图') }} {{ status!.view }} ·
+          {{ t('view changes since this node started', '本节点启动以来的视图切换') }}: {{ network.value?.counters[`hanse_view_changes_total{group="${group}"}`] ?? 0 }}
+        </span>
+      </div>
+      <DataTable :label="t('Members', '成员')" :count="members.length" :heads="[t('Node', '节点'), t('Role', '角色'), t('Weight', '权重'), t('Block', '块高'), t('If this node goes', '若该节点下线'), t('Node id', '节点 ID')]">
+        <tr v-for="one in members" :key="one.id" :data-member="one.name">
+          <td>{{ visible(one.name) }} <span v-if="one.is_self" class="tag">{{ word('own') }}</span> <span v-if="one.is_leader" class="tag good">{{ t('leader', '主节点') }}</span></td>
+          <td>{{ word(one.role) }}</td><td>{{ one.weight }}</td>
+          <td v-if="one.number === null"><span class="tag error">{{ t('not connected', '未连接') }}</span></td>
+          <td v-else>{{ count(one.number) }} <span v-if="status!.number - one.number > 1" class="tag warning">−{{ count(status!.number - one.number) }}</span></td>
+          <td class="wraps" :class="{ bad: one.without.level === 'error' }">{{ one.number === null ? '' : one.without.text }}</td>
+          <td><details><summary class="mono">{{ one.id.slice(0, 16) }}</summary><pre tabindex="0">{{ one.id }}</pre></details></td>
+        </tr>
+      </DataTable>
+      <p class="faint">
+        {{ t('Members come and go by', '增删成员请使用') }} <code>hanse node add|promote|demote|remove</code><template v-if="status!.is_governed">, <RouterLink :to="link('governance')">{{ t('or by a proposal', '或发起提案') }}</RouterLink></template>
+      </p>
+      <SameAs :command="command('doctor', folder())" :request="request('status', { group })" />
+    </section>
+    <section v-if="session?.is_site" class="panel">
+      <h2>{{ t('The processes of this site', '本站点的进程') }}</h2>
+      <ErrorNote :error="site.error" />
+      <DataTable :label="t('Processes', '进程')" :count="site.value?.length" :heads="[t('Process', '进程'), t('State', '状态'), t('Links', '连接'), t('Build', '版本')]">
+        <tr v-for="one in site.value" :key="one.name" :data-process="one.name">
+          <td>{{ visible(one.name) }}</td>
+          <td><span class="tag" :class="one.ready ? 'good' : 'error'">{{ one.ready ? t('ready', '就绪') : one.pid ? t('not ready', '未就绪') : word('stopped') }}</span></td>
+          <td>{{ one.links.filter(each => each.up).length }} / {{ one.links.length }}</td><td class="mono">{{ one.build }}</td>
+        </tr>
+      </DataTable>
+    </section>
+    <section class="panel">
+      <h2>{{ t('Certificates', '证书') }}</h2>
+      <ErrorNote :error="network.error" />
+      <DataTable :label="t('Certificates', '证书')" :count="network.value?.certificates.length" :heads="[t('Name', '名称'), t('Of', '类型'), t('Holds until', '有效期至'), t('File', '文件')]" :empty="t('A development chain of one node needs none.', '单节点开发链不需要证书。')">
+        <tr v-for="(one, i) in network.value?.certificates" :key="i">
+          <td>{{ visible(one.name) }}</td><td>{{ word(one.kind) }}</td>
+          <td>{{ time(one.until_ms) }} <span class="tag" :class="one.is_revoked || daysLeft(one.until_ms) < 0 ? 'error' : daysLeft(one.until_ms) < 30 ? 'warning' : 'good'">{{ one.is_revoked ? t('revoked', '已吊销') : `${count(daysLeft(one.until_ms))} ${t('days', '天')}` }}</span></td>
+          <td class="mono wraps">{{ visible(one.file) }}</td>
+        </tr>
+      </DataTable>
+    </section>
+  </div>
+</template>

@@ -1,0 +1,51 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+import { computed } from 'vue';
+import { RouterLink } from 'vue-router';
+import { link, status } from '../api/node';
+import { usePages } from '../api/query';
+import type { BlockSummary } from '../api/types';
+import AlertList from '../components/AlertList.vue';
+import BlockList from '../components/BlockList.vue';
+import ErrorNote from '../components/ErrorNote.vue';
+import SealerRing from '../components/SealerRing.vue';
+import { count, visible } from '../text/format';
+import { t } from '../text/language';
+
+const blocks = usePages<BlockSummary>('blocks', () => ({ count: 9 })).query;
+const figures = computed(() => {
+  const now = status.value!;
+  return [
+    [t('Block', '块高'), count(now.number)],
+    [t('Transactions', '交易总数'), count(now.transaction_count)],
+    [t('Per second', '每秒交易'), count(now.rate, 1)],
+    [t('Time for a block', '出块耗时'), now.latency_ms === null ? '–' : `${count(now.latency_ms, 1)} ms`],
+    [t('Waiting', '待处理'), count(now.pending)],
+    [t('Leader', '主节点'), visible(now.members.find(one => one.is_leader)?.name ?? '–')],
+  ];
+});
+</script>
+
+<template>
+  <div v-if="status" class="stack">
+    <AlertList :alerts="status.alerts.slice(0, 5)" />
+    <dl class="figures">
+      <div v-for="[name, value] in figures" :key="name" class="panel"><dt>{{ name }}</dt><dd>{{ value }}</dd></div>
+    </dl>
+    <div class="columns">
+      <section class="panel">
+        <div class="row spread"><h2>{{ t('Sealers', '共识节点') }}</h2> <span class="faint">{{ status.chain }} · {{ t('chain id', '链 ID') }} {{ status.chain_id }}{{ status.is_sm ? ' · SM' : '' }}</span></div>
+        <SealerRing :status="status" />
+      </section>
+      <section class="panel">
+        <h2>{{ t('Last blocks', '最新区块') }}</h2>
+        <BlockList :blocks="blocks.value?.items" is-brief />
+        <ErrorNote :error="blocks.error" />
+        <p v-if="status.number === 0" class="faint">
+          {{ t('Blocks come with transactions.', '有交易时才会出块。') }} <RouterLink :to="link('workbench')">{{ t('Deploy a first contract', '部署第一个合约') }}</RouterLink>
+        </p>
+      </section>
+    </div>
+  </div>
+</template>

@@ -1,0 +1,38 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+import { RouterLink, useRoute, useRouter } from 'vue-router';
+import { callGroup, link } from '../api/node';
+import { useQuery } from '../api/query';
+import DataTable from '../components/DataTable.vue';
+import ErrorNote from '../components/ErrorNote.vue';
+import { visible } from '../text/format';
+import { t } from '../text/language';
+import { word } from '../text/words';
+
+interface Hit { kind: string; id: string | number; group: string; name: string }
+
+const route = useRoute(), router = useRouter();
+const placeOf = ({ kind, id, group }: Hit): string => link(kind === 'node' ? 'nodes' : kind === 'path' ? `files?path=${encodeURIComponent(id)}` : `${kind}/${id}`, group);
+
+const hits = useQuery(async () => {
+  if (!route.query.text) return [];
+  const found = await callGroup<Hit[]>('search', { text: route.query.text });
+  if (found.length === 1 && route.meta.page.path === 'search') await router.replace(placeOf(found[0]));
+  return found;
+}, [() => route.query.text]);
+</script>
+
+<template>
+  <section class="panel">
+    <h2>{{ visible(String(route.query.text ?? '')) }}</h2>
+    <ErrorNote :error="hits.error" />
+    <DataTable :label="t('Found', '搜索结果')" :count="hits.value?.length" :heads="[t('Found', '结果'), t('Kind', '类型'), t('Group', '群组')]"
+               :empty="t('Nothing has this hash, number or name on this node.', '本节点上没有与此哈希、块号或名称相符的内容。')">
+      <tr v-for="hit in hits.value" :key="placeOf(hit) + hit.id">
+        <td class="wraps"><RouterLink :to="placeOf(hit)">{{ visible(hit.name) }} <span class="mono">{{ visible(String(hit.id)) }}</span></RouterLink></td>
+        <td>{{ word(hit.kind) }}</td><td>{{ hit.group }}</td>
+      </tr>
+    </DataTable>
+  </section>
+</template>

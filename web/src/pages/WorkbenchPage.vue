@@ -1,0 +1,96 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+import { computed, ref, shallowRef, watch } from 'vue';
+import { entriesOf, type Entry } from '../abi/coding';
+import { call } from '../api/client';
+import { command, folder, request } from '../api/equivalents';
+import { may, status } from '../api/node';
+import { useAction, useQuery } from '../api/query';
+import AddressLink from '../components/AddressLink.vue';
+import ApiButton from '../components/ApiButton.vue';
+import ChoiceField from '../components/ChoiceField.vue';
+import ErrorNote from '../components/ErrorNote.vue';
+import FileField from '../components/FileField.vue';
+import MethodList from '../components/MethodList.vue';
+import SameAs from '../components/SameAs.vue';
+import TextField from '../components/TextField.vue';
+import { cut, visible } from '../text/format';
+import { t } from '../text/language';
+import { NButton } from '../ui';
+import { compile, templates, type Compilation } from '../workbench/compiler';
+import DeployForm from '../workbench/DeployForm.vue';
+import SolidityEditor from '../workbench/SolidityEditor.vue';
+
+// The draft outlasts the page, in this browser.
+const draft: { name: string; text: string } = JSON.parse(localStorage.getItem('draft') ?? 'null') ?? { name: 'Greeter.sol', text: templates.get('Greeter.sol') };
+const name = ref(draft.name), text = ref(draft.text), chosen = ref('');
+watch([name, text], () => localStorage.setItem('draft', JSON.stringify({ name: name.value, text: text.value })));
+
+const compilation = shallowRef<Compilation>(), deployed = shallowRef<{ address: string; abi: Entry[] }>();
+const fileName = computed(() => name.value.trim() || 'Contract.sol');
+// What was compiled before an edit is not deployed.
+const contract = computed(() => (compilation.value?.sources[fileName.value] === text.value ? compilation.value.contracts.find(one => one.name === chosen.value) : undefined));
+const saved = useQuery(() => call<{ name: string }[]>('sources')), compiling = useAction(), filing = useAction();
+
+const aboutTemplate = (file: string, source: string): string => `${file.slice(0, -4)}: ${cut(new RegExp(`/// @${t('notice', 'custom:zh')} (.*)\\n(?:///.*\\n)*contract ${file.slice(0, -4)}\\b`).exec(source)?.[1] ?? '', 70)}`;
+const choices = computed(() => [['', '…'], ...(saved.value ?? []).map(one => [`saved:${one.name}`, visible(one.name)]), ...[...templates].map(([file, source]) => [file, aboutTemplate(file, source)])]);
+
+function take(content: string, file: string): void {
+  [name.value, text.value, compilation.value] = [file, content, undefined];
+}
+
+const open = (choice: string): Promise<void> => filing.run(async () => {
+  const file = choice.replace(/^saved:/, '');
+  if (choice) take(file === choice ? templates.get(file)! : (await call<{ text: string }>('source', { name: file })).text, file);
+});
+
+const run = (): Promise<void> => compiling.run(async () => {
+  const { contracts } = compilation.value = await compile(fileName.value, text.value, status.value!.is_sm);
+  chosen.value = (contracts.find(one => `${one.name}.sol` === name.value) ?? contracts.at(-1))?.name ?? '';
+});
+
+const save = (): Promise<void> => filing.run(() => call('save-source', { name: name.value, text: text.value }).then(saved.reload));
+</script>
+
+<template>
+  <div class="bench">
+    <section class="panel" @keydown.ctrl.s.prevent="run" @keydown.meta.s.prevent="run">
+      <h2 class="unseen">{{ t('Source', '源码') }}</h2>
+      <div class="row fields">
+        <ChoiceField model-value="" :label="t('Open a template or a saved file', '打开模板或已保存的文件')" :choices="choices" @update:model-value="open" />
+        <TextField v-model="name" :label="t('File', '文件名')" />
+        <NButton type="primary" :disabled="compiling.isBusy" @click="run">{{ compiling.isBusy ? t('Compiling…', '编译中…') : t('Compile', '编译') }}</NButton>
+      </div>
+      <SolidityEditor v-model="text" :problems="compilation?.problems ?? []" />
+      <ErrorNote :error="compiling.error || filing.error" />
+      <pre v-for="(problem, i) in compilation?.problems.slice(0, 50)" :key="i" class="note" :class="problem.isError ? 'error' : 'warning'" tabindex="0" data-problem>{{ visible(problem.text, false) }}</pre>
+      <div class="row fields">
+        <FileField :label="t('Open a file of this computer', '打开本机文件')" :take="take" />
+        <template v-if="may('developer')">
+          <NButton size="small" @click="save">{{ t('Save for colleagues', '保存到节点') }}</NButton>
+          <ApiButton v-if="saved.value?.some(one => one.name === name)" method="remove-source" :given="{ name }" :button="t('Remove', '删除')" :subject="name" @done="saved.reload" />
+        </template>
+      </div>
+      <SameAs v-if="may('developer')" :command="command('console', folder(), 'save-source', `name=${name}`, `text=@${name}`)" :request="request('save-source', { name, text: '…' })" />
+      <p class="faint">{{ t('The compiler runs in this browser.', '编译器在本浏览器中运行。') }} <a href="/solc/LICENSE">{{ t('Its licence', '编译器许可证') }}</a></p>
+    </section>
+    <div class="stack">
+      <section class="panel" data-deploy>
+        <h2>{{ t('Deploy', '部署') }} {{ contract?.name }}</h2>
+        <ChoiceField v-if="contract && compilation && compilation.contracts.length > 1" v-model="chosen" :label="t('Contract', '合约')" :choices="compilation.contracts.map(one => [one.name, one.name])" />
+        <DeployForm v-if="contract" :key="contract.name + JSON.stringify(contract.abi)" :contract="contract" :compilation="compilation!" @deployed="deployed = { address: $event, abi: entriesOf(contract.abi) }" />
+        <p v-else class="faint">{{ t('Compile first (Ctrl S).', '请先编译（Ctrl S）。') }}</p>
+      </section>
+      <section v-if="deployed" :key="deployed.address" class="panel" :data-deployed="deployed.address">
+        <h2><AddressLink :address="deployed.address" is-whole /></h2>
+        <MethodList v-bind="deployed" />
+      </section>
+    </div>
+  </div>
+</template>
+
+<style scoped>
+.bench { display: grid; grid-template-columns: minmax(0, 3fr) minmax(0, 2fr); align-items: start; gap: 16px; }
+@media (max-width: 1100px) { .bench { grid-template-columns: minmax(0, 1fr); } }
+</style>

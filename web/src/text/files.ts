@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Files as people save them, and as their programs open them.
+import { t } from './language';
+
+const FILE_SIZE_MAX = 4 << 20;
+
+/** From UTF-8, or UTF-16 with a mark or beginning with an ASCII letter; without the mark, with \n. */
+export async function readText(file: File): Promise<string> {
+  if (file.size > FILE_SIZE_MAX) throw new Error(t(`${file.name} has more than 4 MiB`, `${file.name} 超过 4 MiB`));
+  const saved = new Uint8Array(await file.arrayBuffer());
+  const [first, second] = saved;
+  const encoding = first === 0xff || (first && second === 0) ? 'utf-16le' : first === 0xfe || (first === 0 && second) ? 'utf-16be' : 'utf-8';
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(saved).replace(/\r\n?/g, '\n');
+  } catch {
+    throw new Error(t(`${file.name} is neither UTF-8 nor UTF-16: save it as one of them`, `${file.name} 不是 UTF-8 或 UTF-16 编码，请另存后再试`));
+  }
+}
+
+export function download(name: string, content: BlobPart): void {
+  const href = URL.createObjectURL(new Blob([content]));
+  Object.assign(document.createElement('a'), { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}
+
+// A spreadsheet would run a formula, round a long number, and take hex or leading zeros for a number.
+function cell(value: unknown): string {
+  const text = String(value ?? '');
+  const wouldChange = typeof value === 'string' && /^\s*[=+\-@＝＋－＠]|^[\t\r\n]|^\d{16,}$|^0\d+$/.test(text);
+  return `"${wouldChange ? "'" : ''}${text.replaceAll('"', '""')}"`;
+}
+
+export const csv = (rows: unknown[][]): string => `\ufeff${rows.map(row => `${row.map(cell).join(',')}\r\n`).join('')}`;

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+import { isChinese } from './language';
+
+const locale = (): string => (isChinese.value ? 'zh-CN' : 'en-GB');
+
+/** With what would hide, or turn the direction of writing, spelled out. Line ends stay if `isOneLine` is false. */
+export function visible(text: string, isOneLine = true): string {
+  return text.replace(/[\p{Cc}\u061c\u200b\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]/gu,
+    letter => (!isOneLine && '\n\t'.includes(letter) ? letter : `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`));
+}
+
+export const cut = (text: string, most: number): string => (text.length > most ? `${text.slice(0, most)}…` : text);
+export const short = (hex: string): string => (hex.length > 16 ? `${hex.slice(0, 8)}…${hex.slice(-6)}` : hex);
+
+export function count(number: number | bigint | null | undefined, digits: 0 | 1 | 2 = 0): string {
+  return number === null || number === undefined ? '–' : number.toLocaleString(locale(), { maximumFractionDigits: digits });
+}
+
+/** Of wei, exactly. */
+export function coins(wei: string): string {
+  const fraction = (BigInt(wei) % 10n ** 18n).toString().padStart(18, '0').replace(/0+$/, '');
+  return count(BigInt(wei) / 10n ** 18n) + (fraction && `.${fraction}`);
+}
+
+export function bytes(size: number): string {
+  const power = Math.min(4, Math.max(0, Math.floor(Math.log2(Math.max(size, 1)) / 10)));
+  return `${count(size / 1024 ** power, 1)} ${['B', 'KiB', 'MiB', 'GiB', 'TiB'][power]}`;
+}
+
+/** In the browser's zone, as 2026-01-31 23:59:59. */
+export const time = (ms: number): string => new Date(ms).toLocaleString('sv-SE');
+
+export const messageOf = (error: unknown): string => {
+  const { shortMessage, message } = (error ?? {}) as { shortMessage?: string; message?: string };
+  return shortMessage ?? message ?? String(error);
+};

@@ -1,0 +1,67 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+import { strToU8, zipSync } from 'fflate';
+import { computed, ref, shallowRef } from 'vue';
+import { encode, entriesOf } from '../abi/coding';
+import { forgetAbis } from '../abi/contracts';
+import { blank, valueOf, type Typed, type Value } from '../abi/values';
+import { command, quoted } from '../api/equivalents';
+import { callGroup, group, readLabels, session } from '../api/node';
+import { useAction } from '../api/query';
+import type { Transaction } from '../api/types';
+import ErrorNote from '../components/ErrorNote.vue';
+import SendButton from '../components/SendButton.vue';
+import TextField from '../components/TextField.vue';
+import ValueField from '../components/ValueField.vue';
+import { sendOptions, type Order } from '../keys/send';
+import { download } from '../text/files';
+import { bytes } from '../text/format';
+import { t } from '../text/language';
+import { NButton } from '../ui';
+import type { Compilation, Compiled } from './compiler';
+import { hardhatProject, mavenProject } from './projects';
+
+const props = defineProps<{ contract: Compiled; compilation: Compilation }>();
+const emit = defineEmits<{ deployed: [address: string] }>();
+
+const abi = computed(() => entriesOf(props.contract.abi));
+const constructor = abi.value.find(one => one.type === 'constructor'), inputs = constructor?.inputs ?? [];
+const typed = shallowRef<Typed[]>(inputs.map(one => blank(one))), wei = ref(''), action = useAction();
+const values = (): Value[] => inputs.map((one, i) => valueOf(one, typed.value[i]));
+
+function order(): Order {
+  if (props.contract.bytecode.includes('$')) throw new Error(t('It needs a library with public functions linked in: export a Hardhat project for that.', '该合约需要链接含 public 函数的库：请导出 Hardhat 项目处理。'));
+  const data = props.contract.bytecode + encode(inputs, values()).slice(2), file = `${props.contract.name}.hex`;
+  const value = valueOf({ name: 'wei', type: 'uint256' }, wei.value || '0') as bigint;
+  return { data, value, abi: abi.value, command: `echo ${data} > ${quoted(file)}\n${command('contract', 'deploy', file, ...sendOptions(value))}` };
+}
+
+async function remember({ created: address }: Transaction): Promise<void> {
+  await callGroup('save-contract', { address, abi: props.contract.abi, label: props.contract.name, source: Object.values(props.compilation.sources).join('\n') });
+  forgetAbis();
+  await readLabels();
+  emit('deployed', address!);
+}
+
+const save = (kind: string, write: typeof hardhatProject): Promise<void> => action.run(async () => {
+  const { name, abi: json, bytecode } = props.contract, { web3, native, web3_group: first } = session.value!;
+  const files = write({ contract: name, abi: json, bytecode, sources: props.compilation.sources, compilerVersion: props.compilation.version,
+    constructorArguments: JSON.parse(JSON.stringify(values(), (_, value) => (typeof value === 'bigint' ? String(value) : value))), encodedArguments: encode(inputs, values()),
+    web3Url: `http://${web3}${first === group.value ? '' : `/groups/${group.value}`}`, nativeAddress: native ?? '', group: group.value, isSm: false });
+  download(`${name}-${kind}.zip`, new Uint8Array(zipSync(Object.fromEntries(Object.entries(files).map(([path, text]) => [path, strToU8(text)])))));
+});
+</script>
+
+<template>
+  <p class="faint">{{ bytes(contract.bytecode.length / 2 - 1) }} · solc {{ compilation.version.split('+')[0] }}</p>
+  <ValueField v-for="(one, i) in inputs" :key="i" :parameter="one" :name="one.name || String(i)" :model-value="typed[i]" @update:model-value="typed = typed.with(i, $event)" />
+  <TextField v-if="constructor?.stateMutability === 'payable'" v-model="wei" :label="t('Coins to send, in wei', '随交易发送的金额（wei）')" hint="1.5 ether" />
+  <SendButton :button="t('Deploy', '部署')" :order="order" :after="remember" />
+  <div class="row">
+    <NButton size="small" @click="save('hardhat', hardhatProject)">{{ t('Hardhat project', '导出 Hardhat 项目') }}</NButton>
+    <NButton size="small" @click="save('maven', mavenProject)">{{ t('Maven project', '导出 Maven 项目') }}</NButton>
+    <NButton size="small" @click="download(`${contract.name}.json`, JSON.stringify(contract, null, 2))">{{ t('ABI and code', 'ABI 与字节码') }}</NButton>
+  </div>
+  <ErrorNote :error="action.error" />
+</template>

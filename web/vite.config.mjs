@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+import { readdirSync, readFileSync } from 'node:fs';
+import vue from '@vitejs/plugin-vue';
+
+// licences.txt: those of every package of which something is in the page.
+function licences() {
+  const generateBundle = function (_, bundle) {
+    const ids = Object.values(bundle).flatMap(chunk => Object.keys(chunk.modules ?? {}));
+    const folders = new Set(ids.flatMap(id => id.match(/\/.*node_modules\/(?:@[^/]+\/)?[^/]+/) ?? []));
+    const texts = [...folders].sort().map(folder => {
+      const { name, version, license } = JSON.parse(readFileSync(`${folder}/package.json`, 'utf8'));
+      const files = readdirSync(folder).filter(file => /^licen[cs]e/i.test(file));
+      return [`npm: ${name} ${version}, ${license}`, ...files.map(file => readFileSync(`${folder}/${file}`, 'utf8'))].join('\n\n');
+    });
+    this.emitFile({ type: 'asset', fileName: 'licences.txt', source: texts.join('\n\n') });
+  };
+  return { name: 'licences', generateBundle };
+}
+
+const node = { target: 'http://127.0.0.1:8600' };
+
+export default {
+  plugins: [vue(), licences()],
+  // The library of SM3 asks for Node's crypto only where a browser's is missing.
+  build: { target: 'es2022', reportCompressedSize: false, rollupOptions: { external: ['crypto'] } },
+  server: { proxy: { '/api': node, '/solc': node } },
+};
