@@ -23,6 +23,6 @@ const node = { target: 'http://127.0.0.1:8600' };
 export default {
   plugins: [vue(), licences()],
   // The library of SM3 asks for Node's crypto only where a browser's is missing.
-  build: { target: 'es2022', reportCompressedSize: false, rollupOptions: { external: ['crypto'] } },
+  build: { target: 'es2022', reportCompressedSize: false, chunkSizeWarningLimit: 800, rollupOptions: { external: ['crypto'] } },
   server: { proxy: { '/api': node, '/solc': node } },
 };

@@ -29,7 +29,7 @@ const save = (): void => download('transactions.csv', csv([['hash', 'block', 'ti
 </script>
 
 <template>
-  <DataTable :label="t('Transactions', '交易')" :count="pages.query.value?.items.length" :empty="t('No transactions here.', '暂无交易。')"
+  <DataTable :label="t('Transactions', '交易')" :count="pages.query.value?.items.length" :empty="pages.query.value?.older ? t('None in these blocks; there may be older ones.', '这些区块中没有交易，更早的区块中可能有。') : t('No transactions here.', '暂无交易。')"
              :heads="[t('Hash', '哈希'), t('Block', '区块'), t('Time', '时间'), t('From', '发送方'), t('To', '接收方'), t('Method', '方法'), t('Coins', '金额')]">
     <tr v-for="one in pages.query.value?.items" :key="one.hash">
       <td>
