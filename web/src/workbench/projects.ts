@@ -155,7 +155,7 @@ export function hardhatProject(project: Project): Record<string, string> {
 
 function pom(project: Project): string {
   return `<?xml version="1.0" encoding="UTF-8"?>
-<project xmlns="http://maven.apache.org/POM/4.0.0">
+<project>
   <modelVersion>4.0.0</modelVersion>
   <groupId>example</groupId>
   <artifactId>${packageName(project.contract)}</artifactId>
