@@ -74,6 +74,16 @@ bool holds_recipient(std::string_view text) {
   }
   return false;
 }
+bool is_printable(char c) { return c >= ' ' && c <= '~'; }
+bool holds_0x_address(std::string_view text) {
+  for (; !text.empty(); text.remove_prefix(1))
+    if (is_0x_address(text.substr(0, kRecipientSize))) return true;
+  return false;
+}
+// Whether the text holds an address without its 0x.
+bool holds_digits(std::string_view text) {
+  return !std::ranges::search_n(text, 2 * Address::kSize, true, {}, is_hex_digit).empty();
+}
 // Whether a recipient could have been cut into the end of the nonce and the beginning of the input.
 bool hide_recipient(std::string_view nonce, std::string_view input) {
   return holds_recipient(fmt::format("{}{}", nonce.substr(nonce.size() - std::min(nonce.size(), kRecipientSize)),
@@ -189,14 +199,20 @@ Bytes sign_native_transaction(const KeyPair& key, const Transaction& tx, std::st
   return tars::encode(wire);
 }
 
-Result<void> check_deployment_is_uncut(const Transaction& tx) {
-  if (tx.kind != TransactionKind::native || tx.to) return {};
-  const auto is_printable = [](char c) { return c >= ' ' && c <= '~'; };
-  const std::string_view code = as_text(tx.input).substr(0, kNonceSizeMax + kRecipientSize);
-  if (holds_recipient({code.begin(), std::ranges::find_if_not(code, is_printable)}))
-    return fail(Code::malformed, "the code of a deployment begins with a text that holds an address");
-  if (!std::ranges::all_of(tx.nonce_text, is_printable) && holds_recipient(tx.nonce_text))
-    return fail(Code::malformed, "the nonce of a deployment holds an address and binary data");
+Result<void> check_is_uncut(const Transaction& tx) {
+  if (tx.kind != TransactionKind::native) return {};
+  if (!std::ranges::all_of(tx.nonce_text, is_printable) && (holds_recipient(tx.nonce_text) || holds_digits(tx.nonce_text)))
+    return fail(Code::malformed, "the nonce holds an address and binary data");
+  if (tx.to && tx.value.is_zero()) return {};
+  const std::string_view input = as_text(tx.input).substr(0, kNonceSizeMax + kRecipientSize);
+  const std::string_view text(input.begin(), std::ranges::find_if_not(input, is_printable));
+  if (!tx.to)
+    return holds_recipient(text) ? fail(Code::malformed, "the code of a deployment begins with a text that holds an address")
+                                 : Result<void>();
+  const auto wire = tars::decode<native::Transaction>(tx.encoded);
+  if (wire && wire->data.to.size() == 2 * Address::kSize && !tx.nonce_text.ends_with("0x") &&
+      holds_0x_address(fmt::format("{}{}{}", std::string_view(tx.nonce_text).substr(1), wire->data.to, text)))
+    return fail(Code::malformed, "`to` cannot be told from an address beside it; begin it with 0x");
   return {};
 }
 

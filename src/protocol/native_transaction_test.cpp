@@ -249,6 +249,32 @@ TEST(NativeTransaction, ACallIsNotAdmittedAsADeploymentWhereverItIsCut) {
   }
 }
 
+// A notary stores a text that a customer chose: an address, and after it a call that the notary never meant to make.
+TEST(NativeTransaction, ACallIsNotAdmittedWithAnotherRecipientWhereverItIsCut) {
+  const std::string meant = "70997970c51812dc3a010c7d01b50e0d17dc79c8", other = "0x" + std::string(40, 'b');
+  const std::string input = "7b\xf3\x01" + std::string(64, '\0') + other + "\xa9\x05\x9c\xbb";
+  for (const std::string& to : {"0x" + meant, meant}) {
+    native::Transaction wire = wire_of(1);
+    const std::string nonce = std::string(63, 'c') + "-", whole = nonce + to + input;
+    wire.data.nonce = nonce, wire.data.to = to, wire.data.input = as_bytes(input), wire.data.abi = {};
+    wire.data.value = to == meant ? "" : "0x10";
+    const Bytes encoded = signed_wire(wire);
+    const Transaction honest = decode(Suite::standard, encoded).value();
+    ASSERT_TRUE(check_is_uncut(honest));
+    auto cut = tars::decode<native::Transaction>(encoded).value();
+    for (std::size_t at = 1; at + 42 <= whole.size(); ++at)
+      for (const std::size_t size : {40u, 42u}) {
+        cut.data.nonce = std::string_view(whole).substr(0, at), cut.data.to = std::string_view(whole).substr(at, size);
+        cut.data.input = as_bytes(whole).subspan(at + size);
+        const auto decoded = decode(Suite::standard, tars::encode(cut));
+        if (!decoded || !check_is_uncut(*decoded)) continue;
+        // Without 0x a recipient can slip by the digits beside it, to an address that nobody chose.
+        if (to == meant) EXPECT_LT(at, nonce.size() + 3) << size;
+        else EXPECT_EQ(decoded->to, honest.to) << at << " " << size;
+      }
+  }
+}
+
 TEST(NativeTransaction, CutElsewhereIsRefused) {
   Transaction call = sample(0);
   call.input = from_hex("a9059cbb00000000000000000000000000000000000000000000000000000000000003e8").value(), call.abi.clear();

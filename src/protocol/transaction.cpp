@@ -138,7 +138,7 @@ Result<void> check_transaction(const GroupConfig& config, const Transaction& tx)
   // Its one effect would be a spent nonce. Native clients are used to a receipt that says so.
   if (const std::uint64_t least = intrinsic_gas(tx); tx.kind == TransactionKind::web3 && tx.gas_limit < least)
     return fail(Code::execution_failed, "intrinsic gas too low: gas {}, minimum needed {}", tx.gas_limit, least);
-  if (auto uncut = check_deployment_is_uncut(tx); !uncut) return uncut;
+  if (auto uncut = check_is_uncut(tx); !uncut) return uncut;
   return check_claim_nonce(config, tx);
 }
 
