@@ -14,13 +14,20 @@ namespace {
 
 std::string short_of(const Hash& hash) { return to_hex(hash).substr(0, 8); }
 
+void check_same(std::map<BlockNumber, Hash>& shown, NodeNumber node, BlockNumber number, const Hash& hash, Violations& violations) {
+  const auto [at, is_new] = shown.try_emplace(number, hash);
+  if (!is_new && at->second != hash)
+    violations.add("one chain", "node {} shows block {} as {}, it was {} before", node, number, short_of(hash), short_of(at->second));
+}
+
 }  // namespace
 
 void ChainWatch::shown(NodeNumber node, BlockNumber number, const Hash& header) {
-  const auto [at, is_new] = shown_.try_emplace(number, header);
-  if (!is_new && at->second != header)
-    violations_.add("one chain", "node {} shows block {} as {}, it was {} before", node, number, short_of(header),
-                    short_of(at->second));
+  check_same(shown_, node, number, header, violations_);
+}
+
+void ChainWatch::shown_to_web3(NodeNumber node, BlockNumber number, const Hash& hash) {
+  check_same(shown_to_web3_, node, number, hash, violations_);
 }
 
 void ChainWatch::told(NodeNumber node, const ledger::LedgerView& view, const port::TransactionView& answer) {
@@ -102,7 +109,7 @@ void ChainWatch::check_told(const ledger::LedgerView& view) {
 }
 
 // Every row but those that may differ between nodes: certificates, signatures shown to clients, what is not decided,
-// and when the store was begun.
+// when the store was begun, and the tries as they were saved last.
 void ChainWatch::compare(const kv::KvStore& one, const kv::KvStore& other, const std::string& whose) {
   const auto decided =
       tars::decode<ledger::Head>(one.get(ledger::key_of(ledger::Tag::head)).value().value()).value().number;
@@ -110,6 +117,7 @@ void ChainWatch::compare(const kv::KvStore& one, const kv::KvStore& other, const
     using enum ledger::Tag;
     const auto tag = static_cast<ledger::Tag>(key[0]);
     return tag == certificate || tag == header_signatures || tag == log_record || tag == begun ||
+ tag == trie_node || tag == saved_tries ||
            ((tag == payload || tag == body) && ledger::number_in(key) > decided);
   };
   const auto rows_of = [&](const kv::KvStore& store) {

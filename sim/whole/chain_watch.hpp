@@ -23,12 +23,13 @@ class ChainWatch {
       : genesis_(genesis), violations_(violations), probes_(probes), committee_(violations, probes) {}
 
   void shown(NodeNumber node, BlockNumber number, const Hash& header);
+  void shown_to_web3(NodeNumber node, BlockNumber number, const Hash& hash);
   void told(NodeNumber node, const ledger::LedgerView& view, const port::TransactionView& answer);
   void read_account(NodeNumber node, BlockNumber at, const Address& address, std::uint64_t nonce, const U256& balance);
   void read_slot(NodeNumber node, BlockNumber at, const Address& contract, const Hash& slot, const U256& value);
   bool was_told(const Hash& transaction) const { return told_.contains(transaction); }
   const port::TransactionView* told_of(const Hash& transaction) const;
-  const std::map<BlockNumber, Hash>& blocks() const { return shown_; }
+  const std::map<BlockNumber, Hash>& blocks() const { return shown_, shown_to_web3_; }
   CommitteeWatch& committee() { return committee_; }
 
   // All hold the same chain, and it is what a serial execution makes of it.

@@ -137,6 +137,7 @@ Transaction Clients::next_change(Client& client) {
   const std::string node = to_hex(world_.keys()[prng.below(world_.keys().size())].public_key);
   if (world_.plan().rotates && prng.chance(1, 2)) return next_rotation_change(client, node);
   const auto set = [&](std::string_view key, std::uint64_t value) { return setting_of(client, key, value); };
+  if (!world_.plan().config.features.has(Feature::state_trie) && prng.chance(1, 6)) return set("feature_state_trie", 1);
   switch (prng.below(12)) {
     case 0: return call_of(client, kConsensus, "remove(string)", {node});
     case 1: return call_of(client, kConsensus, "addObserver(string)", {node});
@@ -342,6 +343,15 @@ Clients::Sent Clients::sign(const Client& client, const Transaction& tx) const {
   return sent;
 }
 
+void Clients::check_proof(NodeNumber node, const ledger::LedgerView& view, const Address& address, const state::Account& account) {
+  const auto header = view.header(view.head().number);
+  const auto nodes = header ? commitment::account_proof(*view.tries(), address) : pass(header);
+  if (!nodes && nodes.error().code == Code::io) return;
+  const auto proved = nodes ? proof::account_in(view.config().suite, header->header.state_root, address, *nodes) : pass(nodes);
+  if (!proved || proved->nonce != account.nonce || proved->balance != account.balance)
+    world_.violations().add("proof", "node {}, block {}: {}", node, view.head().number, proved ? "another account" : proved.error().text);
+}
+
 void Clients::read(Client& client) {
   const auto number = some_node();
   if (!number) return;
@@ -356,6 +366,7 @@ void Clients::read(Client& client) {
   if (const auto row = view->get(state::account_key(address))) {
     const state::Account account = *row ? tars::decode<state::Account>(**row).value() : state::Account{};
     world_.chain().read_account(*number, head, address, account.nonce, account.balance);
+    if (view->tries()) check_proof(*number, *view, address, account);
   }
   if (governors_ && client.governs) ask_about_committee(node);
   if (client.number != 0 || !client.contract) return;

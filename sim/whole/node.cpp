@@ -21,7 +21,9 @@ void Node::boot() {
   life_ = std::make_unique<Life>(world_.schedule(), world_.prng(), world_.plan().nodes[number_],
                                  [this] { look_at_view(); });
   if (world_.healed()) life_->machine.heal();
-  auto host = node::GroupHost::open({world_.keys()[number_], world_.genesis(), world_.plan().limits}, disk_.open(),
+  node::GroupHostConfig config{world_.keys()[number_], world_.genesis(), world_.plan().limits};
+  config.trie_bytes_max = world_.plan().nodes[number_].trie_bytes;
+  auto host = node::GroupHost::open(std::move(config), disk_.open(),
                                     life_->machine, world_.metrics(), Log());
   if (!life_->machine.on()) return;          // the power failed: somebody buries it
   if (!host) {
@@ -120,6 +122,7 @@ void Node::look_at_view() {
     if (!hash && hash.error().code == Code::io) return;   // a sector that cannot be read: later
     if (!hash) return world_.violations().add("readable", "node {}, block {}: {}", number_, number, hash.error().text);
     world_.visible(number_, number, *hash);
+    if (const auto known_as = view->web3_hash(number)) world_.chain().shown_to_web3(number_, number, *known_as);
     life_->seen = number;
   }
 }

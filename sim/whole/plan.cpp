@@ -71,6 +71,15 @@ void plan_for_missed_turns(Plan& plan, Prng& prng) {
   plan.load.interval = 70'000;
 }
 
+// A group without them may get them by a setting.
+void add_tries(Plan& plan) {
+  Prng prng(plan.seed ^ 0x7e1e);
+  if (prng.chance(3, 4)) plan.config.features.set(Feature::state_trie);
+  if (plan.config.features.has(Feature::state_trie) && prng.chance(3, 4)) plan.config.features.set(Feature::ethereum_header);
+  constexpr std::size_t kBytes[] = {0, 8u << 10, 40u << 10, 32u << 20};
+  for (NodePlan& node : plan.nodes) node.trie_bytes = kBytes[prng.below(std::size(kBytes))];
+}
+
 // More nodes, and more blocks: a turn takes two rounds of leaders.
 void add_rotation(Plan& plan) {
   Prng prng(plan.seed ^ 0x707a7e);
@@ -133,6 +142,7 @@ Plan draw_plan(std::uint64_t seed, ConsensusKind consensus) {
     plan.nodes[more.below(plan.nodes.size())].has_services = true;
     plan.faults.site_link_every = between(more, 30'000, plan.faults.end / 2);
   }
+  add_tries(plan);
   return plan;
 }
 

@@ -20,6 +20,7 @@ struct NodePlan {
   bool has_services = false;  // the Pro form
   bool withholds = false;     // its claims of a seat
   Weight term_weight = 0;
+  std::size_t trie_bytes = 32u << 20;  // with few, the tries are saved and evicted often
 };
 
 struct NetworkPlan {

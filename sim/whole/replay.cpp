@@ -6,6 +6,7 @@
 #include "codec/tars.hpp"
 #include "computing/executor/execute_block.hpp"
 #include "scheduling/ordering/commit.hpp"
+#include "storage/commitment/reference_trie.hpp"
 
 namespace hanse::whole {
 
@@ -34,7 +35,9 @@ void Replay::run(const ledger::LedgerView& chain, BlockNumber number) {
 
   const Hash hash = proposal_hash(config.suite, config.chain_id, config.group_id, proposal->head);
   executor::BlockContext context{&config, proposal->head, hash, view_->head().header,
-                                 [this](BlockNumber n) { return view_->header_hash(n).value_or(Hash{}); }};
+                                 [this](BlockNumber n) { return view_->web3_hash(n).value_or(Hash{}); }};
+  if (config.features.has(Feature::state_trie))
+    context.commit = [this](const state::StateDiff& diff) { return ledger::commit_after(*view_, {}, diff); };
   const auto executed = executor::execute_block(context, transactions, *view_);
   CHECK(executed.has_value());
   const Certificate& certificate = block->certificate;
@@ -58,10 +61,20 @@ void Replay::run(const ledger::LedgerView& chain, BlockNumber number) {
 
   kv::WriteBatch batch;
   ledger_->add(batch, {executed->header, executed->header_hash, *proposal, hash, certificate, transactions, executed->run,
-                       executed->receipts, *executed->diff, executed->next_config});
+                       executed->receipts, *executed->diff, executed->next_config, executed->tries});
   CHECK(ledger_->write(batch, false).has_value());
   ledger_->publish();
   view_ = ledger_->view();
+  if (executed->tries) check_root(executed->header);
+}
+
+void Replay::check_root(const BlockHeader& header) {
+  std::map<Bytes, Bytes> rows;
+  const auto scanned = view_->snapshot().scan(Bytes{0}, Bytes{ledger::kFirstLedgerTag}, [&](BytesView key, BytesView value) {
+    return rows.emplace(to_bytes(key), to_bytes(value)).second;
+  });
+  if (!scanned || commitment::reference::state_root(view_->config().suite, rows) != header.state_root)
+    violations_.add("state root", "block {} has another root than its whole state gives", header.number);
 }
 
 void Replay::look_at_change(const GroupConfig& before, const GroupConfig& after) {

@@ -23,6 +23,7 @@ class Replay {
 
  private:
   void look_at_change(const GroupConfig& before, const GroupConfig& after);
+  void check_root(const BlockHeader& header);
   void check_certificate(const Certificate& certificate);
   void check_once(const Transaction& tx, const Receipt& receipt);
 

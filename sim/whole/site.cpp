@@ -200,7 +200,7 @@ void Site::follow() {
     if (!hashes && hashes.error().code != Code::io)  // a sector that cannot be read ends a subscription in every form
       world_.violations().add("subscription", "at site {}: {}", node_.number(), hashes.error().text);
     for (const Hash& hash : hashes.value_or(std::vector<Hash>()))
-      world_.chain().shown(node_.number(), ++followed_to_, hash);
+      world_.chain().shown_to_web3(node_.number(), ++followed_to_, hash);
     follow();
   });
 }

@@ -27,7 +27,7 @@ void append_message(Bytes& bytes, const Receipt& receipt, std::string_view contr
 
 }  // namespace
 
-Hash header_hash(Suite suite, const BlockHeader& header) {
+Bytes header_message(const BlockHeader& header) {
   Bytes bytes;
   bytes.reserve(512 + header.sealer_list.size() * (NodeId::kSize + 8) + header.extra_data.size());
   append_be(bytes, header.version);
@@ -45,8 +45,10 @@ Hash header_hash(Suite suite, const BlockHeader& header) {
   for (const NodeId& node : header.sealer_list) append(bytes, node);
   append(bytes, header.extra_data);
   for (const std::int64_t weight : header.weights) append_be(bytes, weight);
-  return hash_of(suite, bytes);
+  return bytes;
 }
+
+Hash header_hash(Suite suite, const BlockHeader& header) { return hash_of(suite, header_message(header)); }
 
 std::string contract_address_text(const Receipt& receipt) {
   return receipt.contract_address ? to_hex0x(*receipt.contract_address) : std::string();

@@ -43,17 +43,23 @@ struct Receipt {
   }
 };
 
+constexpr std::uint32_t kTrieScheme = 1;
+
 // What a header's extraData commits to beyond FISCO's fields.
 struct HeaderExtra {
   Epoch epoch = 0;
   View first_view = 0;                      // v0 of the proposal
-  std::uint32_t state_root_scheme = 0;      // 0: write-set root
+  std::uint32_t state_root_scheme = 0;      // 0: write-set root, or kTrieScheme
   Hash next_config;                         // config_hash of the configuration of number + 1
   Hash proposal;                            // proposal hash
   std::vector<std::uint32_t> not_run;       // places in the proposal that block_gas_limit left out
+  std::optional<Hash> transactions_trie, receipts_trie;  // their roots, with kTrieScheme
+  std::optional<Hash> ethereum_hash, ethereum_parent;    // with Feature::ethereum_header, like the next
+  std::uint64_t gas_limit = 0;
   static void fields(auto& self, auto&& field) {
     field(1, self.epoch), field(2, self.first_view), field(3, self.state_root_scheme), field(4, self.next_config);
-    field(5, self.proposal), field(6, self.not_run);
+    field(5, self.proposal), field(6, self.not_run), field(7, self.transactions_trie), field(8, self.receipts_trie);
+    field(9, self.ethereum_hash), field(10, self.ethereum_parent), field(11, self.gas_limit);
   }
 };
 
@@ -89,6 +95,7 @@ struct CertifiedBlock {
   }
 };
 
+Bytes header_message(const BlockHeader& header);  // what its hash covers
 Hash header_hash(Suite suite, const BlockHeader& header);
 // It covers the contract address as text, and clients recompute it from the text that they are shown: ours is "0x" and
 // lower hex, or "".

@@ -23,6 +23,8 @@ enum class Feature : std::uint8_t {
   governance = 10,         // a committee decides about members, settings and permissions (protocol/committee.hpp)
   raft = 11,               // the kind of consensus, where it is not PBFT (protocol/consensus_kind.hpp)
   rpbft = 12,
+  state_trie = 13,       // headers commit to Ethereum's tries of the state, transactions and receipts (docs/PROOFS.md)
+  ethereum_header = 14,  // the Web3 port and contracts know a block by the hash of its Ethereum header
 };
 
 struct NamedFeature {
@@ -44,6 +46,8 @@ constexpr NamedFeature kFeatures[] = {
     {Feature::governance, "governance", true},
     {Feature::raft, "raft", true},
     {Feature::rpbft, "rpbft", true},
+    {Feature::state_trie, "state_trie", true},
+    {Feature::ethereum_header, "ethereum_header", true},
 };
 
 struct Features {

@@ -72,6 +72,9 @@ Result<void> check_config(const GroupConfig& config) {
   if (auto good = check_id("group_id", config.group_id); !good) return good;
   if (config.features.has(Feature::raft) && config.features.has(Feature::rpbft))
     return fail(Code::bad_config, "a group has one kind of consensus, this one names raft and rpbft");
+  if (config.features.has(Feature::ethereum_header) &&
+      (!config.features.has(Feature::state_trie) || config.suite != Suite::standard))
+    return fail(Code::bad_config, "the feature ethereum_header needs the feature state_trie and the standard suite");
   if (auto good = check_rotation(config); !good) return good;
   if (auto good = check_members(config); !good) return good;
   if (config.web3_chain_id == 0 || config.web3_chain_id > kWeb3ChainIdMax)

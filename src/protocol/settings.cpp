@@ -135,6 +135,7 @@ constexpr NamedFlag kFlags[] = {
 constexpr std::string_view kVersion = "compatibility_version", kGasPrice = "tx_gas_price",
                            kAuthCheck = "auth_check_status", kBalanceTransfer = "balance_transfer";
 constexpr std::string_view kTexts[] = {kVersion, kGasPrice, kAuthCheck, kBalanceTransfer};  // neither numbers nor flags
+constexpr std::string_view kStateTrie = "feature_state_trie";
 constexpr std::string_view kVersionAtFirst = "3.16.4";  // whose clients and contracts this ledger serves
 
 // Of a governed group it cannot be switched off, and of another one only its sealers' owners switch it on.
@@ -206,7 +207,7 @@ std::optional<std::string> value_at_first(const GroupConfig& config, std::string
   if (key == kVersion) return std::string(kVersionAtFirst);
   if (key == kGasPrice) return config.gas_price.to_quantity();
   if (key == kAuthCheck) return std::string(auth_check(config));
-  if (key == kBalanceTransfer) return "1";
+  if (key == kBalanceTransfer || (key == kStateTrie && config.features.has(Feature::state_trie))) return "1";
   return std::nullopt;
 }
 
@@ -287,7 +288,7 @@ Result<void> apply(GroupConfig& config, std::string_view key, std::string_view v
 
 bool is_known(const GroupConfig& config, std::string_view key) {
   if (key == kAllowRotation) return consensus_of(config) != ConsensusKind::raft;
-  return number_key(config, key) || find(kFlags, key) || std::ranges::find(kTexts, key) != std::end(kTexts);
+  return key == kStateTrie || number_key(config, key) || find(kFlags, key) || std::ranges::find(kTexts, key) != std::end(kTexts);
 }
 
 }  // namespace
@@ -309,12 +310,14 @@ Result<void> change_setting(GroupConfig& config, std::string_view key, std::stri
   constexpr std::size_t kShown = 100;
   const Features before = config.features;
   if (Sealer* sealer = sealer_named(config, key)) return change_term_weight(*sealer, value);
-  if (!is_known(config, key) || (key == kAllowRotation && value != "1"))  // in the words of releases without that key
+  const bool is_switch = key == kAllowRotation || key == kStateTrie;
+  if (!is_known(config, key) || (is_switch && value != "1"))  // in the words of releases without that key
     return fail(Code::refused, "unsupported key {}", key.substr(0, kShown));
   if (value.empty()) return fail(Code::refused, "The value for {} must be non-empty.", key);
   if (value.size() > kShown) return fail(Code::refused, "The value for {} is too long.", key);
   if (const auto applied = apply(config, key, value); !applied) return applied;
   if (key == kRotationFlag && !config.rotation) switch_rotation_on(config, enabled_at);
+  if (key == kStateTrie) config.features.set(Feature::state_trie);
   // FISCO BCOS knows no limit of a block: whoever raises that of a transaction does not think of the other.
   if (key == kTxGasLimit && config.tx_gas_limit > config.block_gas_limit && config.features.has(Feature::native_limits))
     if (const auto raised = change_setting(config, kBlockGasLimit, value, enabled_at); !raised) return raised;

@@ -3,7 +3,7 @@
 #include "tests/state/case.hpp"
 
 #include "base/hex.hpp"
-#include "tests/state/trie_root.hpp"
+#include "storage/commitment/state_trie.hpp"
 
 namespace hanse::official {
 namespace {
@@ -132,28 +132,11 @@ bool Transaction::is_refused(const state::MapState& state) const {
          cost > state.account(message.from).balance;
 }
 
-Hash state_root(const state::MapState& state) {
-  std::map<Address, TrieRoot> storage;
-  TrieRoot accounts;
-  for (const auto& [key, value] : state.rows) {
-    if (key[0] != 's') continue;
-    Bytes encoded;
-    rlp::put_uint(encoded, U256::from_be(value));
-    storage[Address::of(BytesView(key).subspan(1))].put(BytesView(key).subspan(21), std::move(encoded));
-  }
-  for (const auto& [key, value] : state.rows) {
-    if (key[0] != 'a') continue;
-    const Address at = Address::of(BytesView(key).subspan(1));
-    const auto account = tars::decode<state::Account>(value).value();
-    Bytes items, list;
-    rlp::put_uint(items, account.nonce);
-    rlp::put_uint(items, account.balance);
-    rlp::put_bytes(items, storage[at].root());
-    rlp::put_bytes(items, account.code_hash.value_or(keccak256({})));
-    rlp::put_list(list, items);
-    accounts.put(at, std::move(list));
-  }
-  return accounts.root();
+Hash state_root(const state::MapState& before, const state::StateDiff& diff) {
+  state::StateDiff all;
+  for (const auto& [key, value] : before.rows) all.put(key, value);
+  const commitment::Trie empty;
+  return commitment::commit(empty.after(commitment::commit(empty, all).value()), diff).value()->root;
 }
 
 Hash logs_hash(const std::vector<LogEntry>& logs) {

@@ -44,7 +44,7 @@ class Transaction {
   bool is_malformed_ = false;
 };
 
-Hash state_root(const state::MapState& state);
+Hash state_root(const state::MapState& before, const state::StateDiff& diff);  // as a node computes it
 Hash logs_hash(const std::vector<LogEntry>& logs);
 
 }  // namespace hanse::official

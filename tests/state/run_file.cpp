@@ -59,8 +59,7 @@ void run_case(const Json& test, vm::Fork fork, const Json& post, bool is_traced,
   }
   const auto logs = journal.take_logs();
   journal.end_transaction(!is_rejected);
-  state.apply(journal.diff().value());
-  verdict.state_root = state_root(state);
+  verdict.state_root = state_root(state, journal.diff().value());
   verdict.error = why_wrong(post, is_rejected, *verdict.state_root, logs_hash(logs));
 }
 

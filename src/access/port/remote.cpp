@@ -13,7 +13,7 @@ constexpr std::string_view kNodeRequests[] = {
     "SubmitTransaction", "WaitReceipt",      "GetTransaction", "GetBlock",        "GetBlockReceipts", "GetHead",
     "CallContract",      "EstimateGas",      "GetAccount",     "GetStorage",      "GetLogs",          "GetGroupInfo",
     "GetStatus",         "TraceTransaction", "TraceBlock",     "TraceCall",       "CreateAccessList", "WaitBlocks",
-    "WaitTransactions",  "GetPool",          "Simulate",       "GetPendingBlock", "GetUsage"};
+    "WaitTransactions",  "GetPool",          "Simulate",       "GetPendingBlock", "GetUsage", "GetProof"};
 static_assert(std::size(kNodeRequests) == std::tuple_size_v<NodePort>);
 
 template <class PortWire>
@@ -40,6 +40,11 @@ bool is_well_formed(const Request& request) {
   if constexpr (std::same_as<Request, WaitBlocks>)
     return request.above >= 0 && request.above < std::numeric_limits<BlockNumber>::max();
   if constexpr (std::same_as<Request, GetLogs>) return request.first >= 0 && request.limit <= GetLogs().limit;
+  if constexpr (std::same_as<Request, GetProof>) {
+    const auto* row = std::get_if<proof::RowClaim>(&request.claim);
+    const auto* account = std::get_if<proof::AccountClaim>(&request.claim);
+    return (!row || row->table.size() <= proof::kTableBytesMax) && (!account || account->slots.size() <= proof::kSlotsMax);
+  }
   if constexpr (requires { request.options; }) return is_well_formed(request.options);
   return true;
 }

@@ -85,8 +85,11 @@ Bytes Params::bytes(std::size_t place, std::string_view name) {
 
 Hash Params::slot(std::size_t place, std::string_view name) {
   const auto value = at(place, name);
-  if (!value) return {};
-  std::string digits(text_of(*value, name));
+  return value ? slot_of(*value, name) : Hash();
+}
+
+Hash Params::slot_of(const element& value, std::string_view name) {
+  std::string digits(text_of(value, name));
   if (digits.starts_with("0x") || digits.starts_with("0X")) digits.erase(0, 2);
   if (digits.size() > 64) wrong(name, "at most 32 bytes expected");
   if (!ok()) return {};

@@ -80,6 +80,8 @@ class Params {
   port::UnsignedTransaction unsigned_transaction(std::size_t place);  // what eth_sendTransaction takes
   port::MineBlocks blocks_to_mine(std::size_t place);  // what evm_mine takes; one block where it is absent
   std::string json(std::size_t place, std::string_view name);         // as it came; of a text what stands in it
+  std::vector<proof::SlotClaim> slots(std::size_t place);
+  port::GetProof proof_subject(std::size_t place);  // but for block and epoch
   std::vector<double> numbers(std::size_t place, std::string_view name);
 
   void refuse(std::string text, int code = kInvalidParams);  // unless something was refused before
@@ -104,6 +106,8 @@ class Params {
   U256 quantity_of(const simdjson::dom::element& value, std::string_view name);
   std::uint64_t quantity64_of(const simdjson::dom::element& value, std::string_view name);
   Hash hash_of(const simdjson::dom::element& value, std::string_view name);
+  Hash slot_of(const simdjson::dom::element& value, std::string_view name);
+  std::vector<proof::SlotClaim> slot_list_of(const simdjson::dom::element& value);
   Address address_of(const simdjson::dom::element& value, std::string_view name);
   BlockParam block_of(const simdjson::dom::element& value, std::string_view name);
   port::Simulate::Call call_of(const simdjson::dom::element& value);

@@ -171,6 +171,9 @@ class TestNode {
     reply(port::GetUsage::Reply{
         request.first, {5, 6, 7, 8}, {{request.sender.value_or(Address()), {1, 2, 3, 4}}}, 9, 10, 11});
   }
+  void handle(port::GetProof request, ReplyTo<port::GetProof> reply) {  // of an empty state
+    reply(proof::Proof{.genesis = std::to_string(request.first_epoch), .claim = std::move(request.claim)});
+  }
   void handle(port::Simulate request, ReplyTo<port::Simulate> reply) {
     simulated = request;
     if (simulation_refused) return reply(port::Simulate::Reply{{}, -38'010, "nonce too low"});

@@ -54,8 +54,9 @@ void begin_block(const BlockContext& context, state::Journal& journal) {
   }
   const U256 slot(static_cast<std::uint64_t>(context.head.number - 1) % kHashesKept);
   state::Journal::Before before;
-  journal.store_slot(history, slot, U256::from_be(context.parent_header), false,
-                     before);  // a fault stays in the journal
+  const bool is_ethereum = context.config->features.has(Feature::ethereum_header);
+  const Hash parent = is_ethereum ? context.block_hash(context.head.number - 1) : context.parent_header;
+  journal.store_slot(history, slot, U256::from_be(parent), false, before);  // a fault stays in the journal
   journal.end_transaction(true);
 }
 

@@ -3,91 +3,15 @@
 #include "computing/executor/execute_block.hpp"
 
 #include <algorithm>
-#include <initializer_list>
-#include <numeric>
 
-#include "codec/tars.hpp"
 #include "computing/executor/begin_block.hpp"
+#include "computing/executor/make_header.hpp"
 #include "computing/executor/run_parts.hpp"
 #include "computing/executor/run_transaction.hpp"
 #include "computing/precompiled/precompiled.hpp"
 
 namespace hanse::executor {
 namespace {
-
-// Receipts of what ran take their places in the block.
-void place_receipts(BlockNumber number, ExecutedBlock& block) {
-  std::uint32_t log_count = 0;
-  block.header.gas_used = 0;
-  for (std::uint32_t index = 0; index < block.receipts.size(); ++index) {
-    Receipt& receipt = block.receipts[index];
-    block.header.gas_used += receipt.gas_used;
-    receipt.block_number = number;
-    receipt.transaction_index = index;
-    receipt.cumulative_gas_used = block.header.gas_used;
-    receipt.first_log_index = log_count;
-    log_count += static_cast<std::uint32_t>(receipt.logs.size());
-  }
-}
-
-Hash root_of_transactions(Suite suite, std::span<const Transaction* const> run) {
-  std::vector<Hash> leaves;
-  for (const Transaction* transaction : run) leaves.push_back(transaction->hash);
-  return merkle_root(suite, std::move(leaves));
-}
-
-Hash root_of_receipts(Suite suite, std::span<const Receipt> receipts) {
-  std::vector<Hash> leaves(receipts.size());
-  receipt_hashes(suite, receipts, leaves);
-  return merkle_root(suite, std::move(leaves));
-}
-
-// The jobs, at once where there are threads for `count` transactions.
-void do_all(ParallelExecution* parallel, std::size_t count, std::initializer_list<std::function<void()>> jobs) {
-  const auto do_one = [&](std::size_t i) { jobs.begin()[i](); };
-  if (parallel != nullptr && parallel->pays_off(count)) return parallel->for_each(jobs.size(), do_one);
-  for (std::size_t i = 0; i < jobs.size(); ++i) do_one(i);
-}
-
-void add_roots(const BlockContext& context, std::span<const Transaction* const> run, state::StateDiff diff,
-               ParallelExecution* parallel, ExecutedBlock& block) {
-  block.diff = std::make_shared<const state::StateDiff>(std::move(diff));
-  place_receipts(context.head.number, block);
-  const Suite suite = context.config->suite;
-  do_all(parallel, block.receipts.size(),
-         {[&] { block.header.state_root = state::write_set_root(suite, *block.diff); },
-          [&] { block.header.receipts_root = root_of_receipts(suite, block.receipts); },
-          [&] { block.header.transactions_root = root_of_transactions(suite, run); }});
-}
-
-HeaderExtra header_extra(const BlockContext& context, const GroupConfig& next, std::size_t run_count,
-                         std::size_t transaction_count) {
-  HeaderExtra extra{.epoch = context.head.epoch,
-                    .first_view = context.head.first_view,
-                    .next_config = config_hash(next),
-                    .proposal = context.proposal};
-  for (std::size_t place = run_count; place < transaction_count; ++place)
-    extra.not_run.push_back(static_cast<std::uint32_t>(place));
-  return extra;
-}
-
-void fill_header(const BlockContext& context, std::size_t transaction_count, ExecutedBlock& block) {
-  const GroupConfig& config = *context.config;
-  block.run.resize(block.receipts.size());
-  std::iota(block.run.begin(), block.run.end(), 0u);
-  BlockHeader& header = block.header;
-  header.number = context.head.number;
-  header.parent_hash = context.parent_header;
-  header.timestamp_ms = context.head.time_ms;
-  header.sealer = context.head.proposer;
-  for (const Sealer& sealer : config.sealers) {
-    header.sealer_list.push_back(sealer.node);
-    header.weights.push_back(static_cast<std::int64_t>(sealer.weight));
-  }
-  const GroupConfig& next = block.next_config ? *block.next_config : config;
-  header.extra_data = tars::encode(header_extra(context, next, block.run.size(), transaction_count));
-  block.header_hash = header_hash(config.suite, header);
-}
 
 // Runs transactions in order until one would bring the block above a limit; that one is undone and ends the block.
 // This function defines the result of a block.
@@ -109,9 +33,8 @@ Result<ExecutedBlock> execute_serially(const BlockContext& context, std::span<co
   }
   auto diff = workspace.journal.diff();
   if (!diff) return pass(diff);
-  add_roots(context, transactions.first(block.receipts.size()), std::move(*diff), parallel, block);
-  block.next_config = precompiled::next_config(*context.config, *block.diff);
-  fill_header(context, transactions.size(), block);
+  if (auto made = make_header(context, transactions, [&] { return std::move(*diff); }, parallel, block); !made)
+    return pass(made);
   return block;
 }
 
@@ -162,8 +85,9 @@ Result<ExecutedBlock> execute_in_parallel(const BlockContext& context, std::span
     parallel.contention.mispredicted(number);
     return execute_serially(context, transactions, parent, &parallel);
   }
-  ExecutedBlock block = join_parts(context, transactions, std::move(outcome->results), &parallel);
-  if (outcome->critical_path_gas > block.header.gas_used) parallel.contention.mispredicted(number);
+  auto block = join_parts(context, transactions, std::move(outcome->results), &parallel);
+  if (!block) return block;
+  if (outcome->critical_path_gas > block->header.gas_used) parallel.contention.mispredicted(number);
   else parallel.contention.predicted();
   return block;
 }
@@ -172,11 +96,11 @@ Result<ExecutedBlock> execute_in_parallel(const BlockContext& context, std::span
 
 void complete_block(const BlockContext& context, std::span<const Transaction* const> transactions,
                     state::StateDiff diff, ExecutedBlock& block) {
-  add_roots(context, transactions, std::move(diff), nullptr, block);
-  fill_header(context, transactions.size(), block);
+  const auto made = make_header(context, transactions, [&] { return std::move(diff); }, nullptr, block);
+  CHECK(made.has_value());  // only tries are read
 }
 
-ExecutedBlock join_parts(const BlockContext& context, std::span<const Transaction* const> transactions,
+Result<ExecutedBlock> join_parts(const BlockContext& context, std::span<const Transaction* const> transactions,
                          std::vector<PartResult> results, ParallelExecution* parallel) {
   ExecutedBlock block{.parts = 0};
   std::size_t count = 0;
@@ -185,22 +109,9 @@ ExecutedBlock join_parts(const BlockContext& context, std::span<const Transactio
     if (!result.indices.empty()) ++block.parts;
   }
   CHECK(!results.empty() && count <= transactions.size());
-  const Suite suite = context.config->suite;
-  const auto add_state = [&] {
-    block.diff = std::make_shared<const state::StateDiff>(joined_diff(results));
-    block.header.state_root = state::write_set_root(suite, *block.diff);
-  };
-  const auto add_receipts = [&] {
-    block.receipts = joined_receipts(results, count);
-    place_receipts(context.head.number, block);
-    block.header.receipts_root = root_of_receipts(suite, block.receipts);
-  };
-  const auto add_transactions = [&] {
-    block.header.transactions_root = root_of_transactions(suite, transactions.first(count));
-  };
-  do_all(parallel, count, {add_state, add_receipts, add_transactions});
-  block.next_config = precompiled::next_config(*context.config, *block.diff);
-  fill_header(context, transactions.size(), block);
+  block.receipts = joined_receipts(results, count);
+  if (auto made = make_header(context, transactions, [&] { return joined_diff(results); }, parallel, block); !made)
+    return pass(made);
   return block;
 }
 

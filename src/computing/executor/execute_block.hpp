@@ -14,6 +14,7 @@
 #include "computing/executor/partition.hpp"
 #include "protocol/block.hpp"
 #include "protocol/ports/node_port.hpp"
+#include "storage/commitment/node.hpp"
 #include "storage/state/state.hpp"
 
 namespace hanse::vm {
@@ -28,11 +29,13 @@ struct BlockContext {
   ProposalHead head;
   Hash proposal;                                // proposal hash
   Hash parent_header;                           // header hash of number − 1
-  std::function<Hash(BlockNumber)> block_hash;  // any thread: header hash of one of the last 256 blocks; zero when unknown
+  std::function<Hash(BlockNumber)> block_hash;  // any thread: web3_hash_of one of the last 256 blocks; zero when unknown
   const std::atomic<bool>* discarded = nullptr; // true: nobody waits any more, and the run soon ends in an Error
   bool is_over = false;                         // the state is the one after this block: where clients call
   vm::Tracer* tracer = nullptr;                 // told what the block's transactions do, one after the other
   std::optional<Hash> prevrandao;               // that a developer chose; none: it follows from the parent
+  // What the block changes in the parent's tries. None: the header commits to no tries, as a simulated one does not.
+  std::function<Result<commitment::TrieDiffPtr>(const state::StateDiff&)> commit;
 };
 
 // Calls each(i) for every i < count, in any order and on any threads, and returns when all calls have.
@@ -58,6 +61,10 @@ struct ExecutedBlock {
   std::shared_ptr<const state::StateDiff> diff;
   std::optional<GroupConfig> next_config;       // set when this block ends the epoch
   std::size_t parts = 1;                        // that ran beside each other; no part of the result
+  commitment::TrieDiffPtr tries;                // of BlockContext::commit
+  std::optional<Hash> ethereum_hash;            // with Feature::ethereum_header
+
+  const Hash& web3_hash() const { return ethereum_hash ? *ethereum_hash : header_hash; }
 };
 
 // `transactions` are those of the payload, in order; null `parallel`: one thread. Stops deterministically at
@@ -69,7 +76,7 @@ Result<ExecutedBlock> execute_block(const BlockContext& context, std::span<const
 // The block that the results of run_parts add up to: they have no conflicts, and together they hold exactly the
 // transactions that the block keeps.
 struct PartResult;
-ExecutedBlock join_parts(const BlockContext& context, std::span<const Transaction* const> transactions,
+Result<ExecutedBlock> join_parts(const BlockContext& context, std::span<const Transaction* const> transactions,
                          std::vector<PartResult> results, ParallelExecution* parallel = nullptr);
 
 struct CallRequest {

@@ -137,7 +137,7 @@ TEST(RunParts, RandomBlocksInRandomPartsAreBitEqualToSerialOrder) {
         ASSERT_TRUE(decoded && *decoded == result) << seed;
         result = std::move(*decoded);
       }
-      const ExecutedBlock joined = join_parts(chain.context(), pointers, std::move(results));
+      const ExecutedBlock joined = join_parts(chain.context(), pointers, std::move(results)).value();
       ASSERT_TRUE(is_bit_equal(joined, chain.append(transactions))) << "seed " << seed;
       cut += joined.run.size() < transactions.size();
       configured += joined.next_config.has_value();
@@ -191,7 +191,7 @@ struct CountedRuns : testing::Test, state::StateReader {
     const auto pointers = pointers_to(transactions);
     auto results = run_parts(chain.context(), pointers, *this, parts, in_turn).value().results;
     auto block = results.empty() ? execute_block(chain.context(), pointers, *this).value()
-                                 : join_parts(chain.context(), pointers, std::move(results));
+                                 : join_parts(chain.context(), pointers, std::move(results)).value();
     EXPECT_TRUE(is_bit_equal(block, chain.execute(transactions).value()));
     return block;
   }

@@ -41,8 +41,18 @@ void add_consensus_options(CLI::App& app, ConsensusPlan& plan) {
       ->default_str(std::to_string(Rotation().period));
 }
 
+void add_state_root_option(CLI::App& app, ChainPlan& plan) {
+  app.add_option_function<std::string>(
+         "--state-root", [&plan](const std::string& name) { plan.has_tries = name == "trie"; },
+         "trie: headers commit to the whole state, which gives proofs and snapshots; write-set: only to what their block "
+         "changed, which releases without tries can run")
+      ->transform(CLI::IsMember({"trie", "write-set"}, CLI::ignore_case))
+      ->default_str("trie");
+}
+
 void add_genesis_options(CLI::App& app, ChainPlan& plan, bool& open) {
   add_consensus_options(app, plan.consensus);
+  add_state_root_option(app, plan);
   app.add_option("--web3-chain-id", plan.web3_chain_id,
                  "the chain id of Ethereum clients (EIP-155) in the first group; the next has the next number")
       ->capture_default_str();

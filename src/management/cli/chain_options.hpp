@@ -21,6 +21,7 @@ void add_group_options(CLI::App& app, GroupOptions& options, ChainPlan& plan);  
 
 // --consensus, --epoch-sealers and --epoch-blocks; add_genesis_options includes them.
 void add_consensus_options(CLI::App& app, ConsensusPlan& plan);
+void add_state_root_option(CLI::App& app, ChainPlan& plan);  // add_genesis_options includes it too
 // What holds for good. `open`: without a committee.
 void add_genesis_options(CLI::App& app, ChainPlan& plan, bool& open);
 

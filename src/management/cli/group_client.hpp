@@ -49,9 +49,12 @@ class GroupClient {
 
 Result<std::unique_ptr<GroupClient>> connect_web3(const std::string& url);
 Result<std::unique_ptr<GroupClient>> connect_native(const std::string& url, const std::string& group);
+inline std::string url_of(const Endpoint& endpoint) {
+  if (!endpoint.url.empty()) return endpoint.url;
+  return endpoint.group.empty() ? "http://127.0.0.1:8545" : "http://127.0.0.1:20200";
+}
 inline Result<std::unique_ptr<GroupClient>> connect(const Endpoint& endpoint) {
-  const std::string usual = endpoint.group.empty() ? "http://127.0.0.1:8545" : "http://127.0.0.1:20200";
-  const std::string& url = endpoint.url.empty() ? usual : endpoint.url;
+  const std::string url = url_of(endpoint);
   auto client = endpoint.group.empty() ? connect_web3(url) : connect_native(url, endpoint.group);
   if (client || client.error().code != Code::unreachable) return client;
   return fail(Code::unreachable, "no node answers at {}; --rpc names another one ({})", url, client.error().text);

@@ -34,6 +34,7 @@ int main(int argc, char** argv) {
   add_account(commands);
   add_contract(commands);
   add_query(commands);
+  add_proof(commands);
   add_amop(commands);
   add_console(commands);
   add_signer(commands);

@@ -321,6 +321,8 @@ Result<void> DevelopmentChain::make_block(std::size_t tx_count_max) {
   context.head = proposal.head;
   context.proposal = hash;
   context.parent_header = before->head().header;
+  if (config.features.has(Feature::state_trie))
+    context.commit = [&](const state::StateDiff& diff) { return ledger::commit_after(*before, {}, diff); };
   const auto prevrandao = chosen_prevrandao(*before, config, number);
   if (!prevrandao) return pass(prevrandao);
   context.prevrandao = *prevrandao;

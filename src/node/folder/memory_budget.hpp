@@ -14,7 +14,7 @@
 //             (the larger, the less often a row is written again), transactions that wait (a full pool refuses), and
 //             what was used not long ago: bodies that are in the ledger already (for members a few blocks behind, and
 //             clients that ask for what they just sent), and a quarter as much for accounts and slots (the next block
-//             reads many of them again).
+//             reads many of them again). The tries of a state take two thirds of what the bodies have.
 //
 // Outgoing messages are bounded by [p2p] queue_bytes_max of each peer and stand outside: they are there while a line is
 // slow.

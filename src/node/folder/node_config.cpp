@@ -68,6 +68,7 @@ void for_each_key(auto& config, auto&& key) {
 
   key("storage", "engine", config.storage, Choice{"rocksdb, memory"}, "where the ledger is kept; `memory` forgets it when the process stops");
   key("storage", "history_blocks", config.history_blocks, Number{.min = 0, .max = kNoMax, .unit = "blocks", .max_name = "all"}, "how far back clients may ask for the state; 0 keeps only the latest");
+  key("storage", "join", config.joining, Choice{"replay, snapshot"}, "how a group without blocks catches up: it runs all of them, or takes the state of a recent one from the members");
 
   log_keys(config.log, path, key);
 

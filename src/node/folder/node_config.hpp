@@ -21,6 +21,8 @@ namespace hanse::node {
 
 enum class StorageEngine : std::uint8_t { rocksdb, memory };
 
+enum class Joining : std::uint8_t { replay, snapshot };
+
 // What the operator wants of a group on this node (group_status.hpp).
 enum class GroupStatus : std::uint8_t { running, stopped, removed };
 
@@ -43,6 +45,7 @@ struct NodeConfig {
   ConsoleConfig console;
   StorageEngine storage = StorageEngine::rocksdb;
   BlockNumber history_blocks = 10'000;
+  Joining joining = Joining::replay;
   LogConfig log;
   std::optional<std::size_t> memory_budget_mb;  // none: memory_budget_mb_default()
   group::GroupLimits limits;

@@ -32,15 +32,6 @@ bool exists(const std::string& path) {
   return fs::exists(path, ignored);
 }
 
-Result<void> sync_folder(const std::string& path) {
-  const int descriptor = ::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  const bool synced = descriptor >= 0 && ::fsync(descriptor) == 0;
-  const int reason = errno;
-  if (descriptor >= 0) ::close(descriptor);
-  if (!synced) return fail(Code::io, "{} cannot be synced: {}", path, std::strerror(reason));
-  return {};
-}
-
 // Free after the first of the names that nothing has.
 std::string name_aside(const std::string& folder) {
   const auto now = std::chrono::floor<std::chrono::seconds>(std::chrono::system_clock::now());
@@ -138,6 +129,15 @@ Result<std::unique_ptr<kv::KvStore>> open_once(const StorePlace& place, const Lo
 }
 
 }  // namespace
+
+Result<void> sync_folder(const std::string& path) {
+  const int descriptor = ::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+  const bool synced = descriptor >= 0 && ::fsync(descriptor) == 0;
+  const int reason = errno;
+  if (descriptor >= 0) ::close(descriptor);
+  if (!synced) return fail(Code::io, "{} cannot be synced: {}", path, std::strerror(reason));
+  return {};
+}
 
 Result<void> keep_config(const StorePlace& place, const GroupConfig& config) {
   if (const auto known = known_config(place); known && known->epoch >= config.epoch) return {};

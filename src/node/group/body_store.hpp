@@ -6,6 +6,7 @@
 // Any thread; locks are short.
 #pragma once
 
+#include <atomic>
 #include <boost/unordered/unordered_flat_map.hpp>
 
 #include <deque>
@@ -24,6 +25,7 @@ std::vector<const Transaction*> plain(std::span<const Body> bodies);
 class BodyStore {
  public:
   explicit BodyStore(std::size_t spare_bytes_max) : spare_bytes_max_(spare_bytes_max) {}
+  void bound_spare(std::size_t bytes_max) { spare_bytes_max_ = bytes_max; }
 
   void add(std::span<const Body> bodies);
   // Of blocks that are fetched and not executed: kept as those in the ledger are, but all of one call together, however much that
@@ -56,7 +58,7 @@ class BodyStore {
   void make_room(std::size_t newest);       // so many of spare_ stay
   void erase(Bodies::iterator at);
 
-  const std::size_t spare_bytes_max_;
+  std::atomic<std::size_t> spare_bytes_max_;
   mutable std::mutex mutex_;
   Bodies bodies_;
   boost::unordered_flat_map<Hash, Hash, std::hash<Hash>> native_;   // hash → identity, where they differ

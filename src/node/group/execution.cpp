@@ -5,11 +5,13 @@
 #include <algorithm>
 #include <iterator>
 #include <mutex>
+#include <ranges>
 
 #include "base/check.hpp"
 #include "base/plant.hpp"
 #include "codec/tars.hpp"
 #include "storage/ledger/rows.hpp"
+#include "storage/ledger/trie_rows.hpp"
 
 namespace hanse::node {
 namespace {
@@ -42,12 +44,18 @@ executor::BlockContext context_of(const ExecutionJob& job, Unread& unread) {
     const BlockNumber newest = job.proposal.head.number - 1;
     if (number > newest || number < 0 || newest - number >= 256) return Hash{};
     const auto back = static_cast<std::size_t>(newest - number);
-    if (back < job.ancestors.size()) return job.ancestors[back]->block.header_hash;
-    const auto hash = job.view->header_hash(number);
+    if (back < job.ancestors.size()) return job.ancestors[back]->block.web3_hash();
+    const auto hash = job.view->web3_hash(number);
     if (!hash) unread.note(hash.error());
     return hash.value_or(Hash{});
   };
   context.discarded = job.discarded.get();
+  if (!job.config->features.has(Feature::state_trie)) return context;
+  context.commit = [&job](const state::StateDiff& diff) {
+    std::vector<ledger::Undecided> ancestors;
+    for (const ExecutedPtr& one : job.ancestors | std::views::reverse) ancestors.push_back({one->block.diff.get(), one->block.tries});
+    return ledger::commit_after(*job.view, ancestors, diff);
+  };
   return context;
 }
 

@@ -57,6 +57,11 @@ GroupHost::Impl::Impl(GroupHostConfig given, std::unique_ptr<ledger::Ledger> ope
               [this](CheckedHeaders checked) { inbox.push_answer(std::move(checked)); }),
       monitor(self, *ledger, bodies, peers, runtime, metrics, this->log) {}
 
+void GroupHost::Impl::share_memory(const GroupConfig& of_group) {
+  const std::size_t all = config.spare_bodies_bytes_max;
+  if (of_group.features.has(Feature::state_trie)) bodies.bound_spare(all - std::min(config.trie_bytes_max, all - all / 4));
+}
+
 void GroupHost::Impl::start(Network given) {
   peers.connect(std::move(given));
   writer = std::make_unique<Writer>(
@@ -231,9 +236,10 @@ GroupHost::~GroupHost() { stop(); }
 Result<std::unique_ptr<GroupHost>> GroupHost::open(GroupHostConfig config, std::unique_ptr<kv::KvStore> store,
                                                    Runtime& runtime, Registry& metrics, const Log& log) {
   auto opened = ledger::Ledger::open(std::move(store), config.genesis, config.history_blocks,
-                                     config.latest_rows_bytes_max, runtime.wall_ms());
+                                     config.latest_rows_bytes_max, runtime.wall_ms(), config.trie_bytes_max);
   if (!opened) return pass(opened);
   auto impl = std::make_unique<Impl>(std::move(config), std::move(*opened), runtime, metrics, log);
+  impl->share_memory(impl->ledger->view()->config());
   auto restored = restore(*impl->ledger, impl->self, impl->bodies);
   if (!restored) return pass(restored);
   impl->core = std::make_unique<group::GroupCore>(std::move(*restored), impl->config.limits);
@@ -331,8 +337,9 @@ BodyStore& GroupHost::bodies() { return impl_->bodies; }
 Result<void> GroupHost::append(const ExecutedPtr& block) {
   const BlockNumber number = block->block.header.number;
   kv::WriteBatch batch;
-  add_block(*impl_->ledger, batch, *block,
-            {block->proposal.head.epoch, 0, number, block->hash, block->block.header_hash, {}});
+  const ordering::Commit vote{block->proposal.head.epoch, 0, number, block->hash, block->block.header_hash};
+  const IndexedSignature signature{block->proposal.head.proposer, sign(impl_->config.key, ordering::commit_digest(impl_->name, vote))};
+  add_block(*impl_->ledger, batch, *block, {vote.epoch, vote.view, number, vote.proposal, vote.header, {signature}});
   const std::vector<IndexedSignature> own{
       {block->proposal.head.proposer, sign(impl_->config.key, block->block.header_hash)}};
   batch.put(ledger::key_of(ledger::Tag::header_signatures, number), tars::encode(own));

@@ -61,6 +61,7 @@ struct GroupHost::Impl {
   void take(LogsIndexed& indexed);
   void step(const group::Event& event);
   void start_incoming();
+  void share_memory(const GroupConfig& of_group);
   void tell_core(group::Event event) { inbox.push_answer(std::move(event)); }
   // Once the strand has stopped nothing moves: the core is asked here.
   void ask(PoolQuestion question) {

@@ -70,6 +70,7 @@ void HealthMonitor::publish_memory() {
   const kv::StoreMemory store = ledger_.memory();
   const BodyStore::Memory of_bodies = bodies_.memory();
   metrics_.latest_row_bytes.set(static_cast<double>(ledger_.latest_bytes()));
+  metrics_.trie_bytes.set(static_cast<double>(ledger_.trie_bytes()));
   metrics_.store_cache_bytes.set(static_cast<double>(store.cache_bytes));
   metrics_.write_buffer_bytes.set(static_cast<double>(store.write_buffer_bytes));
   metrics_.pool_bytes.set(static_cast<double>(of_bodies.waiting));

@@ -85,7 +85,7 @@ void Peers::serve_blocks(const group::ServeBlocks& request) {
     for (std::uint32_t i = 0; i < request.count && i < kBlocksCountMax; ++i) {
       auto block = view->certified_block(request.first + i);
       if (!block) {
-        if (block.error().code != Code::not_found) log_.error("blocks cannot be served: {}", block.error().text);
+        if (const Code code = block.error().code; code != Code::not_found && code != Code::not_supported) log_.error("blocks cannot be served: {}", block.error().text);
         break;
       }
       for (const EncodedTransaction& tx : block->transactions) bytes += tx.bytes.size();

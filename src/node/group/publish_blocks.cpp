@@ -18,6 +18,7 @@ void GroupHost::Impl::published(std::span<const ExecutedPtr> blocks) {
   for (const ExecutedPtr& executed_block : blocks) {
     const executor::ExecutedBlock& block = executed_block->block;
     if (block.next_config) peers.members().epoch_ended(executed_block->config, block.header.number);
+    if (block.next_config) share_memory(*block.next_config);
     std::uint64_t failed = 0;
     for (const Receipt& receipt : block.receipts) failed += receipt.status != 0;
     metrics.transactions.add(block.receipts.size());

@@ -56,7 +56,7 @@ Subscribers::Answers Subscribers::written(std::span<const ExecutedPtr> blocks) {
   for (BlocksWaiter& waiter : take(for_blocks_, [&](const BlocksWaiter& one) { return one.above < written_; })) {
     std::vector<Hash> hashes;  // all above: it had seen every block before these
     for (const ExecutedPtr& one : blocks)
-      if (one->block.header.number > waiter.above) hashes.push_back(one->block.header_hash);
+      if (one->block.header.number > waiter.above) hashes.push_back(one->block.web3_hash());
     answers.push_back(
         [reply = std::move(waiter.reply), hashes = std::move(hashes)]() mutable { reply(std::move(hashes)); });
   }

@@ -24,7 +24,7 @@ void add_block(ledger::Ledger& ledger, kv::WriteBatch& batch, const ExecutedProp
   ledger.add(
       batch,
       {executed.block.header, executed.block.header_hash, executed.proposal, executed.hash, certificate, transactions,
-       executed.block.run, executed.block.receipts, *executed.block.diff, executed.block.next_config},
+       executed.block.run, executed.block.receipts, *executed.block.diff, executed.block.next_config, executed.block.tries},
       executed.rows->take(executed));
 }
 

@@ -9,6 +9,7 @@
 #include "node/process/genesis_check.hpp"
 #include "node/queries/node_service.hpp"
 #include "node/runtime/threads.hpp"
+#include "node/snapshot/snapshots.hpp"
 
 // Null in a program that is built without jemalloc.
 extern "C" [[gnu::weak]] int mallctl(const char* name, void* old, std::size_t* old_size, void* next, std::size_t size);
@@ -50,20 +51,26 @@ Result<GroupHostConfig> read_host_config(const NodeConfig& config, const GroupFo
                          .limits = limits,
                          .history_blocks = config.history_blocks,
                          .spare_bodies_bytes_max = memory.spare_bodies,
-                         .latest_rows_bytes_max = memory.latest_rows};
+                         .latest_rows_bytes_max = memory.latest_rows,
+ .trie_bytes_max = memory.spare_bodies / 3 * 2};
 }
 
 struct GroupSlot::Running {
   Running(std::unique_ptr<GroupHost> opened, std::string data_folder, const std::string& node_name,
-          const Network& network)
+          const Network& network, Runtime& runtime, std::optional<SnapshotJoin> join, const Log& log)
       : data_folder(std::move(data_folder)),
         host(std::move(opened)),
-        genesis(host->config().genesis, network.send, std::bind_front(&GroupHost::on_peer, host.get())),
+        snapshots(*host, network.send, runtime, std::move(join), log),
+        genesis(host->config().genesis, network.send, [this](const NodeId& peer, bool is_connected) {
+          snapshots.on_peer(peer, is_connected);
+          host->on_peer(peer, is_connected);
+        }),
         service(*host, node_name) {}
   StorePlace place() const { return {data_folder, host->config().genesis, host->config().key.public_key}; }
 
   const std::string data_folder;  // empty: in memory
   const std::unique_ptr<GroupHost> host;
+  Snapshots snapshots;
   GenesisCheck genesis;
   NodeService service;
   std::optional<Epoch> kept_epoch;  // whose configuration stands beside the store
@@ -85,6 +92,7 @@ GroupSlot::~GroupSlot() { close(); }
 Result<std::unique_ptr<GroupHost>> GroupSlot::open_host(const std::string& data_folder, const GroupHostConfig& config) {
   if (data_folder.empty()) return GroupHost::open(config, kv::open_memory(), runtime_, metrics_, log_);
   const StorePlace place{data_folder, config.genesis, config.key.public_key, memory_.store};
+  if (const auto taken = take_fetched_store(data_folder); !taken) return pass(taken);
   for (bool again = false;; again = true) {
     auto store = open_store(place, log_);
     if (!store) return pass(store);
@@ -107,7 +115,9 @@ Result<void> GroupSlot::start(const NodeConfig& config, const GroupFolder& group
   if (!host) return pass(host);
   if (!(*host)->view()->config().features.has(Feature::governance))
     log_.warn("{}; `hanse committee new` makes one", kOpenGroup);
-  running_ = std::make_unique<Running>(std::move(*host), data_folder, config.name, network);
+  std::optional<SnapshotJoin> join;
+  if (config.joining == Joining::snapshot && !data_folder.empty()) join = {data_folder, memory.store};
+  running_ = std::make_unique<Running>(std::move(*host), data_folder, config.name, network, runtime_, std::move(join), log_);
   network.facts = [of_process = std::move(network.facts), &genesis = running_->genesis] {
     NetworkFacts facts = of_process();
     facts.other_genesis = genesis.differences();
@@ -140,8 +150,11 @@ void GroupSlot::stop() {
 }
 
 bool GroupSlot::must_begin_again() {
-  if (!running_ || running_->data_folder.empty()) return false;
+  if (!running_) return false;
   Running& group = *running_;
+  group.snapshots.expire();
+  group.service.expire();
+  if (group.data_folder.empty() || group.snapshots.is_fetched()) return group.snapshots.is_fetched();
   const auto is_done = [this](const Result<void>& done) {
     if (!done) log_.error("{}", done.error().text);
     return done.has_value();
@@ -203,7 +216,7 @@ site::RelayedGroup GroupSlot::for_gateway() {
   };
   membership.on_message = [this](const NodeId& from, Bytes message) {
     guard_.use([&](Running& group) {
-      if (!group.genesis.passes(from, message)) return;
+      if (!group.genesis.passes(from, message) || !group.snapshots.passes(from, message)) return;
       const RunInline here;
       group.host->on_message(from, std::move(message));
     });

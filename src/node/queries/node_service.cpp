@@ -8,6 +8,7 @@
 #include "codec/tars.hpp"
 #include "node/queries/state_point.hpp"
 #include "node/queries/traces.hpp"
+#include "protocol/ethereum_header.hpp"
 
 namespace hanse::node {
 namespace {
@@ -49,7 +50,7 @@ Result<port::BlockView> block_view(const LedgerView& view, const port::GetBlock&
 Result<std::vector<Hash>> hashes_above(const LedgerView& view, BlockNumber above) {
   std::vector<Hash> hashes;
   for (BlockNumber number = above + 1; number <= view.head().number && hashes.size() < kHashesMax; ++number) {
-    const auto hash = view.header_hash(number);
+    const auto hash = view.web3_hash(number);
     if (!hash) return pass(hash);
     hashes.push_back(*hash);
   }
@@ -118,7 +119,7 @@ port::BlockView pending_block(const LedgerView& view, const BodyStore& bodies, c
                               TimeMs now_ms) {
   port::BlockView block;
   block.header.number = view.head().number + 1;
-  block.header.parent_hash = view.head().header;
+  block.header.parent_hash = view.head().ethereum_hash.value_or(view.head().header);
   block.header.timestamp_ms = std::max(view.head().time_ms + 1, now_ms);
   std::uint64_t gas_left = view.config().block_gas_limit;
   for (const Hash& identity : waiting.pending) {
@@ -186,6 +187,7 @@ Result<port::TransactionView> NodeService::decided(const Hash& hash, const Ledge
   if (!header) return pass(header);
   out.receipt = std::move(*receipt);
   out.block_hash = header->hash;
+  if (const auto head = ethereum_head_of(header->header)) out.ethereum_block_hash = head->hash;
   out.block_time_ms = header->header.timestamp_ms;
   return out;
 }
@@ -231,7 +233,7 @@ void NodeService::handle(port::GetBlockReceipts request, port::ReplyTo<port::Get
 
 void NodeService::handle(port::GetHead, port::ReplyTo<port::GetHead> reply) {
   const auto view = host_.view();
-  reply(port::GetHead::Reply{view->head().number, view->head().header, view->head().time_ms});
+  reply(port::GetHead::Reply{view->head().number, view->head().header, view->head().time_ms, view->head().ethereum_hash});
 }
 
 void NodeService::handle(port::GetLogs request, port::ReplyTo<port::GetLogs> reply) {
@@ -287,7 +289,7 @@ void NodeService::handle(port::TraceTransaction request, port::ReplyTo<port::Tra
     if (!ran) return reply(pass(ran));
     const auto before = StatePoint::before(view, number);
     if (!before) return reply(pass(before));
-    const executor::TraceJob job{(*before)->context(), request.options, header->hash, *ran, (*place)->index};
+    const executor::TraceJob job{(*before)->context(), request.options, web3_hash_of(header->header, header->hash), *ran, (*place)->index};
     reply(trace(**before, (*before)->state(), job, *processes));
   });
 }
@@ -304,7 +306,7 @@ void NodeService::handle(port::TraceBlock request, port::ReplyTo<port::TraceBloc
     if (!ran) return reply(pass(ran));
     const auto before = StatePoint::before(view, *number);
     if (!before) return reply(pass(before));
-    const executor::TraceJob job{(*before)->context(), request.options, header->hash, *ran};
+    const executor::TraceJob job{(*before)->context(), request.options, web3_hash_of(header->header, header->hash), *ran};
     reply(trace(**before, (*before)->state(), job, *processes));
   });
 }

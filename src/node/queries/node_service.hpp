@@ -11,6 +11,7 @@
 #include "access/port/caller.hpp"
 #include "computing/trace_process/process.hpp"
 #include "node/group/group_host.hpp"
+#include "node/queries/proofs.hpp"
 #include "node/queries/run_report.hpp"
 
 namespace hanse::node {
@@ -54,9 +55,12 @@ class NodeService {
   void handle(port::Simulate request, port::ReplyTo<port::Simulate> reply);
   void handle(port::GetPendingBlock request, port::ReplyTo<port::GetPendingBlock> reply);
   void handle(port::GetUsage request, port::ReplyTo<port::GetUsage> reply);
+  void handle(port::GetProof request, port::ReplyTo<port::GetProof> reply);
   void handle(port::GetProblems, port::ReplyTo<port::GetProblems> reply) {
     reply(host_.problems());
   }  // the health port
+
+  void expire() { prover_->expire(); }  // now and then
 
  private:
   // The transaction of `hash` in the ledger; not_found.
@@ -65,6 +69,7 @@ class NodeService {
   GroupHost& host_;                  // outlives the service
   const std::string node_name_;
   const RunWatcher watcher_;
+  const std::shared_ptr<Prover> prover_ = std::make_shared<Prover>();  // shared with the jobs that prove
   const std::shared_ptr<trace_process::Processes> trace_processes_ =
       std::make_shared<trace_process::Processes>();  // shared with the jobs that trace
 };

@@ -65,7 +65,7 @@ Result<std::unique_ptr<StatePoint>> StatePoint::at(const ViewPtr& view, const po
 }
 
 void StatePoint::move_to_next_block(TimeMs now_ms) {
-  context_.parent_header = context_.block_hash(context_.head.number);
+  context_.parent_header = header_hash_;
   ++context_.head.number;
   context_.is_over = false;
   context_.head.time_ms = std::max(context_.head.time_ms, now_ms);
@@ -98,10 +98,10 @@ Result<void> StatePoint::read(const ViewPtr& view, BlockNumber parent) {
     state_ = std::make_shared<ledger::StateAt>(view, parent);
   }
   context_.config = config_.get();
-  context_.parent_header = *parent_hash;
+  context_.parent_header = header_hash_ = *parent_hash;
   context_.block_hash = [this, view, parent](BlockNumber number) {
     if (number > parent || number < 0) return Hash{};
-    const auto hash = view->header_hash(number);
+    const auto hash = view->web3_hash(number);
     if (!hash) unread_ = hash.error();
     return hash.value_or(Hash{});
   };

@@ -47,6 +47,7 @@ class StatePoint {
   std::shared_ptr<const GroupConfig> config_;
   std::shared_ptr<const state::StateReader> state_;  // the view, or one that shares it
   executor::BlockContext context_;
+  Hash header_hash_;  // of the block whose state it is
   std::optional<Error> unread_;
 };
 

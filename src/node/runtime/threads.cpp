@@ -41,6 +41,8 @@ const char* name_of(StrandKind kind) {  // as `top -H` shows it
       return "admission";
     case StrandKind::incoming:
       return "incoming";
+    case StrandKind::snapshot:
+      return "snapshot";
     case StrandKind::sync:
       return "sync";
   }

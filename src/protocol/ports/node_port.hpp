@@ -14,6 +14,7 @@
 #include "protocol/block.hpp"
 #include "protocol/genesis.hpp"
 #include "protocol/ports/trace_options.hpp"
+#include "protocol/proof/proof.hpp"
 #include "protocol/scheduling.hpp"
 
 namespace hanse::port {
@@ -40,8 +41,10 @@ struct TransactionView {                // a transaction, and where it was run i
   std::optional<Receipt> receipt;       // none: pending
   Hash block_hash;
   TimeMs block_time_ms = 0;
+  std::optional<Hash> ethereum_block_hash;  // with Feature::ethereum_header
   static void fields(auto& self, auto&& field) {
     field(1, self.transaction), field(2, self.receipt), field(3, self.block_hash), field(4, self.block_time_ms);
+    field(5, self.ethereum_block_hash);
   }
 };
 
@@ -77,8 +80,9 @@ struct GetHead {
     BlockNumber number = 0;
     Hash hash;
     TimeMs timestamp_ms = 0;
+    std::optional<Hash> ethereum_hash;  // with Feature::ethereum_header
     static void fields(auto& self, auto&& field) {
-      field(1, self.number), field(2, self.hash), field(3, self.timestamp_ms);
+      field(1, self.number), field(2, self.hash), field(3, self.timestamp_ms), field(4, self.ethereum_hash);
     }
   };
   static void fields(auto&, auto&&) {}
@@ -166,7 +170,7 @@ struct GetStorage {
   BlockRef at;
   static void fields(auto& self, auto&& field) { field(1, self.address), field(2, self.slot), field(3, self.at); }
 };
-struct GetLogs {
+struct GetLogs {  // names blocks as the Web3 port does
   struct Entry { LogEntry log; BlockNumber block_number = 0; Hash block_hash; Hash transaction_hash;
     std::uint32_t transaction_index = 0;
     std::uint32_t log_index = 0;
@@ -306,7 +310,7 @@ struct GetPendingBlock {  // what the next block would hold if it were made now,
 };
 
 // What comes after a place that the asker knows, once there is something; nothing when the time is over.
-struct WaitBlocks {  // header hashes of the blocks above a number, in order, perhaps not all of them yet
+struct WaitBlocks {  // the Web3 port's hashes of the blocks above a number, in order, perhaps not all of them yet
   using Reply = std::vector<Hash>;
   BlockNumber above = 0;
   std::uint32_t timeout_ms = 0;
@@ -355,9 +359,24 @@ struct GetUsage {  // one page of a range of blocks; not_found where the range i
   static void fields(auto& self, auto&& field) { field(1, self.first), field(2, self.last), field(3, self.sender); }
 };
 
+// not_supported where the block commits to no tries, or its state is too far back.
+struct GetProof {
+  using Reply = proof::Proof;
+  proof::Claim claim;  // without nodes, values and index
+  Hash transaction;    // of a TransactionClaim, whose block is then the one that is meant
+  BlockRef at;
+  Epoch first_epoch = 0;        // the asker has followed the changes up to this one
+  bool is_claim_alone = false;  // without genesis, epochs and block
+  static void fields(auto& self, auto&& field) {
+    field(1, self.claim), field(2, self.transaction), field(3, self.at), field(4, self.first_epoch);
+    field(5, self.is_claim_alone);
+  }
+};
+
 using NodePort =
     std::tuple<SubmitTransaction, WaitReceipt, GetTransaction, GetBlock, GetBlockReceipts, GetHead, CallContract,
                EstimateGas, GetAccount, GetStorage, GetLogs, GetGroupInfo, GetStatus, TraceTransaction, TraceBlock,
-               TraceCall, CreateAccessList, WaitBlocks, WaitTransactions, GetPool, Simulate, GetPendingBlock, GetUsage>;
+               TraceCall, CreateAccessList, WaitBlocks, WaitTransactions, GetPool, Simulate, GetPendingBlock, GetUsage,
+               GetProof>;
 
 }  // namespace hanse::port

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "protocol/genesis.hpp"
+#include "storage/commitment/node.hpp"
 #include "storage/state/state.hpp"
 
 namespace hanse::ledger {
@@ -15,6 +16,7 @@ struct GenesisBlock {
   BlockHeader header;
   Hash hash;
   state::StateDiff diff;
+  commitment::TrieDiffPtr tries;  // with Feature::state_trie
 };
 
 GenesisBlock make_genesis_block(const Genesis& genesis);

@@ -6,29 +6,25 @@
 
 #include "base/check.hpp"
 #include "codec/tars.hpp"
+#include "protocol/ethereum_header.hpp"
 
 namespace hanse::ledger {
 namespace {
 
 constexpr BlockNumber kNumberMax = std::numeric_limits<BlockNumber>::max() - 2;   // the two that follow are numbers too
 
-Bytes header_value(const Hash& hash, const BlockHeader& header) {
-  Bytes value = to_bytes(hash);
-  tars::encode_to(value, header);
-  return value;
-}
-
-Bytes number_value(BlockNumber number) {
-  Bytes value;
-  append_be(value, number);
-  return value;
+void put_what_calls_see(Head& head, const BlockHeader& header) {
+  head.parent = header.parent_hash;
+  head.sealer = header.sealer;
+  const auto ethereum = ethereum_head_of(header);
+  head.ethereum_hash = ethereum ? std::optional(ethereum->hash) : std::nullopt;
 }
 
 Result<void> write_genesis(kv::KvStore& store, const GenesisBlock& block, TimeMs now_ms) {
   kv::WriteBatch batch;
   add_state(batch, block.diff);
-  batch.put(key_of(Tag::header, 0), header_value(block.hash, block.header));
-  batch.put(key_of(Tag::block_number, block.hash), number_value(0));
+  add_header(batch, block.hash, block.header);
+  if (block.tries) TrieRows(0).add(batch, 0, block.tries);
   batch.put(key_of(Tag::config, 0), tars::encode(block.config));
   batch.put(key_of(Tag::head), tars::encode(Head{0, block.hash, block.hash, block.header.timestamp_ms, 0, 0}));
   if (now_ms > 0) batch.put(key_of(Tag::begun), number_value(now_ms));
@@ -55,9 +51,10 @@ Result<std::optional<BlockNumber>> number_in_row(const kv::KvStore& store, Tag t
 }  // namespace
 
 Ledger::Ledger(std::unique_ptr<kv::KvStore> store, Head head, std::shared_ptr<const GroupConfig> config,
-               ConsensusLog log, ProposedRows proposed, History history, std::size_t latest_bytes_max)
+               ConsensusLog log, ProposedRows proposed, History history, std::size_t latest_bytes_max, std::size_t trie_bytes_max)
     : store_(std::move(store)),
       latest_(std::make_shared<LatestRows>(latest_bytes_max)),
+      tries_(trie_bytes_max),
       head_(head),
       config_(std::move(config)),
       log_(std::move(log)),
@@ -90,7 +87,7 @@ Result<Ledger::History> Ledger::open_history(kv::KvStore& store, BlockNumber hea
 }
 
 Result<std::unique_ptr<Ledger>> Ledger::open(std::unique_ptr<kv::KvStore> store, const Genesis& genesis,
-                                             BlockNumber history_blocks, std::size_t latest_bytes_max, TimeMs now_ms) {
+                                             BlockNumber history_blocks, std::size_t latest_bytes_max, TimeMs now_ms, std::size_t trie_bytes_max) {
   const GenesisBlock first = make_genesis_block(genesis);
   auto row = store->get(key_of(Tag::head));
   if (!row) return pass(row);
@@ -112,7 +109,7 @@ Result<std::unique_ptr<Ledger>> Ledger::open(std::unique_ptr<kv::KvStore> store,
   auto config = std::make_shared<GroupConfig>();
   std::unique_ptr<Ledger> ledger(
       new Ledger(std::move(store), *head, config, std::move(*log), std::move(*proposed), {.blocks = kWholeHistory},
-                 latest_bytes_max));  // forgets nothing of a ledger that may be another one's
+                 latest_bytes_max, trie_bytes_max));  // forgets nothing of a ledger that may be another one's
   if (const auto same = check_genesis(*ledger->view_, first); !same) return pass(same);
   const auto history = open_history(*ledger->store_, head->number, history_blocks);
   if (!history) return pass(history);
@@ -122,11 +119,14 @@ Result<std::unique_ptr<Ledger>> Ledger::open(std::unique_ptr<kv::KvStore> store,
   ledger->begun_ms_ = begun->value_or(0);
   const auto last = ledger->view_->header(head->number);
   if (!last) return pass(last);
-  ledger->head_.parent = last->header.parent_hash;
-  ledger->head_.sealer = last->header.sealer;
+  put_what_calls_see(ledger->head_, last->header);
+  const auto first_whole = number_in_row(*ledger->store_, Tag::first_whole);
+  if (!first_whole) return pass(first_whole);
+  ledger->first_whole_ = first_whole->value_or(0);
   auto newest = ledger->view_->config_at(head->number + 1);
   if (!newest) return pass(newest);
   *config = std::move(*newest);
+  if (const auto restored = ledger->tries_.restore(*ledger->view_); !restored) return pass(restored);
   ledger->publish();
   return ledger;
 }
@@ -148,19 +148,19 @@ void Ledger::add(kv::WriteBatch& batch, const BlockRows& block, RunRows of_run) 
   head_.header = block.header_hash;
   head_.proposal = block.proposal_hash;
   head_.time_ms = block.header.timestamp_ms;
-  head_.parent = block.header.parent_hash;
-  head_.sealer = block.header.sealer;
+  put_what_calls_see(head_, block.header);
   head_.transaction_count += block.run.size();
   head_.failed_transaction_count += of_run.failed_count;
 
-  batch.put(key_of(Tag::header, number), header_value(block.header_hash, block.header));
-  batch.put(key_of(Tag::block_number, block.header_hash), number_value(number));
+  add_header(batch, block.header_hash, block.header);
   batch.put(key_of(Tag::proposal, number), tars::encode(block.proposal.head));
   batch.put(key_of(Tag::certificate, number), tars::encode(block.certificate));
   proposed_.decide(batch, block.proposal, block.transactions);
   batch.append(std::move(of_run.rows));
   if (history_.blocks > 0) batch.append(std::move(of_run.history));
   latest_->change(block.diff);
+  CHECK((block.tries != nullptr) == config_->features.has(Feature::state_trie));
+  if (block.tries) tries_.add(batch, number, block.tries);
   if (block.next_config) {
     batch.put(key_of(Tag::config, number + 1), tars::encode(*block.next_config));
     config_ = std::make_shared<GroupConfig>(*block.next_config);
@@ -180,6 +180,13 @@ Result<void> Ledger::amend(const state::StateDiff& diff, const std::optional<Gro
     else if (!*known) batch.put(key, *value);
   });
   if (!good) return good;
+  if (tries_.root()) {
+    const auto tries = commit_after(*view_, {}, diff);
+    if (!tries) return pass(tries);
+    const auto earlier = store_->get(key_of(Tag::trie_changes, head_.number));
+    if (!earlier) return pass(earlier);
+    tries_.add(batch, head_.number, *tries, *earlier ? BytesView(**earlier).subspan(Hash::kSize) : BytesView());
+  }
   if (next_config) batch.put(key_of(Tag::config, head_.number + 1), tars::encode(*next_config));
   if (const auto written = write(batch, true); !written) return written;
   if (next_config) config_ = std::make_shared<GroupConfig>(*next_config);
@@ -188,10 +195,20 @@ Result<void> Ledger::amend(const state::StateDiff& diff, const std::optional<Gro
   return {};
 }
 
+// A block that was added and never written must not have its tries saved.
+void Ledger::settle() {
+  kv::WriteBatch batch;
+  if (view()->head().number == head_.number) tries_.save(batch, head_.number);
+  if (!batch.empty() && !write(batch, true)) return;
+  store_->settle();
+}
+
 void Ledger::publish() {
+  tries_.written();
   const BlockNumber oldest_state = std::max(history_.begin, head_.number - std::min(history_.blocks, head_.number));
   store_->forget_below(static_cast<std::uint64_t>(oldest_state) + 1);
-  auto next = std::make_shared<const LedgerView>(store_, head_, config_, oldest_state, latest_);
+  auto next = std::make_shared<const LedgerView>(store_, head_, config_, oldest_state, latest_,
+ LedgerView::Kept{first_whole_, tries_.root(), tries_.cache()});
   const std::lock_guard lock(view_mutex_);
   view_.swap(next);
 }

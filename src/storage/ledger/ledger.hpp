@@ -16,6 +16,7 @@
 #include "storage/ledger/proposed_rows.hpp"
 #include "storage/ledger/run_rows.hpp"
 #include "storage/ledger/state_history.hpp"
+#include "storage/ledger/trie_rows.hpp"
 
 namespace hanse::ledger {
 
@@ -31,22 +32,25 @@ struct BlockRows {
   std::span<const Receipt> receipts;                  // one for each of `run`
   const state::StateDiff& diff;
   const std::optional<GroupConfig>& next_config;      // set: number + 1 begins an epoch
+  commitment::TrieDiffPtr tries = {};                 // with Feature::state_trie
 };
 
 class Ledger {
  public:
   // Writes block 0 into an empty store. The state can be asked for `history_blocks` back from the last block, as far as
-  // it was kept. `latest_bytes_max`: of memory, for rows of the latest state. `now_ms`: by the wall clock; 0: nobody
+  // it was kept. `latest_bytes_max`: of memory, for rows of the latest state; `trie_bytes_max`: for nodes of its tries. `now_ms`: by the wall clock; 0: nobody
   // asks when the ledger was begun. Errors: wrong_genesis (names the first difference), corrupt, io.
   static Result<std::unique_ptr<Ledger>> open(std::unique_ptr<kv::KvStore> store, const Genesis& genesis,
                                               BlockNumber history_blocks = 0, std::size_t latest_bytes_max = 16u << 20,
-                                              TimeMs now_ms = 0);
+                                              TimeMs now_ms = 0, std::size_t trie_bytes_max = 32u << 20);
 
   std::shared_ptr<const LedgerView> view() const;     // any thread
   std::optional<Error> broken() const { return store_->broken(); }   // any thread; see kv/kv_store.hpp
   kv::StoreMemory memory() const { return store_->memory(); }        // the same
   std::optional<kv::DiskRoom> disk_room() const { return store_->disk_room(); }  // the same
   std::size_t latest_bytes() const { return latest_->bytes(); }      // the same
+  std::size_t trie_bytes() const { return tries_.cache()->bytes(); }  // the same
+  std::unique_ptr<kv::Snapshot> written() const { return store_->snapshot(); }  // the same; with what is not published
   Result<void> copy_to(const std::string& folder) const { return store_->copy_to(folder); }  // the same
 
   // The writer's.
@@ -56,7 +60,7 @@ class Ledger {
   ConsensusLog& log() { return log_; }
   ProposedRows& proposed() { return proposed_; }
   Result<void> write(const kv::WriteBatch& batch, bool sync) { return store_->write(batch, sync); }
-  void settle() { store_->settle(); }                        // after the last write; see kv/kv_store.hpp
+  void settle();                        // after the last write; see kv/kv_store.hpp
   // Changes the state after the last block, or the configuration of the next, as if that block had done so, and
   // publishes it. Of development chains: no other node would agree.
   Result<void> amend(const state::StateDiff& diff, const std::optional<GroupConfig>& next_config = {});
@@ -70,15 +74,17 @@ class Ledger {
   static Result<History> open_history(kv::KvStore& store, BlockNumber head, BlockNumber blocks);
 
   Ledger(std::unique_ptr<kv::KvStore> store, Head head, std::shared_ptr<const GroupConfig> config, ConsensusLog log,
-         ProposedRows proposed, History history, std::size_t latest_bytes_max);
+         ProposedRows proposed, History history, std::size_t latest_bytes_max, std::size_t trie_bytes_max);
 
   std::shared_ptr<kv::KvStore> store_;                // views share it
   std::shared_ptr<LatestRows> latest_;                // the same
+  TrieRows tries_;
   Head head_;                                         // of the last block added
   std::shared_ptr<const GroupConfig> config_;         // of head_.number + 1
   ConsensusLog log_;
   ProposedRows proposed_;
   History history_;
+  BlockNumber first_whole_ = 0;
   TimeMs begun_ms_ = 0;
   mutable std::mutex view_mutex_;
   std::shared_ptr<const LedgerView> view_;            // readers share it while the next one is published

@@ -3,6 +3,8 @@
 #include "storage/ledger/ledger_view.hpp"
 
 #include "codec/tars.hpp"
+#include "protocol/ethereum_header.hpp"
+#include "storage/ledger/trie_rows.hpp"
 
 namespace hanse::ledger {
 namespace {
@@ -17,22 +19,24 @@ Result<T> decode_row(BytesView value, BlockNumber number, std::string_view what)
 }  // namespace
 
 LedgerView::LedgerView(std::shared_ptr<const kv::KvStore> store, Head head, std::shared_ptr<const GroupConfig> config,
-                       BlockNumber oldest_state, std::shared_ptr<LatestRows> latest)
+                       BlockNumber oldest_state, std::shared_ptr<LatestRows> latest, Kept kept)
     : store_(std::move(store)),
       snapshot_(store_->snapshot()),
       head_(head),
       config_(std::move(config)),
       oldest_state_(oldest_state),
       latest_(std::move(latest)),
-      version_(latest_->newest()) {}
+      version_(latest_->newest()),
+      kept_(std::move(kept)) {}
 
 Result<Bytes> LedgerView::row(Tag tag, BlockNumber number, std::string_view what) const {
   if (number < 0 || number > head_.number)
     return fail(Code::not_found, "block {} is not there: the last one is {}", number, head_.number);
   auto value = snapshot_->get(key_of(tag, number));
   if (!value) return pass(value);
-  if (!*value) return fail(Code::corrupt, "ledger: the {} of block {} is missing", what, number);
-  return std::move(**value);
+  if (*value) return std::move(**value);
+  if (const auto kept = keeps_whole(number); !kept) return pass(kept);
+  return fail(Code::corrupt, "ledger: the {} of block {} is missing", what, number);
 }
 
 Result<LedgerView::HashedHeader> LedgerView::header(BlockNumber number) const {
@@ -50,6 +54,14 @@ Result<Hash> LedgerView::header_hash(BlockNumber number) const {
   if (!value) return pass(value);
   if (value->size() < Hash::kSize) return fail(Code::corrupt, "ledger: the header of block {} is cut off", number);
   return Hash::of(*value);
+}
+
+Result<Hash> LedgerView::web3_hash(BlockNumber number) const {
+  if (!config_->features.has(Feature::ethereum_header)) return header_hash(number);
+  if (number == head_.number && head_.ethereum_hash) return *head_.ethereum_hash;
+  const auto found = header(number);
+  if (!found) return pass(found);
+  return web3_hash_of(found->header, found->hash);
 }
 
 Result<BlockNumber> LedgerView::number_of(const Hash& header_hash) const {
@@ -72,6 +84,7 @@ Result<Proposal> LedgerView::proposal(BlockNumber number) const {
   if (number == 0) return Proposal{};
   auto payload = snapshot_->get(key_of(Tag::payload, number, head->payload_hash));
   if (!payload) return pass(payload);
+  if (const auto kept = keeps_whole(number); !*payload && !kept) return pass(kept);
   if (!*payload) return fail(Code::corrupt, "ledger: the payload of block {} is missing", number);
   return Proposal{*head, std::move(**payload)};
 }
@@ -155,6 +168,7 @@ Result<std::vector<bool>> LedgerView::have_run(std::span<const Sought> transacti
 }
 
 Result<StoredTransaction> LedgerView::transaction(const Place& place) const {
+  if (const auto kept = keeps_whole(place.number); !kept) return pass(kept);
   const auto head = proposal_head(place.number);
   if (!head) return pass(head);
   const auto row = snapshot_->get(body_key(place.number, head->payload_hash, place.place));
@@ -178,6 +192,7 @@ Result<std::vector<StoredTransaction>> LedgerView::transactions(BlockNumber numb
 }
 
 Result<Receipt> LedgerView::receipt(BlockNumber number, std::uint32_t index) const {
+  if (const auto kept = keeps_whole(number); !kept) return pass(kept);
   const auto row = snapshot_->get(receipt_key(number, index));
   if (!row) return pass(row);
   if (!*row) return fail(Code::corrupt, "ledger: receipt {} of block {} is missing", index, number);
@@ -202,7 +217,8 @@ Result<std::vector<Receipt>> LedgerView::receipts(BlockNumber number) const {
 
 Result<void> LedgerView::each_sized(Tag tag, BlockNumber number,
                                     const std::function<Result<void>(BytesView)>& visit) const {
-  Result<void> good;
+  Result<void> good = keeps_whole(number);
+  if (!good) return good;
   const auto done = snapshot_->scan(key_of(tag, number), key_of(tag, number + 1), [&](BytesView, BytesView row) {
     while (good && !row.empty()) {
       const auto value = take_sized(row);
@@ -230,6 +246,23 @@ Result<CertifiedBlock> LedgerView::certified_block(BlockNumber number) const {
   block.transactions.reserve(bodies->size());
   for (StoredTransaction& body : *bodies) block.transactions.push_back({body.kind, std::move(body.encoded), body.sender});
   return block;
+}
+
+Result<void> LedgerView::keeps_whole(BlockNumber number) const {
+  if (number <= 0 || number >= kept_.first_whole) return {};
+  return fail(Code::not_supported, "block {} is not kept at this node, which joined by snapshot or has archived it: it "
+              "has the blocks from {} on", number, kept_.first_whole);
+}
+
+// What was unsaved when this view was taken may be in the store alone by now.
+std::optional<commitment::Trie> LedgerView::tries() const {
+  if (!kept_.trie_root) return std::nullopt;
+  const auto find = [this](BytesView key, const Hash& hash) -> Result<commitment::NodePtr> {
+    if (auto node = kept_.nodes->find(key, hash)) return node;
+    auto node = stored_nodes(config_->suite, *store_)(key, hash);
+    return node && !*node ? stored_nodes(config_->suite, *snapshot_)(key, hash) : node;
+  };
+  return commitment::Trie{config_->suite, *kept_.trie_root, find, {}};
 }
 
 Result<void> LedgerView::keeps_state_of(BlockNumber number) const {

@@ -9,6 +9,8 @@
 
 #include "protocol/genesis.hpp"
 #include "protocol/ports/node_port.hpp"
+#include "storage/commitment/node_cache.hpp"
+#include "storage/commitment/trie.hpp"
 #include "storage/kv/kv_store.hpp"
 #include "storage/ledger/latest_rows.hpp"
 #include "storage/ledger/rows.hpp"
@@ -18,10 +20,16 @@ namespace hanse::ledger {
 
 class LedgerView final : public state::StateReader {
  public:
+  struct Kept {
+    BlockNumber first_whole;                             // Tag::first_whole
+    std::optional<Hash> trie_root;                       // none: the ledger has no tries
+    std::shared_ptr<const commitment::NodeCache> nodes;  // shared with the ledger
+  };
+
   // `store` is shared: a reader may still hold a view while its group is being stopped.
   // The state can be asked for from block `oldest_state` on.
   LedgerView(std::shared_ptr<const kv::KvStore> store, Head head, std::shared_ptr<const GroupConfig> config,
-             BlockNumber oldest_state, std::shared_ptr<LatestRows> latest = std::make_shared<LatestRows>(0));
+             BlockNumber oldest_state, std::shared_ptr<LatestRows> latest = std::make_shared<LatestRows>(0), Kept kept = {});
 
   const Head& head() const { return head_; }
   const GroupConfig& config() const { return *config_; }              // of the epoch of head().number + 1
@@ -30,7 +38,8 @@ class LedgerView final : public state::StateReader {
   struct HashedHeader { BlockHeader header; Hash hash; std::size_t size = 0; };
   Result<HashedHeader> header(BlockNumber number) const;              // not_found
   Result<Hash> header_hash(BlockNumber number) const;                 // not_found
-  Result<BlockNumber> number_of(const Hash& header_hash) const;       // not_found
+  Result<Hash> web3_hash(BlockNumber number) const;                   // not_found; protocol/ethereum_header.hpp
+  Result<BlockNumber> number_of(const Hash& header_hash) const;       // by either hash; not_found
   Result<ProposalHead> proposal_head(BlockNumber number) const;       // empty for genesis
   Result<Proposal> proposal(BlockNumber number) const;                // the same
   Result<Certificate> certificate(BlockNumber number) const;          // empty for genesis
@@ -62,6 +71,13 @@ class LedgerView final : public state::StateReader {
   Result<std::vector<port::GetLogs::Entry>> logs(const port::GetLogs& query,
                                                  const std::function<bool()>& has_time = {}) const;
 
+  // Whether the transactions and receipts of that block are here. Errors: not_supported.
+  Result<void> keeps_whole(BlockNumber number) const;
+  BlockNumber first_whole() const { return kept_.first_whole; }
+
+  // Those after head().number, valid with this view. Their nodes go when the chain has moved on a few blocks.
+  std::optional<commitment::Trie> tries() const;
+
   // Whether StateAt (state_history.hpp) can answer for that block. Errors: not_found, not_supported.
   Result<void> keeps_state_of(BlockNumber number) const;
 
@@ -83,6 +99,7 @@ class LedgerView final : public state::StateReader {
   BlockNumber oldest_state_;
   const std::shared_ptr<LatestRows> latest_;
   const LatestRows::Version version_;           // of the state
+  const Kept kept_;
 };
 
 }  // namespace hanse::ledger

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 // Logs of a range of blocks: from the sections of the log index, and from the filters of blocks that are in none yet.
 #include "protocol/ports/log_match.hpp"
+#include "protocol/ethereum_header.hpp"
 #include "storage/ledger/ledger_view.hpp"
 #include "storage/ledger/log_filter.hpp"
 #include "storage/ledger/log_index.hpp"
@@ -89,6 +90,7 @@ class LogSearch {
   Result<void> place_from(std::size_t begin, BlockNumber number) {
     const auto block = view_.header(number);
     if (!block) return pass(block);
+    const Hash block_hash = web3_hash_of(block->header, block->hash);
     const auto hashes = view_.run_hashes(number);
     if (!hashes) return pass(hashes);
     for (std::size_t i = begin; i < entries_.size(); ++i) {
@@ -96,7 +98,7 @@ class LogSearch {
       if (entry.transaction_index >= hashes->size())
         return fail(Code::corrupt, "ledger: a receipt of block {} names transaction {}", number,
                     entry.transaction_index);
-      entry.block_hash = block->hash;
+      entry.block_hash = block_hash;
       entry.block_time_ms = block->header.timestamp_ms;
       entry.transaction_hash = (*hashes)[entry.transaction_index];
     }
@@ -115,6 +117,7 @@ class LogSearch {
 Result<Entries> LedgerView::logs(const port::GetLogs& query, const std::function<bool()>& has_time) const {
   const BlockNumber first = std::max<BlockNumber>(query.first, 0), last = std::min(query.last, head_.number);
   if (first > last) return Entries();
+  if (const auto kept = keeps_whole(std::min(std::max<BlockNumber>(first, 1), last)); !kept) return pass(kept);
   return LogSearch(*this, query, has_time).run(first, last);
 }
 

@@ -2,6 +2,9 @@
 // Copyright the Hanse authors
 #include "storage/ledger/rows.hpp"
 
+#include "codec/tars.hpp"
+#include "protocol/ethereum_header.hpp"
+
 #include <algorithm>
 #include <array>
 
@@ -62,6 +65,20 @@ Bytes receipt_key(BlockNumber number, std::uint32_t index) {
 }
 
 Bytes place_key(const Hash& transaction) { return short_key(Tag::transaction_place, transaction); }
+Bytes number_value(BlockNumber number) {
+  Bytes value;
+  append_be(value, number);
+  return value;
+}
+
+void add_header(kv::WriteBatch& batch, const Hash& hash, const BlockHeader& header) {
+  Bytes value = to_bytes(hash);
+  tars::encode_to(value, header);
+  batch.put(key_of(Tag::header, header.number), value);
+  batch.put(key_of(Tag::block_number, hash), number_value(header.number));
+  if (const auto head = ethereum_head_of(header)) batch.put(key_of(Tag::block_number, head->hash), number_value(header.number));
+}
+
 Bytes refused_key(const Hash& transaction) { return short_key(Tag::refused, transaction); }
 
 BlockNumber number_in(BytesView key) {

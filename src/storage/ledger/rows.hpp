@@ -39,6 +39,10 @@ enum class Tag : std::uint8_t {
   log_section = 0x93,        // last block of a section (log_index.hpp) → its first block
   log_page = 0x94,           // last block of a section ‖ page → its items and their blocks
   begun = 0x95,  // → when this store was begun, in ms: what was decided earlier, its node may have voted for
+  trie_node = 0x96,     // place of a node → its row (storage/commitment/node.hpp), as of the last save
+  trie_changes = 0x97,  // number → root after that block ‖ the keys that it changed (trie_rows.hpp)
+  saved_tries = 0x98,   // → SavedTries
+  first_whole = 0x99,   // → number of the first block after 0 whose transactions and receipts are here; none: all
 };
 constexpr std::uint32_t kTogether = 16;
 
@@ -50,6 +54,10 @@ Bytes body_key(BlockNumber number, const Hash& payload_hash, std::uint32_t place
 Bytes receipt_key(BlockNumber number, std::uint32_t index);
 Bytes place_key(const Hash& transaction);
 Bytes refused_key(const Hash& transaction);
+constexpr std::size_t kRefusedBytes = 20;  // of the hash, in that key
+Bytes number_value(BlockNumber number);
+// The header, and its number under each hash that clients know it by.
+void add_header(kv::WriteBatch& batch, const Hash& hash, const BlockHeader& header);
 constexpr std::size_t kNumberedKeySize = 9;   // a tag and a number
 BlockNumber number_in(BytesView key);         // of a key that has one
 
@@ -64,6 +72,7 @@ struct Head {
   // Not stored: what calls upon the latest state are told, out of its header.
   Hash parent;
   std::int64_t sealer = 0;
+  std::optional<Hash> ethereum_hash;
   bool operator==(const Head&) const = default;
   static void fields(auto& self, auto&& field) {
     field(1, self.number), field(2, self.header), field(3, self.proposal), field(4, self.time_ms);

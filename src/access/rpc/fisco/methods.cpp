@@ -90,6 +90,8 @@ constexpr Method<Groups> kMethods[] = {
     {"getGroupNodeInfo", {{kGroup, kNode}}, any, of_group<get_group_node_info>, "this node, in a group"},
     {"getGroupInfoList", {}, any, get_group_info_list, "all groups of this node"},
     {"getGroupList", {}, any, get_group_list, "the groups of this node"},
+    {"getProof", {{kGroup, {"subject", any}, {"block", Type::block, false}, {"first epoch", quantity, false}}}, any,
+     of_group<as_web3<web3::get_whole_proof>>, "as hanse_getProof of the Web3 port", kNotKept | kTooMuch, true},
     {"getGroupUsage", {{kGroup, kNode, {"first block", number}, {"last block", number}, {"account", Type::address, false}}},
      any, of_group<get_group_usage>, "transactions, gas and bytes by account, a page of blocks at a time",
      kNever, true},

@@ -48,11 +48,12 @@ void get_block_receipts(const Group& group, Params& params, Reply reply) {
   if (pending) return reply(refuse(kServerError, "pending receipts is not available: nothing has run yet"));
   with_whole_block(group.node, block, true, std::move(reply), [](const WholeBlock& whole) {
     JsonWriter json(whole.receipts.size() * kReceiptBytesExpected);
+    const Place first = place_of(whole.block);
     json.begin_array();
     for (std::size_t i = 0; i < std::min(whole.receipts.size(), whole.block.transactions.size()); ++i) {
       const Receipt& receipt = whole.receipts[i];
       write_receipt(json, whole.block.transactions[i], receipt,
-                    place_of(receipt, whole.block.hash, whole.block.header.timestamp_ms));
+                    first.of(receipt));
     }
     return json.end_array().take();
   });

@@ -43,7 +43,10 @@ void get_balance(const Group& group, Params& params, Reply reply);
 void get_transaction_count(const Group& group, Params& params, Reply reply);
 void get_code(const Group& group, Params& params, Reply reply);
 void get_storage_at(const Group& group, Params& params, Reply reply);
+
+// proofs.cpp
 void get_proof(const Group& group, Params& params, Reply reply);
+void get_whole_proof(const Group& group, Params& params, Reply reply);
 
 // calls.cpp
 void call(const Group& group, Params& params, Reply reply);

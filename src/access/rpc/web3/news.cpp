@@ -77,7 +77,7 @@ std::string next_log(const Subscription& subscription, const WholeBlock& whole, 
       const std::size_t k = log++;
       if (!matches(receipt.logs[k], subscription.logs)) continue;
       JsonWriter json(700);
-      write_log(json, receipt.logs[k], place_of(receipt, block.hash, block.header.timestamp_ms), block.transaction_hashes[at],
+      write_log(json, receipt.logs[k], place_of(block).of(receipt), block.transaction_hashes[at],
                 receipt.first_log_index + static_cast<std::uint32_t>(k));
       return notification(subscription, json.take());
     }

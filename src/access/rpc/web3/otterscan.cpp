@@ -78,7 +78,7 @@ std::string block_page(const WholeBlock& whole, std::uint64_t page, std::size_t 
   for (std::size_t i = begin; i < end; ++i) {
     Transaction tx = whole.block.transactions[i];
     tx.input.resize(std::min(tx.input.size(), kSelectorSize));
-    const Place place = place_of(whole.receipts[i], whole.block.hash, whole.block.header.timestamp_ms);
+    const Place place = place_of(whole.block).of(whole.receipts[i]);
     write_transaction(json, tx, &whole.receipts[i], &place);
     write_dated_receipt(receipts, tx, whole.receipts[i], place, false);
   }
@@ -89,7 +89,7 @@ std::string search_page(const port::SearchTransactions& request, const port::Sea
   JsonWriter json, receipts;
   json.begin_object().key("txs").begin_array(), receipts.begin_array();
   for (const port::TransactionView& one : page.found) {
-    const Place place = place_of(*one.receipt, one.block_hash, one.block_time_ms);
+    const Place place = place_of(*one.receipt, one);
     write_transaction(json, one.transaction, &*one.receipt, &place);
     write_dated_receipt(receipts, one.transaction, *one.receipt, place, true);
   }

@@ -4,6 +4,7 @@
 
 #include "base/hex.hpp"
 #include "protocol/created_address.hpp"
+#include "protocol/ethereum_header.hpp"
 #include "protocol/web3_transaction.hpp"
 
 namespace hanse::rpc::web3 {
@@ -58,14 +59,6 @@ void write_signature(JsonWriter& json, const Transaction& tx) {
   if (envelope_type(tx) >= 1) json.key("yParity").quantity(signature.v);
 }
 
-Address miner_of(const BlockHeader& header) {
-  const auto sealer = static_cast<std::size_t>(header.sealer);
-  return sealer < header.sealer_list.size() ? address_of(Suite::standard, header.sealer_list[sealer]) : Address{};
-}
-
-// What contracts read as PREVRANDAO (computing/executor/run_transaction.cpp).
-Hash mix_hash_of(const BlockHeader& header) { return header.number == 0 ? Hash() : keccak256(header.parent_hash); }
-
 // Go's client takes another root than that of an empty trie for a sign that transactions are missing.
 const Hash& root_or_empty(const Hash& root) {
   static const Hash empty = *fixed_from_hex<32>("56e81f171bcc55a6ff8345e692c0f86e5b48e01b996cadc001622fb5e363b421");
@@ -101,21 +94,23 @@ std::optional<Address> contract_of(const Transaction& tx, const Receipt& receipt
 void write_head_members(JsonWriter& json, const WholeBlock& whole, bool with_bloom = true) {
   const auto& [block, receipts, gas_limit, instead, pending] = whole;
   const BlockHeader& header = block.header;
+  const EthereumHead head = ethereum_head_of(header).value_or(EthereumHead{
+      block.hash, header.parent_hash, root_or_empty(header.transactions_root), root_or_empty(header.receipts_root), gas_limit});
   json.key("number").quantity(unsigned_of(header.number));
   if (pending) json.key("hash").null().key("nonce").null().key("miner").null();
   else
     json.key("hash")
-        .hex(block.hash)
+        .hex(head.hash)
         .key("nonce")
         .raw("\"0x0000000000000000\"")
         .key("miner")
         .hex(instead.beneficiary.value_or(miner_of(header)));
-  json.key("parentHash").hex(header.parent_hash).key("timestamp").quantity(unsigned_of(header.timestamp_ms / 1000));
-  json.key("stateRoot").hex(header.state_root).key("transactionsRoot").hex(root_or_empty(header.transactions_root));
-  json.key("receiptsRoot").hex(root_or_empty(header.receipts_root)).key("logsBloom");
+  json.key("parentHash").hex(head.parent_hash).key("timestamp").quantity(unsigned_of(header.timestamp_ms / 1000));
+  json.key("stateRoot").hex(header.state_root).key("transactionsRoot").hex(head.transactions_root);
+  json.key("receiptsRoot").hex(head.receipts_root).key("logsBloom");
   with_bloom ? json.hex(bloom_of(receipts)) : json.null();
   json.key("mixHash").hex(instead.prevrandao.value_or(block.prevrandao.value_or(mix_hash_of(header))));
-  json.key("gasLimit").quantity(gas_limit).key("gasUsed").quantity(header.gas_used);
+  json.key("gasLimit").quantity(head.gas_limit).key("gasUsed").quantity(header.gas_used);
   write_constants(json, instead.base_fee.value_or(0));
   write_beacon_fields(json);
 }
@@ -149,8 +144,12 @@ void write_receipt_members(JsonWriter& json, const Transaction& tx, const Receip
 
 }  // namespace
 
-Place place_of(const Receipt& receipt, const Hash& block_hash, TimeMs block_time_ms) {
-  return {block_hash, receipt.block_number, receipt.transaction_index, block_time_ms};
+Place place_of(const port::BlockView& block) {
+  return {web3_hash_of(block.header, block.hash), block.header.number, 0, block.header.timestamp_ms};
+}
+
+Place place_of(const Receipt& receipt, const port::TransactionView& view) {
+  return {view.ethereum_block_hash.value_or(view.block_hash), receipt.block_number, receipt.transaction_index, view.block_time_ms};
 }
 
 void write_access_list(JsonWriter& json, const std::vector<AccessListEntry>& list) {
@@ -221,6 +220,7 @@ void write_block_members(JsonWriter& json, const WholeBlock& whole, bool full) {
   const auto& [block, receipts, gas_limit, instead, pending] = whole;
   write_head_members(json, whole);
   write_body_members(json, block);
+  const Place first = place_of(block);
   json.key("transactions").begin_array();
   for (std::size_t i = 0; i < block.transaction_hashes.size(); ++i) {
     if (!full) {
@@ -228,7 +228,7 @@ void write_block_members(JsonWriter& json, const WholeBlock& whole, bool full) {
     } else if (pending) {
       write_transaction(json, block.transactions[i], nullptr, nullptr);
     } else if (i < block.transactions.size() && i < receipts.size()) {
-      const Place place = place_of(receipts[i], block.hash, block.header.timestamp_ms);
+      const Place place = first.of(receipts[i]);
       write_transaction(json, block.transactions[i], &receipts[i], &place);
     }
   }

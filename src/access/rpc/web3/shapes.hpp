@@ -7,7 +7,7 @@
 #include <optional>
 #include <span>
 
-#include "access/rpc/web3/bloom.hpp"
+#include "protocol/bloom.hpp"
 #include "codec/json_writer.hpp"
 #include "protocol/ports/node_port.hpp"
 
@@ -19,9 +19,12 @@ struct Place {
   BlockNumber block_number = 0;
   std::uint32_t index = 0;
   TimeMs block_time_ms = 0;
+
+  Place of(const Receipt& receipt) const { return {block_hash, block_number, receipt.transaction_index, block_time_ms}; }
 };
 
-Place place_of(const Receipt& receipt, const Hash& block_hash, TimeMs block_time_ms);
+Place place_of(const port::BlockView& block);  // of its first transaction
+Place place_of(const Receipt& receipt, const port::TransactionView& view);
 
 void write_access_list(JsonWriter& json, const std::vector<AccessListEntry>& list);
 // `receipt` is null while it waits in the pool.

@@ -23,7 +23,7 @@ void write_error(JsonWriter& json, const Receipt& receipt) {
 
 void write_call(JsonWriter& json, const Receipt& receipt, const port::BlockView& block) {
   const bool good = receipt.status == 0;
-  const Place place = place_of(receipt, block.hash, block.header.timestamp_ms);
+  const Place place = place_of(block).of(receipt);
   json.begin_object().key("returnData").hex(good ? BytesView(receipt.output) : BytesView());
   json.key("logs").begin_array();
   for (std::uint32_t i = 0; i < receipt.logs.size(); ++i)

@@ -42,9 +42,4 @@ void get_storage_at(const Group& group, Params& params, Reply reply) {
                                         [](const Hash& value) { return JsonWriter().hex(value).take(); }));
 }
 
-void get_proof(const Group&, Params&, Reply reply) {
-  reply(refuse(kServerError,
-               "not supported yet: this group's state has no commitment that single values can be proved against"));
-}
-
 }  // namespace hanse::rpc::web3

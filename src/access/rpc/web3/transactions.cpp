@@ -16,7 +16,7 @@ std::string transaction_json(const TransactionView& view) {
     write_transaction(json, view.transaction, nullptr, nullptr);
     return json.take();
   }
-  const Place place = place_of(*view.receipt, view.block_hash, view.block_time_ms);
+  const Place place = place_of(*view.receipt, view);
   write_transaction(json, view.transaction, &*view.receipt, &place);
   return json.take();
 }
@@ -24,7 +24,7 @@ std::string transaction_json(const TransactionView& view) {
 std::string receipt_json(const TransactionView& view) {
   if (!view.receipt) return "null";
   JsonWriter json(1'400 + 700 * view.receipt->logs.size());
-  write_receipt(json, view.transaction, *view.receipt, place_of(*view.receipt, view.block_hash, view.block_time_ms));
+  write_receipt(json, view.transaction, *view.receipt, place_of(*view.receipt, view));
   return json.take();
 }
 

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Proofs: Ethereum's of an account (EIP-1186), and ours, which also prove the block (docs/PROOFS.md).
+#include "access/rpc/continuation.hpp"
+#include "access/rpc/web3/errors.hpp"
+#include "access/rpc/web3/handlers.hpp"
+#include "codec/json_writer.hpp"
+
+namespace hanse::rpc::web3 {
+namespace {
+
+void write_nodes(JsonWriter& json, const proof::Nodes& nodes) {
+  json.begin_array();
+  for (const Bytes& node : nodes) json.hex(node);
+  json.end_array();
+}
+
+// The values are read out of the nodes, as the client will.
+Result<std::string> account_json(const proof::AccountClaim& claim) {
+  constexpr Suite kSuite = Suite::standard;
+  const Hash root = claim.nodes.empty() ? proof::empty_root(kSuite) : keccak256(claim.nodes.front());
+  const auto account = proof::account_in(kSuite, root, claim.address, claim.nodes);
+  if (!account) return pass(account);
+  JsonWriter json;
+  write_nodes(json.begin_object().key("address").hex(claim.address).key("accountProof"), claim.nodes);
+  json.key("balance").quantity(account->balance).key("nonce").quantity(account->nonce);
+  json.key("codeHash").hex(account->code_hash).key("storageHash").hex(account->storage_root);
+  json.key("storageProof").begin_array();
+  for (const auto& [slot, nodes] : claim.slots) {
+    const auto value = proof::slot_in(kSuite, account->storage_root, slot, nodes);
+    if (!value) return pass(value);
+    write_nodes(json.begin_object().key("key").hex(slot).key("value").quantity(U256::from_be(*value)).key("proof"), nodes);
+    json.end_object();
+  }
+  return json.end_array().end_object().take();
+}
+
+}  // namespace
+
+void get_proof(const Group& group, Params& params, Reply reply) {
+  port::GetProof request{.claim = proof::AccountClaim{params.address(0, "address"), {}, params.slots(1)},
+                         .at = params.block_ref(2, "block"),
+                         .is_claim_alone = true};
+  if (!params.ok()) return reply(params.refusal());
+  group.node->send(std::move(request), then(std::move(reply), node_error, [](const proof::Proof& made, Reply reply) {
+                     const auto* claim = std::get_if<proof::AccountClaim>(&made.claim);
+                     auto json = claim != nullptr ? account_json(*claim) : fail(Code::internal, "no account was proved");
+                     json ? reply(std::move(*json)) : reply(std::unexpected(node_error(json.error())));
+                   }));
+}
+
+void get_whole_proof(const Group& group, Params& params, Reply reply) {
+  port::GetProof request = params.proof_subject(0);
+  request.at = params.block_ref(1, "block");
+  if (params.has(2)) request.first_epoch = params.quantity(2, "first epoch");
+  if (!params.ok()) return reply(params.refusal());
+  group.node->send(std::move(request), answer_with(std::move(reply), node_error, proof::to_json));
+}
+
+}  // namespace hanse::rpc::web3

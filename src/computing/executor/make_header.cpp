@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "computing/executor/make_header.hpp"
+
+#include <initializer_list>
+#include <numeric>
+
+#include "codec/tars.hpp"
+#include "computing/precompiled/precompiled.hpp"
+#include "protocol/ethereum_header.hpp"
+#include "storage/commitment/list_trie.hpp"
+
+namespace hanse::executor {
+namespace {
+
+// Receipts of what ran take their places in the block.
+void place_receipts(BlockNumber number, ExecutedBlock& block) {
+  std::uint32_t log_count = 0;
+  block.header.gas_used = 0;
+  for (std::uint32_t index = 0; index < block.receipts.size(); ++index) {
+    Receipt& receipt = block.receipts[index];
+    block.header.gas_used += receipt.gas_used;
+    receipt.block_number = number;
+    receipt.transaction_index = index;
+    receipt.cumulative_gas_used = block.header.gas_used;
+    receipt.first_log_index = log_count;
+    log_count += static_cast<std::uint32_t>(receipt.logs.size());
+  }
+}
+
+Hash root_of_transactions(Suite suite, std::span<const Transaction* const> run) {
+  std::vector<Hash> leaves;
+  leaves.reserve(run.size());
+  for (const Transaction* transaction : run) leaves.push_back(transaction->hash);
+  return merkle_root(suite, std::move(leaves));
+}
+
+Hash root_of_receipts(Suite suite, std::span<const Receipt> receipts) {
+  std::vector<Hash> leaves(receipts.size());
+  receipt_hashes(suite, receipts, leaves);
+  return merkle_root(suite, std::move(leaves));
+}
+
+// The jobs, at once where there are threads for `count` transactions.
+void do_all(ParallelExecution* parallel, std::size_t count, std::initializer_list<std::function<void()>> jobs) {
+  const auto do_one = [&](std::size_t i) { jobs.begin()[i](); };
+  if (parallel != nullptr && parallel->pays_off(count)) return parallel->for_each(jobs.size(), do_one);
+  for (std::size_t i = 0; i < jobs.size(); ++i) do_one(i);
+}
+
+Result<void> add_roots(const BlockContext& context, std::span<const Transaction* const> run,
+                       const std::function<state::StateDiff()>& take_diff, ParallelExecution* parallel,
+                       ExecutedBlock& block, HeaderExtra& extra, Bloom& bloom) {
+  const Suite suite = context.config->suite;
+  Result<commitment::TrieDiffPtr> tries;
+  const auto of_state = [&] {
+    block.diff = std::make_shared<const state::StateDiff>(take_diff());
+    if (context.commit) tries = context.commit(*block.diff);
+    else block.header.state_root = state::write_set_root(suite, *block.diff);
+  };
+  const auto of_receipts = [&] {
+    block.header.receipts_root = root_of_receipts(suite, block.receipts);
+    if (context.commit)
+      extra.receipts_trie = commitment::list_root(suite, commitment::receipt_leaves(run, block.receipts, bloom));
+  };
+  const auto of_transactions = [&] {
+    block.header.transactions_root = root_of_transactions(suite, run);
+    if (context.commit) extra.transactions_trie = commitment::list_root(suite, commitment::transaction_leaves(run));
+  };
+  do_all(parallel, run.size(), {of_state, of_receipts, of_transactions});
+  if (!tries) return pass(tries);
+  block.tries = std::move(*tries);
+  if (block.tries) block.header.state_root = block.tries->root, extra.state_root_scheme = kTrieScheme;
+  return {};
+}
+
+void add_ethereum_hash(const BlockContext& context, const BlockHeader& header, const Bloom& bloom, HeaderExtra& extra) {
+  const EthereumHead head{.parent_hash = context.block_hash(header.number - 1),
+                          .transactions_root = extra.transactions_trie.value_or(Hash()),
+                          .receipts_root = extra.receipts_trie.value_or(Hash()),
+                          .gas_limit = context.config->block_gas_limit};
+  extra.ethereum_hash = ethereum_hash(header, head, bloom, context.prevrandao.value_or(mix_hash_of(header)));
+  extra.ethereum_parent = head.parent_hash;
+  extra.gas_limit = head.gas_limit;
+}
+
+}  // namespace
+
+Result<void> make_header(const BlockContext& context, std::span<const Transaction* const> transactions,
+                         const std::function<state::StateDiff()>& take_diff, ParallelExecution* parallel,
+                         ExecutedBlock& block) {
+  const GroupConfig& config = *context.config;
+  block.run.resize(block.receipts.size());
+  std::iota(block.run.begin(), block.run.end(), 0u);
+  place_receipts(context.head.number, block);
+  HeaderExtra extra{.epoch = context.head.epoch, .first_view = context.head.first_view, .proposal = context.proposal};
+  Bloom bloom;
+  if (auto added = add_roots(context, transactions.first(block.run.size()), take_diff, parallel, block, extra, bloom); !added)
+    return added;
+  block.next_config = precompiled::next_config(config, *block.diff);
+  extra.next_config = config_hash(block.next_config ? *block.next_config : config);
+  for (std::size_t place = block.run.size(); place < transactions.size(); ++place)
+    extra.not_run.push_back(static_cast<std::uint32_t>(place));
+  BlockHeader& header = block.header;
+  header.number = context.head.number;
+  header.parent_hash = context.parent_header;
+  header.timestamp_ms = context.head.time_ms;
+  header.sealer = context.head.proposer;
+  for (const Sealer& sealer : config.sealers) {
+    header.sealer_list.push_back(sealer.node);
+    header.weights.push_back(static_cast<std::int64_t>(sealer.weight));
+  }
+  if (block.tries && config.features.has(Feature::ethereum_header)) add_ethereum_hash(context, header, bloom, extra);
+  block.ethereum_hash = extra.ethereum_hash;
+  header.extra_data = tars::encode(extra);
+  block.header_hash = header_hash(config.suite, header);
+  return {};
+}
+
+}  // namespace hanse::executor

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/proof/proof_words.hpp"
+
+#include <fmt/chrono.h>
+
+#include "base/hex.hpp"
+#include "base/text_encoding.hpp"
+#include "codec/json_writer.hpp"
+#include "codec/tars.hpp"
+
+namespace hanse::proof {
+namespace {
+
+std::string quoted(BytesView bytes) {
+  std::string text;
+  for (const char c : printable(as_text(bytes))) text += c == '"' ? "\\\"" : std::string(1, c);
+  return '"' + text + '"';
+}
+
+// As text where all of it can be read as such.
+std::string shown(BytesView bytes) { return printable(as_text(bytes)) == as_text(bytes) ? quoted(bytes) : to_hex0x(bytes); }
+
+struct TableRow {  // docs/STORAGE.md §1
+  std::vector<std::string> values;
+  static void fields(auto& self, auto&& field) { field(1, self.values); }
+};
+
+std::string words_of(std::monostate, const Proven& proven) {
+  return fmt::format("Block {} has the hash {}.\n", proven.block.header.number, to_hex0x(proven.block.hash));
+}
+
+std::string words_of(const ProvenAccount& fact, const Proven& proven) {
+  const Account& account = fact.account;
+  std::string words = fmt::format("After block {} the account {} ", proven.block.header.number, to_hex0x(fact.address));
+  const bool has_code = account.code_hash != hash_of_nothing(proven.config.suite);
+  if (!account.exists) words += "did not exist: it had no balance, no code and no slots, and its nonce was 0.\n";
+  else
+    words += fmt::format("had a balance of {} wei, the nonce {} and {}.\n", account.balance.to_decimal(), account.nonce,
+                         has_code ? "code with the hash " + to_hex0x(account.code_hash) : "no code");
+  for (const auto& [slot, value] : fact.slots)
+    words += fmt::format("Its slot {} held {}, which is {} as a number.\n", U256::from_be(slot).to_quantity(),
+                         to_hex0x(value), U256::from_be(value).to_decimal());
+  return words;
+}
+
+std::string words_of(const ProvenRow& fact, const Proven& proven) {
+  std::string words = fmt::format("After block {} the table {} had {} row with the key {}.\n", proven.block.header.number,
+                                  quoted(as_bytes(fact.table)), fact.value ? "a" : "no", shown(fact.row));
+  if (!fact.value) return words;
+  words += fmt::format("The row held {}.\n", shown(*fact.value));
+  if (const auto row = tars::decode<TableRow>(*fact.value); row && !row->values.empty() && tars::encode(*row) == *fact.value) {
+    std::vector<std::string> values;
+    for (const std::string& value : row->values) values.push_back(shown(as_bytes(value)));
+    words += fmt::format("In a table with fields those bytes are the values {}.\n", fmt::join(values, ", "));
+  }
+  return words;
+}
+
+std::string words_of(const LogEntry& log, std::size_t place) {
+  std::string words = fmt::format("Its event {} came from {}, with\n", place, to_hex0x(log.address));
+  for (const Hash& topic : log.topics) words += fmt::format("  the topic {}\n", to_hex0x(topic));
+  return words + fmt::format("  the data {}\n", to_hex0x(log.data));
+}
+
+std::string words_of(const ProvenTransaction& fact, const Proven& proven) {
+  const Transaction& tx = fact.transaction;
+  std::string words = fmt::format("The transaction {} is number {} of block {}.\n{} sent it {}, with a value of {} wei and {}.\n",
+                                  to_hex0x(tx.hash), fact.index, proven.block.header.number, to_hex0x(tx.sender),
+                                  tx.to ? "to " + to_hex0x(*tx.to) : "to create a contract", tx.value.to_decimal(),
+                                  tx.input.empty() ? "no input" : "the input " + to_hex0x(tx.input));
+  if (!fact.receipt) return words + "Whether it succeeded, this proof does not say; that of its receipt does.\n";
+  const auto& logs = fact.receipt->logs;
+  words += fact.receipt->succeeded ? fmt::format("It succeeded, and has {} event(s).\n", logs.size())
+                                   : "It failed: its value did not move, and what it did was undone.\n";
+  for (std::size_t place = 0; place < logs.size(); ++place)
+    if (!fact.log || place == *fact.log) words += words_of(logs[place], place);
+  return words;
+}
+
+void write_fact(JsonWriter& json, std::monostate) { json.key("kind").text("block"); }
+
+void write_fact(JsonWriter& json, const ProvenAccount& fact) {
+  const auto& [nonce, balance, storage_root, code_hash, exists] = fact.account;
+  json.key("kind").text("account").key("address").hex(fact.address).key("exists").boolean(exists);
+  json.key("balance").text(balance.to_decimal()).key("nonce").number(nonce);
+  json.key("code_hash").hex(code_hash).key("storage_root").hex(storage_root).key("slots").begin_array();
+  for (const auto& [slot, value] : fact.slots) json.begin_object().key("slot").hex(slot).key("value").hex(value).end_object();
+  json.end_array();
+}
+
+void write_fact(JsonWriter& json, const ProvenRow& fact) {
+  json.key("kind").text("row").key("table").text(fact.table).key("row").hex(fact.row).key("value");
+  fact.value ? json.hex(*fact.value) : json.null();
+}
+
+void write_fact(JsonWriter& json, const ProvenTransaction& fact) {
+  const Transaction& tx = fact.transaction;
+  json.key("kind").text(fact.log ? "event" : fact.receipt ? "receipt" : "transaction");
+  json.key("index").number(std::uint64_t{fact.index}).key("hash").hex(tx.hash).key("from").hex(tx.sender).key("to");
+  tx.to ? json.hex(*tx.to) : json.null();
+  json.key("value").text(tx.value.to_decimal()).key("input").hex(tx.input);
+  if (!fact.receipt) return;
+  json.key("succeeded").boolean(fact.receipt->succeeded);
+  json.key("cumulative_gas_used").number(fact.receipt->cumulative_gas_used).key("logs").begin_array();
+  for (const LogEntry& log : fact.receipt->logs) {
+    json.begin_object().key("address").hex(log.address).key("topics").begin_array();
+    for (const Hash& topic : log.topics) json.hex(topic);
+    json.end_array().key("data").hex(log.data).end_object();
+  }
+  json.end_array();
+  if (fact.log) json.key("log").number(std::uint64_t{*fact.log});
+}
+
+}  // namespace
+
+std::string in_words(const Proven& proven) {
+  const auto& [config, block, fact] = proven;
+  std::string words = std::visit([&](const auto& one) { return words_of(one, proven); }, fact);
+  constexpr TimeMs kYear10000 = 253'402'300'800'000;
+  words += fmt::format("\nThat is block {} of group {} on chain {}, made on {:%F at %T} UTC by its sealer's clock.\n",
+                       block.header.number, printable(config.group_id), printable(config.chain_id),
+                       fmt::gmtime(static_cast<std::time_t>(std::min(block.header.timestamp_ms, kYear10000 - 1) / 1000)));
+  words += fmt::format("{} of its {} sealer(s) signed it, which is a quorum:\n", block.signers.size(), config.sealers.size());
+  for (const NodeIndex signer : block.signers) words += fmt::format("  {}\n", to_hex(config.sealers[signer].node));
+  words += config.epoch == 0 ? "They are sealers by the genesis."
+                             : fmt::format("They are sealers by {} change(s) since the genesis, each signed by a quorum "
+                                           "of the sealers before it.", config.epoch);
+  if (consensus_of(config) == ConsensusKind::raft) words += "\nThe group runs Raft, which assumes that none of its sealers lies.";
+  return words;
+}
+
+std::string facts_json(const Proven& proven) {
+  const auto& [config, block, fact] = proven;
+  JsonWriter json;
+  json.begin_object().key("chain").text(config.chain_id).key("group").text(config.group_id);
+  json.key("epoch").number(config.epoch).key("block").begin_object().key("number").number(block.header.number);
+  json.key("hash").hex(block.hash).key("ethereum_hash");
+  block.extra.ethereum_hash ? json.hex(*block.extra.ethereum_hash) : json.null();
+  json.key("time_ms").number(block.header.timestamp_ms).key("state_root").hex(block.header.state_root);
+  json.key("signers").begin_array();
+  for (const NodeIndex signer : block.signers) json.text(to_hex(config.sealers[signer].node));
+  json.end_array().end_object().key("fact").begin_object();
+  std::visit([&](const auto& one) { write_fact(json, one); }, fact);
+  return json.end_object().end_object().take();
+}
+
+std::string fingerprint_of(std::string_view canonical_genesis) {
+  return to_hex(sha256(as_bytes(canonical_genesis))).substr(0, 40);
+}
+
+}  // namespace hanse::proof

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/queries/proofs.hpp"
+
+#include "codec/tars.hpp"
+#include "node/queries/node_service.hpp"
+#include "node/queries/state_point.hpp"
+#include "storage/ledger/trie_rows.hpp"
+
+namespace hanse::node {
+namespace {
+
+Result<BlockNumber> prove_transaction(const ledger::LedgerView& view, const Hash& hash, proof::TransactionClaim& claim) {
+  const auto place = view.place_of(hash);
+  if (!place) return pass(place);
+  if (!*place) return fail(Code::not_found, "no decided transaction has this hash");
+  const BlockNumber number = (*place)->number;
+  const auto header = view.header(number);
+  if (!header) return pass(header);
+  if (const auto extra = tars::decode<HeaderExtra>(header->header.extra_data); !extra || !extra->transactions_trie)
+    return fail(Code::not_supported, "block {} was made before its group had the setting feature_state_trie, and "
+                "commits to no trie of transactions", number);
+  const auto transactions = transactions_that_ran(view, header->header);
+  if (!transactions) return pass(transactions);
+  const auto receipts = view.receipts(number);
+  if (!receipts) return pass(receipts);
+  claim.index = (*place)->index;
+  if (auto proved = ledger::prove_transaction(view.config().suite, *transactions, *receipts, claim); !proved)
+    return pass(proved);
+  return number;
+}
+
+}  // namespace
+
+Result<ledger::PinnedState> Prover::pinned(const ViewPtr& view, BlockNumber number) {
+  const std::lock_guard lock(mutex_);
+  asked_ = std::chrono::steady_clock::now();
+  const auto root = ledger::trie_root_at(*view, number);
+  if (!root) return pass(root);
+  if (pinned_ && pinned_->number == number && pinned_->tries.root == *root) return *pinned_;
+  pinned_.reset();
+  auto made = ledger::pin_state(view, number);
+  if (made) pinned_ = *made;
+  return made;
+}
+
+void Prover::expire() {
+  const std::unique_lock lock(mutex_, std::try_to_lock);
+  if (lock && std::chrono::steady_clock::now() - asked_ > std::chrono::seconds(30)) pinned_.reset();
+}
+
+Result<BlockNumber> Prover::prove_claim(const ViewPtr& view, port::GetProof& request) {
+  if (auto* claim = std::get_if<proof::TransactionClaim>(&request.claim))
+    return prove_transaction(*view, request.transaction, *claim);
+  auto number = resolve(*view, request.at);
+  if (!number || request.claim.index() == 0) return number;
+  const auto proved = ledger::prove_state(view, *number, request.claim, [&] { return pinned(view, *number); });
+  return proved ? number : pass(proved);
+}
+
+Result<proof::Proof> Prover::prove(const ViewPtr& view, port::GetProof request) {
+  const auto number = prove_claim(view, request);
+  if (!number) return pass(number);
+  if (request.is_claim_alone) return proof::Proof{.claim = std::move(request.claim)};
+  auto block = ledger::signed_header(*view, *number);
+  if (!block) return pass(block);
+  auto epochs = ledger::epoch_ends(*view, request.first_epoch, *number);
+  if (!epochs) return pass(epochs);
+  auto genesis = view->genesis_text();
+  if (!genesis) return pass(genesis);
+  return proof::Proof{std::move(*genesis), std::move(*epochs), std::move(*block), std::move(request.claim)};
+}
+
+void NodeService::handle(port::GetProof request, port::ReplyTo<port::GetProof> reply) {
+  host_.client_jobs().post([view = host_.view(), prover = prover_, request = std::move(request),
+                            reply = std::move(reply)]() mutable { reply(prover->prove(view, std::move(request))); });
+}
+
+}  // namespace hanse::node

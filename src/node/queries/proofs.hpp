@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Makes the proofs that clients ask for. Any thread.
+#pragma once
+
+#include <chrono>
+#include <mutex>
+
+#include "storage/ledger/make_proof.hpp"
+
+namespace hanse::node {
+
+class Prover {
+ public:
+  Result<proof::Proof> prove(const std::shared_ptr<const ledger::LedgerView>& view, port::GetProof request);
+  // A pinned state keeps the store from dropping what was overwritten since.
+  // So it goes when nobody has asked for it for a while.
+  void expire();
+
+ private:
+  Result<BlockNumber> prove_claim(const std::shared_ptr<const ledger::LedgerView>& view, port::GetProof& request);
+  Result<ledger::PinnedState> pinned(const std::shared_ptr<const ledger::LedgerView>& view, BlockNumber number);
+
+  std::mutex mutex_;  // one state is rebuilt at a time, which bounds their memory
+  std::optional<ledger::PinnedState> pinned_;
+  std::chrono::steady_clock::time_point asked_;
+};
+
+}  // namespace hanse::node

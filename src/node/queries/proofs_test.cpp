@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/queries/proofs.hpp"
+
+#include <gtest/gtest.h>
+
+#include "node/queries/test_chain.hpp"
+#include "protocol/proof/verifier.hpp"
+
+namespace hanse::node {
+namespace {
+
+using commitment::RandomState;
+
+template <class Fact>
+Fact proven(const TestChain& chain, Prover& prover, port::GetProof request) {
+  const auto made = prover.prove(chain.ledger->view(), std::move(request));
+  EXPECT_TRUE(made) << made.error().text;
+  const auto checked = proof::verify(chain.genesis, made.value());
+  EXPECT_TRUE(checked) << checked.error().text;
+  return std::get<Fact>(checked.value().fact);
+}
+
+// With no memory the tries are saved with each block, with little now and then, and with much never.
+TEST(Proofs, HoldForEachEarlierBlockWhateverWasSavedAndWhenTheNodeCrashed) {
+  for (std::uint64_t seed = 0; seed < 12; ++seed) {
+    TestChain chain(seed, std::array<std::size_t, 3>{0, 60u << 10, 32u << 20}[seed % 3], seed < 9 ? Suite::standard : Suite::sm);
+    std::vector<state::MapState> states(1);
+    for (std::uint64_t number = 1; number <= 40; ++number) {
+      chain.append(30);
+      states.push_back(chain.random.state);
+      if ((number + seed) % 13 == 0) chain.crash();
+      ASSERT_EQ(chain.ledger->view()->tries()->root, chain.random.root()) << seed << " " << number;
+    }
+    Prover prover;
+    for (std::size_t number = 1; number < states.size(); number += 3) {
+      const Address address = RandomState::address(number % 3);
+      const auto at = static_cast<BlockNumber>(number);
+      const auto account = proven<proof::ProvenAccount>(chain, prover, {.claim = proof::AccountClaim{address, {}, {{U256(number).to_be()}}}, .at = at});
+      EXPECT_EQ(account.account.balance, states[number].account(address).balance);
+      EXPECT_EQ(account.slots.at(0).second, states[number].slot(address, number).to_be());
+      const Bytes row(number, static_cast<std::uint8_t>(number));
+      EXPECT_EQ(proven<proof::ProvenRow>(chain, prover, {.claim = proof::RowClaim{"/tables/t", row}, .at = at}).value,
+                states[number].get(state::table_key("/tables/t", row)).value());
+    }
+  }
+}
+
+TEST(Proofs, ShowATransactionOfEitherKindWithItsEvent) {
+  TestChain chain;
+  chain.append(1), chain.append(1);
+  Prover prover;
+  for (const BlockNumber number : {1, 2}) {
+    const Transaction tx = chain.transaction(number, 1);
+    const auto fact = proven<proof::ProvenTransaction>(chain, prover, {proof::TransactionClaim{0, {}, proof::Nodes(), 0}, tx.hash});
+    EXPECT_EQ(std::tie(fact.transaction.hash, fact.transaction.sender, fact.transaction.to, fact.transaction.input),
+              std::tie(tx.hash, tx.sender, tx.to, tx.input));
+    EXPECT_EQ(fact.index, 1u);
+    EXPECT_EQ(fact.receipt->logs, (std::vector<LogEntry>{{tx.sender, {tx.hash}, {1, 2}}}));
+    EXPECT_EQ(prover.prove(chain.ledger->view(), {proof::TransactionClaim{0, {}, proof::Nodes(), 1}, tx.hash}).error().code, Code::not_found);
+  }
+}
+
+TEST(Proofs, NameTheOldestBlockWhoseStateCanBeProved) {
+  TestChain chain(1, 0);
+  for (BlockNumber number = 0; number < ledger::kProvableBlocks + 5; ++number) chain.append(1);
+  Prover prover;
+  EXPECT_TRUE(prover.prove(chain.ledger->view(), {.claim = proof::AccountClaim(), .at = 5}));
+  const auto older = prover.prove(chain.ledger->view(), {.claim = proof::AccountClaim(), .at = 4});
+  EXPECT_EQ(older.error().text, "the state of block 4 cannot be proved here: the oldest is that of block 5");
+}
+
+TEST(Proofs, AStateThatDoesNotGiveItsRootAfterACrashIsDamage) {
+  TestChain chain;
+  chain.append(50);
+  kv::WriteBatch damage;
+  damage.erase(chain.random.state.rows.begin()->first);
+  ASSERT_TRUE(chain.ledger->write(damage, false));
+  EXPECT_THROW(chain.crash(), std::bad_expected_access<Error>);
+}
+
+}  // namespace
+}  // namespace hanse::node

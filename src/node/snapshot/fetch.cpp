@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/snapshot/fetch.hpp"
+
+#include "base/hex.hpp"
+#include "base/text_encoding.hpp"
+#include "protocol/bound_hash.hpp"
+
+namespace hanse::node::snapshot {
+namespace {
+
+constexpr TimeMs kOffersMs = 500;  // after the first, for a newer one
+constexpr TimeMs kAnswerMs = 10'000;
+constexpr int kSilencesMax = 3;
+constexpr std::size_t kQuestionsOfPeer = 2, kPeersMax = 64;
+constexpr std::uint64_t kRefusedMax = 10'000'000;  // nothing else bounds what a peer says of them
+
+std::unexpected<Error> wrong(std::string_view what) { return fail(Code::bad_encoding, "{}", what); }
+
+template <class Item>
+std::vector<Item> take_last(std::vector<Item>& items, std::size_t count) {
+  const auto first = items.end() - static_cast<std::ptrdiff_t>(std::min(count, items.size()));
+  std::vector<Item> taken(std::make_move_iterator(first), std::make_move_iterator(items.end()));
+  items.erase(first, items.end());
+  return taken;
+}
+
+}  // namespace
+
+void Fetch::on_peer(const NodeId& peer, bool is_connected) {
+  if (peers_.contains(peer) || peers_.size() < kPeersMax) peers_[peer].is_connected = is_connected;
+}
+
+void Fetch::advance(TimeMs now_ms) {
+  now_ms_ = now_ms;
+  for (auto at = asked_.begin(); at != asked_.end();) {
+    const NodeId id = at->second.peer;
+    Peer& peer = peers_[id];
+    const bool is_late = now_ms - at->second.since_ms > kAnswerMs;
+    if (is_late && ++peer.silences == kSilencesMax) drop(id, "it does not answer");
+    if (is_late || !is_usable(peer)) ask_again(std::move(asked_.extract(at++).mapped()));
+    else ++at;
+  }
+  if (failure_ || is_complete()) return;
+  const auto usable = static_cast<std::size_t>(std::ranges::count_if(peers_, [&](const auto& one) { return is_usable(one.second); }));
+  if (!writer_) ask_for_offers();
+  if (!writer_ && chosen_ && (asked_.empty() || now_ms - first_offer_ms_ > kOffersMs))
+    if (const auto begun = begin(); !begun) failure_ = begun.error();
+  if (usable == 0 && !last_refusal_.empty()) failure_ = Error{Code::unreachable, last_refusal_};
+  if (!writer_ || failure_) return;
+  for (std::size_t round = 0; round < kQuestionsOfPeer; ++round)
+    for (const auto& [id, peer] : peers_) {
+      const auto open = std::ranges::count_if(asked_, [&id = id](const auto& one) { return one.second.peer == id; });
+      if (is_usable(peer) && static_cast<std::size_t>(open) <= round && !ask_next(id, usable * kQuestionsOfPeer)) return;
+    }
+}
+
+void Fetch::ask_for_offers() {
+  for (auto& [id, peer] : peers_)
+    if (is_usable(peer) && !std::exchange(peer.is_asked_for_offer, true)) ask(id, AskOffer());
+}
+
+Result<void> Fetch::begin() {
+  asked_.clear();
+  auto store = routes_.new_store();
+  if (!store) return pass(store);
+  const auto& [offer, ends, block, next_config] = *chosen_;
+  writer_.emplace(std::move(*store), genesis_, number(), trie_bytes_max_);
+  for (std::size_t i = 0; i < ends.size(); ++i) writer_->add_signed(ends[i], offer.epochs[i].last, offer.epochs[i].next_config);
+  writer_->add_signed(block, offer.block, next_config.epoch == block.extra.epoch ? BytesView() : offer.next_config);
+  parts_ = {commitment::whole_trie({}, block.header.state_root)};
+  blocks_ = {number(), static_cast<std::uint32_t>(std::min(number(), recent_block_count(next_config)))};
+  next_block_hash_ = block.hash;
+  refused_.emplace();
+  routes_.tell(fmt::format("the state of block {} is fetched from the other members", number()));
+  return {};
+}
+
+// `share`: among so many questions the parts that wait are divided.
+bool Fetch::ask_next(const NodeId& peer, std::size_t share) {
+  if (blocks_) return ask(peer, *std::exchange(blocks_, std::nullopt)), true;
+  if (refused_) return ask(peer, *std::exchange(refused_, std::nullopt)), true;
+  if (!codes_.empty()) return ask(peer, AskCodes{take_last(codes_, kAskedMax)}), true;
+  if (parts_.empty()) return false;
+  auto parts = take_last(parts_, std::clamp<std::size_t>(parts_.size() / share, 1, kAskedMax));
+  AskParts question;
+  for (const commitment::WantedPart& part : parts) question.parts.push_back(part.name);
+  return ask(peer, std::move(question), std::move(parts)), true;
+}
+
+void Fetch::ask(const NodeId& peer, decltype(Question::what) what, std::vector<commitment::WantedPart> parts) {
+  const std::uint64_t id = next_id_++;
+  routes_.ask(peer, (asked_[id] = {peer, now_ms_, {id, number(), std::move(what)}, std::move(parts)}).question);
+}
+
+// Whatever is left of the question.
+void Fetch::ask_again(Asked asked) {
+  auto& what = asked.question.what;
+  std::ranges::move(asked.parts, std::back_inserter(parts_));
+  if (std::holds_alternative<AskOffer>(what)) peers_[asked.peer].is_asked_for_offer = false;
+  if (const auto* codes = std::get_if<AskCodes>(&what)) std::ranges::copy(codes->hashes, std::back_inserter(codes_));
+  if (const auto* blocks = std::get_if<AskBlocks>(&what); blocks != nullptr && blocks->count > 0) blocks_ = *blocks;
+  if (const auto* refused = std::get_if<AskRefused>(&what)) refused_ = *refused;
+}
+
+void Fetch::drop(const NodeId& peer, const std::string& why) {
+  peers_[peer].is_dropped = true;
+  last_refusal_ = fmt::format("{:.16} is not asked for the snapshot any more: {}", to_hex(peer), printable(why.substr(0, 300)));
+  routes_.tell(last_refusal_);
+}
+
+void Fetch::on_answer(const NodeId& from, const Answer& answer) {
+  const auto found = asked_.find(answer.id);
+  if (found == asked_.end() || found->second.peer != from || failure_) return;
+  Asked asked = std::move(asked_.extract(found).mapped());
+  const auto taken = answer.refusal.empty()
+                         ? std::visit([&](auto& question) { return take(question, asked, answer); }, asked.question.what)
+                         : wrong("it says: " + answer.refusal);
+  if (!taken) drop(from, taken.error().text);
+  const bool is_over = std::holds_alternative<AskOffer>(asked.question.what) ||
+                       (std::holds_alternative<AskRefused>(asked.question.what) && answer.refused.empty());
+  if (!taken || !is_over) ask_again(std::move(asked));
+}
+
+Result<void> Fetch::take(const AskOffer&, Asked&, const Answer& answer) {
+  if (!answer.offer) return wrong("it offers nothing");
+  Chosen chosen{*answer.offer};
+  proof::Members members(genesis_.config);
+  for (const proof::EpochEnd& end : chosen.offer.epochs) {
+    auto last = members.follow(end);
+    if (!last) return pass(last);
+    chosen.ends.push_back(std::move(*last));
+  }
+  auto block = members.check(chosen.offer.block);
+  if (!block) return pass(block);
+  auto next = tars::decode<GroupConfig>(chosen.offer.next_config);
+  const GroupConfig& group = genesis_.config;
+  if (!next || block->extra.state_root_scheme != kTrieScheme ||
+      bound_hash(group.suite, "hanse.config.v1", group.chain_id, group.group_id, chosen.offer.next_config) != block->extra.next_config)
+    return wrong("it offers a block without a trie, or with another configuration");
+  if (auto known = check_config(*next); !known) return known;
+  if (!chosen_) first_offer_ms_ = now_ms_;
+  chosen.block = std::move(*block), chosen.next_config = std::move(*next);
+  if (chosen.block.header.number > number()) chosen_ = std::move(chosen);
+  return {};
+}
+
+Result<void> Fetch::take(const AskParts&, Asked& asked, const Answer& answer) {
+  if (answer.parts.empty() || answer.parts.size() > asked.parts.size()) return wrong("it sends other parts than were asked for");
+  std::ranges::reverse(asked.parts);
+  for (const commitment::Part& part : answer.parts) {
+    auto checked = commitment::check_part(genesis_.config.suite, asked.parts.back(), part);
+    if (!checked) return pass(checked);
+    asked.parts.pop_back();
+    store(checked->rows);
+    std::ranges::move(checked->below, std::back_inserter(parts_));
+    std::ranges::copy(checked->marked, std::back_inserter(marked_));
+    std::ranges::copy_if(checked->codes, std::back_inserter(codes_), [&](const Hash& hash) { return known_codes_.insert(hash).second; });
+  }
+  return {};
+}
+
+Result<void> Fetch::take(AskCodes& question, Asked&, const Answer& answer) {
+  if (answer.codes.empty() || answer.codes.size() > question.hashes.size()) return wrong("it sends other code than was asked for");
+  for (const Bytes& code : answer.codes) {
+    if (hash_of(genesis_.config.suite, code) != question.hashes.front()) return wrong("it sends code with another hash");
+    store({{to_bytes(state::code_key(question.hashes.front())), code}});
+    question.hashes.erase(question.hashes.begin());
+  }
+  return {};
+}
+
+Result<void> Fetch::take(AskBlocks& question, Asked&, const Answer& answer) {
+  if (answer.blocks.empty() || answer.blocks.size() > question.count) return wrong("it sends other blocks than were asked for");
+  for (const RecentBlock& block : answer.blocks) {
+    const auto nonce_keys = check_recent_block(genesis_.config, next_block_hash_, block);
+    if (!nonce_keys) return pass(nonce_keys);
+    writer_->add_recent(block.header, block.proposal, *nonce_keys);
+    next_block_hash_ = block.header.parent_hash;
+    --question.last, --question.count;
+  }
+  return store({}), Result<void>();
+}
+
+Result<void> Fetch::take(AskRefused& question, Asked&, const Answer& answer) {
+  if (answer.refused.empty()) return {};
+  const std::size_t count = answer.refused.size() / ledger::kRefusedBytes;
+  if (answer.refused.size() % ledger::kRefusedBytes != 0 || refused_count_ + count > kRefusedMax)
+    return wrong("it names too many refused transactions, or a part of one");
+  Bytes last = to_bytes(BytesView(answer.refused).last(ledger::kRefusedBytes));
+  if (as_text(last) <= as_text(question.after))
+    return wrong("its refused transactions are out of order");
+  refused_count_ += count, question.after = std::move(last);
+  writer_->add_refused(answer.refused);
+  return store({}), Result<void>();
+}
+
+void Fetch::store(const state::StateDiff& rows) {
+  row_count_ += rows.size();
+  if (const auto stored = rows.empty() ? writer_->flush() : writer_->add_state(rows); !stored) failure_ = stored.error();
+}
+
+bool Fetch::is_complete() const {
+  return writer_ && !failure_ && asked_.empty() && parts_.empty() && codes_.empty() && !blocks_ && !refused_;
+}
+
+Result<std::unique_ptr<kv::KvStore>> Fetch::finish(TimeMs begun_ms) {
+  CHECK(is_complete());
+  if (const auto marked = writer_->add_marks(std::move(marked_)); !marked) return pass(marked);
+  const auto& [offer, ends, block, next_config] = *chosen_;
+  return writer_->finish({number(), block.hash, block.extra.proposal, block.header.timestamp_ms, offer.transaction_count,
+                          offer.failed_transaction_count},
+                         block.header.state_root, begun_ms);
+}
+
+}  // namespace hanse::node::snapshot

@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/snapshot/fetch.hpp"
+
+#include <gtest/gtest.h>
+
+#include <deque>
+
+#include "node/queries/test_chain.hpp"
+#include "node/snapshot/serve.hpp"
+
+namespace hanse::node::snapshot {
+namespace {
+
+constexpr BlockNumber kBlocks = 12;
+constexpr NodeId kFirst{{1}}, kSecond{{2}};
+
+// Changes an honest answer; false: this one is left as it is.
+using Fault = std::function<bool(Answer& answer, const Question& question, TestChain& chain)>;
+
+// A node fetches from `kFirst`, who has the fault, and perhaps from `kSecond`. The chain goes on meanwhile.
+struct Joining {
+  explicit Joining(std::size_t trie_bytes = 40u << 10) : chain(5, trie_bytes) {
+    for (BlockNumber number = 1; number <= kBlocks; ++number) {
+      if (number == kBlocks) expected = chain.random.state;
+      chain.append(150);
+    }
+  }
+
+  void run(const Fault& fault, bool has_second) {
+    fetch.on_peer(kFirst, true);
+    for (TimeMs now = 0; now < 1'000'000 && !fetch.is_complete() && !fetch.failure(); now += questions.empty() ? 5'000 : 1) {
+      fetch.on_peer(kSecond, has_second && (faults > 0 || !fault));
+      fetch.advance(now);
+      if (questions.empty()) continue;
+      const auto [peer, question] = questions.front();
+      questions.pop_front();
+      Answer answer = server.answer(chain.ledger->view(), decode_message<Question>(encode_message(question)).value(), now);
+      if (fault && peer == kFirst && fault(answer, question, chain)) ++faults;
+      fetch.on_answer(peer, decode_message<Answer>(encode_message(answer)).value());
+      if (fetch.number() > 0 && question.id % 16 == 0) chain.append(20);
+    }
+  }
+
+  void expect_the_ledger() {
+    ASSERT_TRUE(fetch.is_complete());
+    const auto joined = ledger::Ledger::open(fetch.finish(0).value(), chain.genesis).value();
+    const auto view = joined->view(), theirs = chain.ledger->view();
+    ASSERT_EQ(view->head().number, kBlocks - 1);
+    EXPECT_EQ(view->head().transaction_count, 3u * (kBlocks - 1));
+    std::map<Bytes, Bytes> rows;
+    ASSERT_TRUE(view->snapshot().scan(Bytes{0}, Bytes{ledger::kFirstLedgerTag}, [&](BytesView key, BytesView value) {
+      return rows.emplace(to_bytes(key), to_bytes(value)).second;
+    }));
+    EXPECT_EQ(rows, expected.rows);
+    for (BlockNumber number = 1; number < kBlocks; ++number) {
+      EXPECT_EQ(view->run_identities(number).value(), theirs->run_identities(number).value());
+      EXPECT_EQ(view->nonce_keys(number).value(), theirs->nonce_keys(number).value());
+      EXPECT_EQ(view->receipts(number).error().code, Code::not_supported);
+    }
+    EXPECT_TRUE(view->have_run({{{chain.transaction(3, 2).hash, true}}}).value().front());
+    EXPECT_EQ(view->logs({.first = 0, .last = kBlocks}).error().code, Code::not_supported);
+    EXPECT_EQ(view->certificate(kBlocks - 1).value(), theirs->certificate(kBlocks - 1).value());
+  }
+
+  TestChain chain;
+  state::MapState expected;
+  Server server{2'000};
+  std::deque<std::pair<NodeId, Question>> questions;
+  std::size_t faults = 0;
+  Fetch fetch{chain.genesis, 20u << 10,
+              {[this](const NodeId& to, const Question& question) { questions.emplace_back(to, question); },
+               [] { return kv::open_memory(); }, [](const std::string&) {}}};
+};
+
+TEST(Snapshot, GivesTheLedgerOfItsBlockWhileTheChainGoesOn) {
+  for (const std::size_t trie_bytes : {0u, 32u << 20}) {
+    Joining joining(trie_bytes);
+    joining.run({}, true);
+    joining.expect_the_ledger();
+    EXPECT_GT(joining.chain.ledger->view()->head().number, kBlocks);
+  }
+}
+
+Fault of_offer(void (*change)(Offer&)) {
+  return [change](Answer& answer, auto&&...) { return answer.offer && (change(*answer.offer), true); };
+}
+// Of the first part that has leaves of that owner, or else a branch.
+Fault of_part(std::optional<commitment::Owner> owner, void (*change)(commitment::Part&)) {
+  return [=](Answer& answer, const Question& question, auto&) {
+    for (std::size_t i = 0; i < answer.parts.size(); ++i)
+      if (owner ? answer.parts[i].branch.empty() && std::get<AskParts>(question.what).parts[i].owner == *owner : !answer.parts[i].branch.empty())
+        return change(answer.parts[i]), true;
+    return false;
+  };
+}
+Fault of_native_block(void (*change)(RecentBlock&)) {
+  return [change](Answer& answer, auto&&...) {
+    const auto found = std::ranges::find_if(answer.blocks, [](const RecentBlock& block) { return !block.ran.empty(); });
+    return found != answer.blocks.end() && (change(*found), true);
+  };
+}
+
+std::map<std::string, Fault> planted_faults() {
+  using commitment::Owner;
+  return {
+      {"no signature", of_offer([](Offer& offer) { offer.block.signatures.clear(); })},
+      {"a signature twice", of_offer([](Offer& offer) { offer.block.signatures.push_back(offer.block.signatures[0]); })},
+      {"another state root", of_offer([](Offer& offer) { offer.block.header[120] ^= 1; })},
+      {"another configuration", of_offer([](Offer& offer) { offer.next_config.back() ^= 1; })},
+      {"an epoch that never ended", of_offer([](Offer& offer) { offer.epochs.push_back({offer.block, offer.next_config}); })},
+      {"a wrong balance", of_part(Owner(), [](auto& part) { part.leaves.back() ^= 1; })},
+      {"a wrong slot", of_part(Owner(commitment::RandomState::address(1)), [](auto& part) { part.leaves.back() ^= 1; })},
+      {"a wrong row", of_part(Owner(proof::kRowsAccount), [](auto& part) { part.leaves[2] ^= 1; })},
+      {"no accounts", of_part(Owner(), [](auto& part) { part.leaves.clear(); })},
+      {"accounts twice", of_part(Owner(), [](auto& part) { append(part.leaves, Bytes(part.leaves)); })},
+      {"a wrong branch", of_part({}, [](auto& part) { part.branch[9] ^= 1; })},
+      {"an extension too many", of_part({}, [](auto& part) { part.extension.push_back(0); })},
+      {"parts of another block", [](Answer& answer, Question question, TestChain& chain) {
+         if (answer.parts.empty()) return false;
+         question.number = 3;
+         return answer = Server(2'000).answer(chain.ledger->view(), question, 0), true;
+       }},
+      {"parts that nobody asked for", [](Answer& answer, auto&&...) { return !answer.parts.empty() && (answer.parts.resize(1'000, answer.parts[0]), true); }},
+      {"wrong code", [](Answer& answer, auto&&...) { return !answer.codes.empty() && (answer.codes[0].push_back(0), true); }},
+      {"a wrong header", of_native_block([](RecentBlock& block) { ++block.header.timestamp_ms; })},
+      {"a wrong payload", of_native_block([](RecentBlock& block) { block.proposal.payload[0] ^= 1; })},
+      {"native transactions withheld", of_native_block([](RecentBlock& block) { block.ran.clear(); })},
+      {"another sender", of_native_block([](RecentBlock& block) { block.ran[0].named_sender = Address(); })},
+      {"refused transactions without end", [](Answer& answer, const Question& question, auto&) {
+         return std::holds_alternative<AskRefused>(question.what) && (answer.refused.assign(20, 0), true);
+       }},
+      {"silence half-way", [](Answer& answer, const Question& question, auto&) { return question.id > 20 && (answer.id = 0, true); }},
+  };
+}
+
+TEST(Snapshot, IsNotTakenFromAPeerWithAFault) {
+  for (const auto& [name, fault] : planted_faults()) {
+    Joining joining;
+    joining.run(fault, false);
+    EXPECT_GT(joining.faults, 0u) << name;
+    EXPECT_TRUE(joining.fetch.failure()) << name;
+  }
+}
+
+TEST(Snapshot, IsCompletedByAnHonestPeerBesideThatOne) {
+  for (const auto& [name, fault] : planted_faults()) {
+    SCOPED_TRACE(name);
+    Joining joining;
+    joining.run(fault, true);
+    joining.expect_the_ledger();
+  }
+}
+
+}  // namespace
+}  // namespace hanse::node::snapshot

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/snapshot/recent_block.hpp"
+
+#include "codec/tars.hpp"
+#include "scheduling/ordering/kinds.hpp"
+
+namespace hanse::node::snapshot {
+
+BlockNumber recent_block_count(const GroupConfig& config) {
+  constexpr BlockNumber kHashesOfContracts = 256;  // BLOCKHASH
+  return std::max({kHashesOfContracts, BlockNumber{config.block_limit_span}, ordering::history_needed(consensus_of(config))});
+}
+
+// What the block's limits left out stands at the end of its proposal.
+Result<RecentBlock> read_recent_block(const ledger::LedgerView& view, BlockNumber number) {
+  auto header = view.header(number);
+  if (!header) return pass(header);
+  auto proposal = view.proposal(number);
+  if (!proposal) return pass(proposal);
+  RecentBlock block{std::move(header->header), std::move(*proposal), {}};
+  const auto nonce_keys = view.nonce_keys(number);
+  if (!nonce_keys) return pass(nonce_keys);
+  if (nonce_keys->empty()) return block;
+  auto stored = view.transactions(number);
+  if (!stored) return pass(stored);
+  const auto extra = tars::decode<HeaderExtra>(block.header.extra_data);
+  if (!extra) return pass(extra);
+  stored->resize(stored->size() - std::min(stored->size(), extra->not_run.size()));
+  for (ledger::StoredTransaction& one : *stored) block.ran.push_back({one.kind, std::move(one.encoded), one.sender});
+  return block;
+}
+
+// The identity of a Web3 transaction is its hash, so the root of the hashes tells whether native ones are withheld.
+Result<Bytes> check_recent_block(const GroupConfig& config, const Hash& hash, const RecentBlock& block) {
+  const auto& [header, proposal, ran] = block;
+  const auto wrong = [&](std::string_view what) { return fail(Code::bad_encoding, "block {} has {}", header.number, what); };
+  const auto extra = tars::decode<HeaderExtra>(header.extra_data);
+  if (!extra || header.sealer_list.size() != header.weights.size() || header_hash(config.suite, header) != hash)
+    return wrong("another header than its successor names");
+  if (proposal_hash(config.suite, config.chain_id, config.group_id, proposal.head) != extra->proposal ||
+      payload_hash_of(config.suite, proposal.payload) != proposal.head.payload_hash)
+    return wrong("another proposal than its header names");
+  std::vector<Hash> hashes = ledger::split_hashes(proposal.payload);
+  hashes.resize(hashes.size() - std::min(hashes.size(), extra->not_run.size()));
+  if (!ran.empty() && ran.size() != hashes.size()) return wrong("other transactions than its proposal");
+  Bytes nonce_keys;
+  for (std::size_t i = 0; i < ran.size(); ++i) {
+    const auto tx = decode_stored_transaction(config.suite, ran[i], ran[i].named_sender.value_or(Address()));
+    if (!tx || tx->identity != hashes[i]) return wrong("other transactions than its proposal");
+    hashes[i] = tx->hash;
+    if (tx->kind == TransactionKind::native) append(nonce_keys, ledger::nonce_key_of(config.suite, tx->nonce_text));
+  }
+  if (merkle_root(config.suite, std::move(hashes)) != header.transactions_root)
+    return wrong("native transactions that were left out");
+  return nonce_keys;
+}
+
+}  // namespace hanse::node::snapshot

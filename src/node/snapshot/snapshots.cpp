@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/snapshot/snapshots.hpp"
+
+#include <filesystem>
+
+#include "node/folder/open_store.hpp"
+
+namespace hanse::node {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr int kServingMax = 8;          // answers that are being made; a question beyond is dropped
+constexpr std::size_t kInputsMax = 16;  // answers that wait; one beyond is dropped, and asked for again
+constexpr std::uint64_t kAttemptsMax = 3;
+constexpr TimeMs kTellEveryMs = 10'000;
+
+std::string partial(const std::string& folder) { return folder + ".fetching"; }
+std::string fetched(const std::string& folder) { return folder + ".fetched"; }
+
+Result<void> remove_folder(const std::string& folder) {
+  std::error_code error;
+  fs::remove_all(folder, error);
+  if (error) return fail(Code::io, "{} cannot be removed: {}", folder, error.message());
+  return {};
+}
+
+Result<void> rename_folder(const std::string& from, const std::string& to) {
+  std::error_code error;
+  fs::rename(from, to, error);
+  if (error) return fail(Code::io, "{} cannot be renamed: {}", from, error.message());
+  return sync_folder(fs::path(to).parent_path().string());
+}
+
+}  // namespace
+
+Result<void> take_fetched_store(const std::string& data_folder) {
+  if (auto removed = remove_folder(partial(data_folder)); !removed) return removed;
+  if (std::error_code ignored; !fs::exists(fetched(data_folder), ignored)) return {};
+  if (auto removed = remove_folder(data_folder); !removed) return removed;
+  return rename_folder(fetched(data_folder), data_folder);
+}
+
+Snapshots::Snapshots(GroupHost& host, decltype(Network::send) send, Runtime& runtime, std::optional<SnapshotJoin> join, Log log)
+    : host_(host),
+      send_(std::move(send)),
+      runtime_(runtime),
+      join_(std::move(join)),
+      log_(std::move(log)),
+      jobs_(runtime.client_jobs()),
+      inputs_(kInputsMax) {
+  if (!join_ || host.view()->head().number > 0) return;
+  is_fetching_ = true;
+  begin_fetch();
+  inputs_.start(runtime, StrandKind::snapshot, [this] { return turn(); });
+}
+
+Snapshots::~Snapshots() {
+  inputs_.stop();
+  jobs_->wait();
+}
+
+void Snapshots::on_peer(const NodeId& peer, bool is_connected) {
+  if (is_fetching_) inputs_.push_answer({peer, is_connected});
+}
+
+bool Snapshots::passes(const NodeId& from, Bytes& message) {
+  const std::uint8_t kind = message.empty() ? 0 : message[0];
+  if (kind == snapshot::kQuestionKind) return serve(from, message), false;
+  if (kind != snapshot::kAnswerKind) return !is_fetching_;
+  if (is_fetching_) static_cast<void>(inputs_.push({from, std::move(message)}));
+  return false;
+}
+
+void Snapshots::serve(const NodeId& from, BytesView message) {
+  auto question = snapshot::decode_message<snapshot::Question>(message);
+  if (!question || serving_ >= kServingMax) return;
+  ++serving_;
+  jobs_->post([this, from, question = std::move(*question), view = host_.view()] {
+    const snapshot::Answer answer = is_member(view->config(), from)
+                                        ? server_.answer(view, question, runtime_.steady_ms())
+                                        : snapshot::Answer{question.id, "this node is no member of the group"};
+    send_({&from, 1}, std::make_shared<const Bytes>(snapshot::encode_message(answer)));
+    --serving_;
+  });
+}
+
+void Snapshots::begin_fetch() {
+  fetch_.reset();
+  snapshot::FetchRoutes routes{
+      [this](const NodeId& to, const snapshot::Question& question) {
+        send_({&to, 1}, std::make_shared<const Bytes>(snapshot::encode_message(question)));
+      },
+      [this]() -> Result<std::unique_ptr<kv::KvStore>> {
+        began_ms_ = told_ms_ = runtime_.steady_ms();
+        if (const auto removed = remove_folder(partial(join_->data_folder)); !removed) return pass(removed);
+        return kv::open_rocksdb(partial(join_->data_folder), join_->memory);
+      },
+      [this](const std::string& text) { log_.info("{}", text); }};
+  // The host's pool and bodies are empty meanwhile, so the tries may have their memory.
+  const std::size_t trie_bytes = host_.config().spare_bodies_bytes_max + host_.config().trie_bytes_max;
+  fetch_ = std::make_unique<snapshot::Fetch>(host_.config().genesis, trie_bytes, std::move(routes), ++attempts_ << 48);
+  for (const NodeId& peer : connected_) fetch_->on_peer(peer, true);
+}
+
+void Snapshots::take(const Input& input) {
+  if (const bool* is_connected = std::get_if<bool>(&input.what)) {
+    if (*is_connected) connected_.insert(input.peer);
+    else connected_.erase(input.peer);
+    return fetch_->on_peer(input.peer, *is_connected);
+  }
+  if (const auto answer = snapshot::decode_message<snapshot::Answer>(std::get<Bytes>(input.what)))
+    fetch_->on_answer(input.peer, *answer);
+}
+
+std::chrono::milliseconds Snapshots::turn() {
+  std::vector<Input> inputs;
+  inputs_.take_all(inputs);
+  if (!fetch_) return kUntilWoken;
+  const TimeMs now_ms = runtime_.steady_ms();  // before the work: it makes no peer late
+  for (const Input& input : inputs) take(input), fetch_->advance(now_ms);
+  fetch_->advance(now_ms);
+  if (fetch_->number() > 0 && told_ms_ > 0 && now_ms - told_ms_ > kTellEveryMs) {
+    told_ms_ = now_ms;
+    log_.info("{} rows of the state of block {} are here", fetch_->row_count(), fetch_->number());
+  }
+  std::optional<Error> failure = fetch_->failure();
+  if (host_.view()->head().number > 0) failure = {Code::refused, "this node has made a block"}, attempts_ = kAttemptsMax;
+  if (!failure && fetch_->is_complete()) {
+    const auto finished = finish();
+    if (finished) return fetch_.reset(), is_fetched_ = true, kUntilWoken;
+    failure = finished.error();
+  }
+  if (!failure) return std::chrono::milliseconds(100);
+  if (attempts_ < kAttemptsMax) return begin_fetch(), std::chrono::milliseconds(1'000);
+  log_.warn("no snapshot is to be had ({}): all blocks are fetched and run instead", failure->text);
+  fetch_.reset();
+  static_cast<void>(remove_folder(partial(join_->data_folder)));  // else the next start does
+  is_fetching_ = false;
+  return kUntilWoken;
+}
+
+// What the node may have voted for with the first store, the second one cannot know.
+Result<void> Snapshots::finish() {
+  auto store = fetch_->finish(host_.ledger().begun_ms());
+  if (!store) return pass(store);
+  auto ledger = ledger::Ledger::open(std::move(*store), host_.config().genesis);
+  if (!ledger) return pass(ledger);
+  bool has_records = false;
+  const Bytes first = ledger::key_of(ledger::Tag::log_record), end{static_cast<std::uint8_t>(first[0] + 1)};
+  if (auto read = host_.ledger().written()->scan(first, end, [&](BytesView, BytesView) { return has_records = true, false; }); !read)
+    return read;
+  if (has_records)
+    if (const auto noted = note_votes_lost(**ledger); !noted) return pass(noted);
+  ledger->reset();
+  log_.info("the state of block {} is here, {} rows in {} ms: the group starts again with it", fetch_->number(),
+            fetch_->row_count(), runtime_.steady_ms() - began_ms_);
+  return rename_folder(partial(join_->data_folder), fetched(join_->data_folder));
+}
+
+}  // namespace hanse::node

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Snapshots between a group's network and its host. Every node answers the questions of members. A node that joins by
+// snapshot keeps all other messages from its host, which so stays at block 0, and fills a second store. When that is
+// complete the group has to start again, and take_fetched_store() puts it in the place of the first. A start before
+// that begins the snapshot anew.
+#pragma once
+
+#include <atomic>
+
+#include "node/group/group_host.hpp"
+#include "node/runtime/strand_queue.hpp"
+#include "node/snapshot/fetch.hpp"
+#include "node/snapshot/serve.hpp"
+
+namespace hanse::node {
+
+// Before the store is opened.
+Result<void> take_fetched_store(const std::string& data_folder);
+
+struct SnapshotJoin {
+  std::string data_folder;
+  kv::StoreMemory memory;
+};
+
+class Snapshots {
+ public:
+  // `host` outlives it. With `join` a snapshot is fetched, if the ledger has no block yet.
+  Snapshots(GroupHost& host, decltype(Network::send) send, Runtime& runtime, std::optional<SnapshotJoin> join, Log log);
+  ~Snapshots();
+
+  // Any thread.
+  void on_peer(const NodeId& peer, bool is_connected);
+  bool passes(const NodeId& from, Bytes& message);  // false: it is not for the host, and was taken
+  bool is_fetched() const { return is_fetched_; }
+  void expire() { server_.expire(runtime_.steady_ms()); }
+
+ private:
+  struct Input {
+    NodeId peer;
+    std::variant<bool, Bytes> what;  // whether it is connected, or its answer
+  };
+  void serve(const NodeId& from, BytesView message);
+  void begin_fetch();
+  std::chrono::milliseconds turn();
+  void take(const Input& input);
+  Result<void> finish();
+
+  GroupHost& host_;
+  const decltype(Network::send) send_;
+  Runtime& runtime_;
+  const std::optional<SnapshotJoin> join_;
+  const Log log_;
+  snapshot::Server server_;
+  std::atomic<int> serving_ = 0;
+  std::atomic<bool> is_fetching_ = false, is_fetched_ = false;
+
+  // The strand's.
+  std::unique_ptr<snapshot::Fetch> fetch_;
+  std::set<NodeId> connected_;
+  std::uint64_t attempts_ = 0;
+  TimeMs began_ms_ = 0, told_ms_ = 0;
+
+  std::unique_ptr<Jobs> jobs_;
+  StrandQueue<Input> inputs_;
+};
+
+}  // namespace hanse::node

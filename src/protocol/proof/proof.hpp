@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// A proof: a header that a quorum signed, each change of the configuration from the genesis up to it, and the nodes that
+// lead from that header to one fact (docs/PROOFS.md). It states nothing that is not checked: values are read out of the
+// nodes.
+#pragma once
+
+#include <string>
+#include <variant>
+
+#include "protocol/proof/trie_nodes.hpp"
+#include "protocol/proposal.hpp"
+
+namespace hanse::proof {
+
+struct SignedHeader {
+  Bytes header;  // the bytes that its hash covers (header_message in protocol/block.hpp)
+  View view = 0;
+  std::vector<IndexedSignature> signatures;  // of its certificate
+  static void fields(auto& self, auto&& field) { field(1, self.header), field(2, self.view), field(3, self.signatures); }
+};
+
+struct EpochEnd {
+  SignedHeader last;
+  Bytes next_config;  // tars of GroupConfig
+  static void fields(auto& self, auto&& field) { field(1, self.last), field(2, self.next_config); }
+};
+
+struct SlotClaim {
+  Hash slot;
+  Nodes nodes;
+  static void fields(auto& self, auto&& field) { field(1, self.slot), field(2, self.nodes); }
+};
+struct AccountClaim {
+  Address address;
+  Nodes nodes;
+  std::vector<SlotClaim> slots;
+  static void fields(auto& self, auto&& field) { field(1, self.address), field(2, self.nodes), field(3, self.slots); }
+};
+struct RowClaim {
+  std::string table;
+  Bytes row;
+  std::optional<Bytes> value;  // none: there is no such row
+  Nodes account_nodes, nodes;  // to kRowsAccount, and in its storage
+  static void fields(auto& self, auto&& field) {
+    field(1, self.table), field(2, self.row), field(3, self.value), field(4, self.account_nodes), field(5, self.nodes);
+  }
+};
+struct TransactionClaim {
+  std::uint32_t index = 0;  // in its block
+  Nodes nodes;
+  std::optional<Nodes> receipt_nodes;  // with them it is the claim of a receipt
+  std::optional<std::uint32_t> log;    // and with this of an event: its place in the receipt
+  static void fields(auto& self, auto&& field) {
+    field(1, self.index), field(2, self.nodes), field(3, self.receipt_nodes), field(4, self.log);
+  }
+};
+using Claim = std::variant<std::monostate, AccountClaim, RowClaim, TransactionClaim>;  // monostate: the header alone
+
+struct Proof {
+  std::string genesis;  // canonical
+  std::vector<EpochEnd> epochs;
+  SignedHeader block;
+  Claim claim;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.genesis), field(2, self.epochs), field(3, self.block), field(4, self.claim);
+  }
+};
+
+constexpr std::string_view kFormat = "hanse-proof-1";
+constexpr std::size_t kSlotsMax = 1'024, kTableBytesMax = 255;
+
+std::string to_json(const Proof& proof);
+
+}  // namespace hanse::proof

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "protocol/proof/trie_nodes.hpp"
+
+#include "codec/rlp.hpp"
+
+namespace hanse::proof {
+namespace {
+
+constexpr std::size_t kBranchItems = 17;
+
+std::unexpected<Error> wrong(std::string_view what) { return fail(Code::bad_encoding, "{}", what); }
+
+// An item of a node: a byte string, or the whole encoding of a node that stands inside this one.
+struct Item {
+  BytesView bytes;
+  bool is_node = false;
+};
+
+Result<std::vector<Item>> items_of(BytesView node) {
+  std::vector<Item> items;
+  rlp::Reader reader(node);
+  for (reader.enter_list(); reader.more() && items.size() < kBranchItems;) {
+    if (!reader.next_is_list()) {
+      items.push_back({reader.read_bytes()});
+      continue;
+    }
+    const std::uint8_t* const begin = reader.position();
+    reader.enter_list(), reader.read_bytes(), reader.read_bytes(), reader.leave_list();  // only a leaf is that short
+    items.push_back({{begin, reader.position()}, true});
+    if (items.back().bytes.size() >= Hash::kSize) return wrong("a long node of a trie stands inside another");
+  }
+  reader.leave_list(), reader.finish();
+  if (reader.failed() || (items.size() != 2 && items.size() != kBranchItems))
+    return wrong("a node of a trie is no branch, extension or leaf");
+  return items;
+}
+
+Bytes nibbles_of(BytesView bytes) {
+  Bytes nibbles;
+  for (const std::uint8_t byte : bytes) nibbles.push_back(byte >> 4), nibbles.push_back(byte & 15);
+  return nibbles;
+}
+
+// Where one node leads on a path: to a child, or to the end, with or without a value.
+struct Step {
+  Item child;
+  std::optional<BytesView> value;
+};
+
+Result<Step> step(BytesView node, BytesView& path) {
+  const auto items = items_of(node);
+  if (!items) return pass(items);
+  if (items->size() == kBranchItems) {
+    if (path.empty() || !items->back().bytes.empty()) return wrong("a key ends in a branch");
+    const Item& child = (*items)[path.front()];
+    path = path.subspan(1);
+    return Step{child, {}};
+  }
+  const Bytes own = nibbles_of(items->front().bytes);
+  if (items->front().is_node || own.empty() || own[0] > 3 || (own[0] % 2 == 0 && own[1] != 0))
+    return wrong("the path in a node of a trie is malformed");
+  const BytesView part = BytesView(own).subspan(2 - own[0] % 2);
+  const Item& second = items->back();
+  const bool is_leaf = own[0] >= 2;
+  if (second.bytes.empty() || (is_leaf ? second.is_node : part.empty())) return wrong("a node of a trie is empty");
+  if (is_leaf) return Step{{}, equal(part, path) ? std::optional(second.bytes) : std::nullopt};
+  if (part.size() > path.size() || !equal(part, path.first(part.size()))) return Step{};
+  path = path.subspan(part.size());
+  return Step{second, {}};
+}
+
+}  // namespace
+
+const Hash& empty_root(Suite suite) {
+  static const Hash standard = hash_of(Suite::standard, Bytes{0x80}), sm = hash_of(Suite::sm, Bytes{0x80});
+  return suite == Suite::standard ? standard : sm;
+}
+
+Result<std::optional<Bytes>> value_in(Suite suite, const Hash& root, BytesView key, const Nodes& nodes) {
+  const Bytes whole_path = nibbles_of(key);
+  BytesView path = whole_path;
+  std::size_t used = 0;
+  Step at{{root == empty_root(suite) ? BytesView() : BytesView(root)}, {}};
+  while (!at.child.bytes.empty()) {
+    BytesView node = at.child.bytes;
+    if (!at.child.is_node) {
+      if (used == nodes.size()) return wrong("a node of the trie is missing");
+      node = nodes[used++];
+      if (!equal(hash_of(suite, node), at.child.bytes))
+        return fail(Code::bad_encoding, "node {} of the trie is not the one that stands above it", used - 1);
+    }
+    const auto next = step(node, path);
+    if (!next) return pass(next);
+    at = *next;
+  }
+  if (used != nodes.size()) return wrong("there are more nodes of the trie than the path needs");
+  return at.value ? std::optional(to_bytes(*at.value)) : std::nullopt;
+}
+
+Result<Account> account_in(Suite suite, const Hash& state_root, const Address& address, const Nodes& nodes) {
+  const auto value = value_in(suite, state_root, hash_of(suite, address), nodes);
+  if (!value) return pass(value);
+  if (!*value) return Account{.storage_root = empty_root(suite), .code_hash = hash_of_nothing(suite)};
+  rlp::Reader reader(**value);
+  reader.enter_list();
+  const Account account{reader.read_u64(), reader.read_u256(), reader.read_fixed<32>(), reader.read_fixed<32>(), true};
+  reader.leave_list(), reader.finish();
+  if (reader.failed()) return wrong("the leaf of an account is malformed");
+  return account;
+}
+
+Result<Hash> slot_in(Suite suite, const Hash& storage_root, const Hash& slot, const Nodes& nodes) {
+  const auto value = value_in(suite, storage_root, hash_of(suite, slot), nodes);
+  if (!value) return pass(value);
+  if (!*value) return Hash();
+  rlp::Reader reader(**value);
+  const U256 number = reader.read_u256();
+  reader.finish();
+  if (reader.failed()) return wrong("the leaf of a slot is malformed");
+  return number.to_be();
+}
+
+}  // namespace hanse::proof

@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "protocol/proof/verifier.hpp"
+
+#include <charconv>
+
+#include "codec/rlp.hpp"
+#include "protocol/bound_hash.hpp"
+#include "protocol/ethereum_header.hpp"
+
+namespace hanse::proof {
+namespace {
+
+template <class... Args>
+std::unexpected<Error> wrong(fmt::format_string<Args...> text, Args&&... args) {
+  return fail(Code::bad_encoding, text, std::forward<Args>(args)...);
+}
+
+struct Vote {  // ordering::Commit, which lies in a layer that this room cannot see
+  Epoch epoch = 0;
+  View view = 0;
+  BlockNumber number = 0;
+  Hash proposal, header;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.epoch), field(2, self.view), field(3, self.number), field(4, self.proposal), field(5, self.header);
+  }
+};
+
+// The message has no lengths. The digits of the gas end at the first byte of the time, which is zero, and the sealers
+// are known; what was read must give the same bytes again.
+Result<BlockHeader> parse_header(BytesView message, const GroupConfig& config) {
+  constexpr std::size_t kParentAt = 12, kNumberAt = 140, kGasAt = 148;
+  const std::size_t gas_end = as_text(message).find('\0', kGasAt), count = config.sealers.size();
+  if (gas_end == std::string_view::npos || message.size() - gas_end < 16 + count * (NodeId::kSize + 8))
+    return wrong("a header is cut off, or has other sealers than its epoch");
+  const auto hash_at = [&](std::size_t place) { return Hash::of(message.subspan(kParentAt + 32 * place)); };
+  BlockHeader header{.version = read_be<std::int32_t>(message.data()),
+                     .number = read_be<BlockNumber>(&message[kNumberAt]),
+                     .parent_hash = hash_at(0),
+                     .transactions_root = hash_at(1),
+                     .receipts_root = hash_at(2),
+                     .state_root = hash_at(3),
+                     .timestamp_ms = read_be<TimeMs>(&message[gas_end]),
+                     .sealer = read_be<std::int64_t>(&message[gas_end + 8])};
+  std::from_chars(as_text(message).data() + kGasAt, as_text(message).data() + gas_end, header.gas_used);
+  for (const Sealer& sealer : config.sealers) {
+    header.sealer_list.push_back(sealer.node);
+    header.weights.push_back(static_cast<std::int64_t>(sealer.weight));
+  }
+  header.extra_data = to_bytes(message.first(message.size() - 8 * count).subspan(gas_end + 16 + count * NodeId::kSize));
+  if (header.number < 1 || !equal(header_message(header), message))
+    return wrong("a header is malformed, or has other sealers than its epoch");
+  return header;
+}
+
+Result<std::vector<NodeIndex>> signers_of(const GroupConfig& config, const Vote& vote,
+                                          std::span<const IndexedSignature> signatures) {
+  const Hash digest = bound_hash_of(config.suite, "hanse.commit.v1", config.chain_id, config.group_id, vote);
+  std::vector<NodeIndex> signers;
+  std::uint64_t signed_weight = 0, total = 0;
+  for (const Sealer& sealer : config.sealers) total += sealer.weight;
+  for (const auto& [node, signature] : signatures) {
+    if (node >= config.sealers.size()) return wrong("block {} is signed by sealer {}, who is none", vote.number, node);
+    if (std::ranges::count(signers, node) != 0) return wrong("sealer {} has signed block {} twice", node, vote.number);
+    if (!hanse::verify(config.suite, config.sealers[node].node, digest, signature))
+      return wrong("the signature of sealer {} is not one of block {}", node, vote.number);
+    signers.push_back(node);
+    signed_weight += config.sealers[node].weight;
+  }
+  if (const std::uint64_t quorum = quorum_weight(consensus_of(config), total); signed_weight < quorum)
+    return wrong("block {} is signed by a weight of {}, and the quorum is {}", vote.number, signed_weight, quorum);
+  return signers;
+}
+
+Result<Fact> check(Suite, const ProvenHeader&, std::monostate) { return Fact(); }
+
+Result<Fact> check(Suite suite, const ProvenHeader& block, const AccountClaim& claim) {
+  if (claim.slots.size() > kSlotsMax) return wrong("a proof has at most {} slots", kSlotsMax);
+  const auto account = account_in(suite, block.header.state_root, claim.address, claim.nodes);
+  if (!account) return pass(account);
+  ProvenAccount proven{claim.address, *account, {}};
+  for (const auto& [slot, nodes] : claim.slots) {
+    const auto value = slot_in(suite, account->storage_root, slot, nodes);
+    if (!value) return pass(value);
+    proven.slots.emplace_back(slot, *value);
+  }
+  return proven;
+}
+
+Result<Fact> check(Suite suite, const ProvenHeader& block, const RowClaim& claim) {
+  if (claim.table.size() > kTableBytesMax) return wrong("the name of a table has at most {} bytes", kTableBytesMax);
+  const auto account = account_in(suite, block.header.state_root, kRowsAccount, claim.account_nodes);
+  if (!account) return pass(account);
+  const Bytes start{'t', static_cast<std::uint8_t>(claim.table.size())};
+  const Hash slot = Hasher(suite).update(start).update(as_bytes(claim.table)).update(claim.row).finish();
+  const auto held = slot_in(suite, account->storage_root, slot, claim.nodes);
+  if (!held) return pass(held);
+  if (*held != (claim.value ? hash_of(suite, *claim.value) : Hash()))
+    return wrong("the row holds something else than the proof says");
+  return ProvenRow{claim.table, claim.row, claim.value};
+}
+
+Result<Bytes> leaf_at(Suite suite, const std::optional<Hash>& root, std::uint32_t index, const Nodes& nodes) {
+  Bytes key;
+  rlp::put_uint(key, std::uint64_t{index});
+  auto leaf = value_in(suite, root.value_or(Hash()), key, nodes);
+  if (!leaf) return pass(leaf);
+  if (!*leaf) return wrong("the block has no transaction {}", index);
+  return std::move(**leaf);
+}
+
+Result<Transaction> transaction_in(Suite suite, BytesView leaf) {
+  if (leaf.front() != kNativeLeafType) return decode_transaction(suite, TransactionKind::web3, leaf);
+  Transaction tx;
+  tx.kind = TransactionKind::native;
+  rlp::Reader reader(leaf.subspan(1));
+  reader.enter_list();
+  tx.hash = reader.read_fixed<Hash::kSize>();
+  tx.sender = reader.read_fixed<Address::kSize>();
+  const BytesView to = reader.read_bytes();
+  if (!to.empty()) tx.to = Address::of(to);
+  tx.value = reader.read_u256();
+  tx.input = to_bytes(reader.read_bytes());
+  reader.leave_list(), reader.finish();
+  if (reader.failed() || (tx.to && to.size() != Address::kSize)) return wrong("the leaf of a transaction is malformed");
+  return tx;
+}
+
+Result<ProvenReceipt> receipt_in(BytesView leaf) {
+  rlp::Reader reader(leaf.subspan(leaf.front() < 0x80 ? 1 : 0));  // after its type
+  reader.enter_list();
+  ProvenReceipt receipt{reader.read_u64() == 1, reader.read_u64(), {}};
+  reader.read_fixed<Bloom::kSize>();
+  for (reader.enter_list(); reader.more(); reader.leave_list()) {
+    reader.enter_list();
+    LogEntry& log = receipt.logs.emplace_back(reader.read_fixed<Address::kSize>());
+    for (reader.enter_list(); reader.more();) log.topics.push_back(reader.read_fixed<Hash::kSize>());
+    reader.leave_list();
+    log.data = to_bytes(reader.read_bytes());
+  }
+  reader.leave_list(), reader.leave_list(), reader.finish();
+  if (reader.failed()) return wrong("the leaf of a receipt is malformed");
+  return receipt;
+}
+
+Result<Fact> check(Suite suite, const ProvenHeader& block, const TransactionClaim& claim) {
+  const auto leaf = leaf_at(suite, block.extra.transactions_trie, claim.index, claim.nodes);
+  auto transaction = leaf ? transaction_in(suite, *leaf) : pass(leaf);
+  if (!transaction) return pass(transaction);
+  ProvenTransaction proven{claim.index, std::move(*transaction), {}, claim.log};
+  if (claim.receipt_nodes) {
+    const auto receipt_leaf = leaf_at(suite, block.extra.receipts_trie, claim.index, *claim.receipt_nodes);
+    auto receipt = receipt_leaf ? receipt_in(*receipt_leaf) : pass(receipt_leaf);
+    if (!receipt) return pass(receipt);
+    proven.receipt = std::move(*receipt);
+  }
+  if (claim.log && (!proven.receipt || *claim.log >= proven.receipt->logs.size()))
+    return wrong("the transaction has no event {}", *claim.log);
+  return proven;
+}
+
+}  // namespace
+
+Result<ProvenHeader> Members::check(const SignedHeader& signed_header) const {
+  auto header = parse_header(signed_header.header, config_);
+  if (!header) return pass(header);
+  auto extra = tars::decode<HeaderExtra>(header->extra_data);
+  if (!extra) return wrong("the extra data of block {} is malformed", header->number);
+  if (extra->epoch != config_.epoch || header->number < first_number_)
+    return wrong("block {} is of epoch {}, and the changes before it lead to epoch {}, which begins with block {}",
+                 header->number, extra->epoch, config_.epoch, first_number_);
+  const Hash hash = hash_of(config_.suite, signed_header.header);
+  auto signers = signers_of(config_, {extra->epoch, signed_header.view, header->number, extra->proposal, hash},
+                            signed_header.signatures);
+  if (!signers) return pass(signers);
+  return ProvenHeader{std::move(*header), std::move(*extra), hash, std::move(*signers)};
+}
+
+Result<ProvenHeader> Members::follow(const EpochEnd& end) {
+  auto last = check(end.last);
+  if (!last) return last;
+  const BlockNumber number = last->header.number;
+  if (bound_hash(config_.suite, "hanse.config.v1", config_.chain_id, config_.group_id, end.next_config) !=
+      last->extra.next_config)
+    return wrong("block {} names another configuration than the proof gives", number);
+  auto next = tars::decode<GroupConfig>(end.next_config);
+  if (!next || next->epoch != config_.epoch + 1 || next->sealers.empty() ||
+      number == std::numeric_limits<BlockNumber>::max())
+    return wrong("block {} ends no epoch", number);
+  config_ = std::move(*next), first_number_ = number + 1;
+  return last;
+}
+
+Result<Fact> check_claim(Suite suite, const ProvenHeader& block, const Claim& claim) {
+  if (claim.index() != 0 && block.extra.state_root_scheme != kTrieScheme)
+    return wrong("block {} commits to no tries: nothing but its header can be proved", block.header.number);
+  return std::visit([&](const auto& one) { return check(suite, block, one); }, claim);
+}
+
+Result<Proven> verify(const Genesis& genesis, const Proof& proof) {
+  if (const std::string text = genesis.to_text(); text != proof.genesis)
+    return fail(Code::wrong_genesis, "the proof is of a group with another genesis: {:.400}",
+                genesis_difference(text, proof.genesis));
+  Members members(genesis.config);
+  for (const EpochEnd& end : proof.epochs)
+    if (const auto followed = members.follow(end); !followed) return pass(followed);
+  auto block = members.check(proof.block);
+  if (!block) return pass(block);
+  auto fact = check_claim(genesis.config.suite, *block, proof.claim);
+  if (!fact) return pass(fact);
+  return Proven{members.config(), std::move(*block), std::move(*fact)};
+}
+
+}  // namespace hanse::proof

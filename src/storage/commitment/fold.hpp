@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Folds changed leaves into tries. Going down, the changes are divided among the children of each branch; coming back,
+// the branch is written anew, or vanishes if it has one child left. Hashes follow in finish(), for all tries together.
+//
+// Only a leaf can be shorter than a hash: a branch that short would need two paths that share 56 nibbles.
+#pragma once
+
+#include "storage/commitment/hash_plan.hpp"
+#include "storage/commitment/trie.hpp"
+
+namespace hanse::commitment {
+
+struct LeafChange {
+  Hash path;
+  BytesView key;
+  BytesView value;  // empty: erased
+};
+
+// Sets the paths and sorts by them. Keys differ.
+void put_in_order(Suite suite, const Owner& owner, std::vector<LeafChange>& changes);
+
+class Fold {
+ public:
+  // The value that a change leaves, given the one that it finds; empty stands for no leaf in both.
+  using Merge = std::function<BytesView(const LeafChange& change, BytesView found)>;
+
+  Fold(const Trie& trie, TrieDiff& diff) : trie_(trie), diff_(diff), plan_(trie.suite) {}
+
+  HashPlan& plan() { return plan_; }
+  // Answers where the new root stands after finish().
+  const Hash* add(const Owner& owner, const Hash& root, std::span<const LeafChange> changes, Merge merge = {});
+  // As add(), of a new trie that has only these leaves, all below `nibbles`: the item that its parent would hold.
+  BytesView add_part(const Owner& owner, BytesView nibbles, std::span<const LeafChange> leaves);
+  Result<void> finish();
+
+ private:
+  using Changes = std::span<const LeafChange>;
+
+  Child fold(Child at, std::size_t depth, Changes changes);
+  Child fold_leaf(const LeafChange& change, BytesView found);
+  Child fold_branch(std::size_t depth, std::size_t fork, Children& children, NodePtr before, Changes changes);
+  Child moved_up(Child only, std::uint8_t x, BytesView extension);
+  NodePtr load(BytesView key, const std::uint8_t* hash, Children& children);
+  const std::uint8_t* path_of_leaf(Child& leaf);
+  // The node, and its height.
+  std::pair<const Node*, int> write(BytesView key, std::span<Child> children, std::size_t depth, NodePtr before);
+  BytesView leaf_node(Child& leaf, std::size_t depth);
+  int write_item(const Child& child, BytesView leaf_node, std::uint8_t* out);
+  std::uint8_t* write_tail(const Child& child, std::uint8_t* out);
+  void keep(NodePtr before, NodePtr after);
+
+  const Trie& trie_;
+  TrieDiff& diff_;
+  HashPlan plan_;
+  Owner owner_;
+  Merge merge_;
+  std::array<std::uint8_t, kPathNibbles> nibbles_{};  // the way to where the fold stands
+  Bytes value_;
+  std::optional<Error> error_;
+};
+
+}  // namespace hanse::commitment

@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "storage/commitment/state_trie.hpp"
+
+#include <gtest/gtest.h>
+
+#include "base/hex.hpp"
+#include "storage/commitment/list_trie.hpp"
+#include "storage/commitment/node_cache.hpp"
+#include "storage/commitment/sized.hpp"
+#include "storage/commitment/test_state.hpp"
+#include "storage/commitment/trie_part.hpp"
+
+namespace hanse::commitment {
+namespace {
+
+// Keeps nodes as rows, so that each is parsed again when it is read.
+struct StoredTries {
+  explicit StoredTries(Suite suite = Suite::standard) : trie{suite} {
+    trie.find = [this, suite](BytesView key, const Hash& hash) {
+      const auto row = rows.find(to_bytes(key));
+      const NodePtr node = row == rows.end() ? nullptr : Node::parse(suite, key, row->second);
+      return node && node->hash == hash ? node : nullptr;
+    };
+  }
+  TrieDiffPtr add(const state::StateDiff& changes) {
+    TrieDiffPtr diff = commit(trie, changes).value();
+    for (const auto& [key, change] : diff->nodes) {
+      if (change.after->is_gone()) rows.erase(to_bytes(key));
+      else rows[to_bytes(key)] = to_bytes(change.after->row());
+    }
+    trie.root = diff->root;
+    return diff;
+  }
+  std::map<Bytes, Bytes> rows;
+  Trie trie;
+};
+
+state::StateDiff all_of(const state::MapState& state) {
+  state::StateDiff diff;
+  for (const auto& [key, value] : state.rows) diff.put(key, value);
+  return diff;
+}
+
+// The second is "singleItem" of ethereum/tests.
+TEST(ReferenceTrie, GivesTheRootOfAnEmptyTrieAndOfOneLeaf) {
+  EXPECT_EQ(to_hex(reference::root_of(Suite::standard, {})), "56e81f171bcc55a6ff8345e692c0f86e5b48e01b996cadc001622fb5e363b421");
+  EXPECT_EQ(to_hex(reference::root_of(Suite::standard, {{reference::nibbles_of(as_bytes("A")), Bytes(50, 'a')}})),
+            "d23786fb4a010da3ce639d66d5e904a11dbc02746d1ce25029e53290cabf28ab");
+}
+
+TEST(StateTrie, HasTheRootOfItsContentAfterEachBlockAndNoNodeTooMany) {
+  for (std::uint64_t seed = 0; seed < 60; ++seed) {
+    const Suite suite = seed % 5 == 4 ? Suite::sm : Suite::standard;
+    RandomState random(seed, 2u << seed % 8, suite);
+    StoredTries tries(suite);
+    for (int block = 0; block < 60; ++block) {
+      tries.add(random.next_block(1 + block % 20));
+      ASSERT_EQ(tries.trie.root, random.root()) << seed << " " << block;
+    }
+    StoredTries at_once(suite);
+    at_once.add(all_of(random.state));
+    EXPECT_EQ(tries.rows, at_once.rows) << seed;
+  }
+}
+
+TEST(StateTrie, ProvesWhatIsThereAndWhatIsNot) {
+  for (std::uint64_t seed = 0; seed < 40; ++seed) {
+    const std::uint64_t count = 2u << seed % 7;
+    RandomState random(seed, count);
+    StoredTries tries;
+    for (int block = 0; block < 5; ++block) tries.add(random.next_block(count));
+    for (std::uint64_t i = 0; i < count + 2; ++i) {
+      const Address address = RandomState::address(i), owner = RandomState::address(i % 4);
+      const auto account = proof::account_in(Suite::standard, tries.trie.root, address, account_proof(tries.trie, address).value());
+      ASSERT_TRUE(account) << account.error().text;
+      EXPECT_EQ(account->balance, random.state.account(address).balance);
+      EXPECT_EQ(account->nonce, random.state.account(address).nonce);
+      const U256 slot = i == 0 ? 40'364 : i == 1 ? 105'566 : i;
+      const auto value = proof::slot_in(Suite::standard, storage_root(tries.trie, owner).value(), slot.to_be(),
+                                        storage_proof(tries.trie, owner, slot.to_be()).value());
+      EXPECT_EQ(value.value(), random.state.slot(owner, slot).to_be()) << seed << " " << i;
+    }
+  }
+}
+
+TEST(StateTrie, GoesForwardAndBackByTheKeysThatChanged) {
+  RandomState random(7, 40);
+  StoredTries early, late;
+  const state::StateDiff first = random.next_block(80);
+  early.add(first), late.add(first);
+  const state::MapState early_state = random.state;
+  std::vector<Bytes> keys;
+  for (int block = 0; block < 10; ++block) ASSERT_TRUE(split_keys(late.add(random.next_block(9))->keys, keys));
+  EXPECT_EQ(commit_keys(early.trie, keys, random.state).value()->root, late.trie.root);
+  EXPECT_EQ(commit_keys(late.trie, keys, early_state).value()->root, early.trie.root);
+}
+
+TEST(StateTrie, SaysThatANodeIsMissingInsteadOfGivingARoot) {
+  RandomState random(1, 200);
+  StoredTries tries;
+  tries.add(random.next_block(400));
+  tries.rows.erase(to_bytes(NodeKey({}, {})));
+  EXPECT_EQ(commit(tries.trie, random.next_block(5)).error().code, Code::not_found);
+}
+
+TEST(NodeCache, EvictsOnlyWhatIsSavedAndRemembersWhatWasJustReplaced) {
+  RandomState random(3, 500);
+  StoredTries tries;
+  NodeCache cache(16u << 10);
+  const TrieDiffPtr first = tries.add(random.next_block(2'000));
+  cache.add(first), cache.trim();
+  ASSERT_TRUE(cache.must_save());
+  for (const auto& [key, change] : first->nodes) ASSERT_TRUE(cache.find(as_bytes(key), change.after->hash));
+  EXPECT_EQ(cache.take_unsaved().size(), first->nodes.size());
+  cache.trim();
+  EXPECT_LE(cache.bytes(), 16u << 10);
+  cache.add(tries.add({{to_bytes(state::account_key({})), tars::encode(state::Account{1})}})), cache.trim();
+  EXPECT_TRUE(cache.find(NodeKey({}), first->root));
+  EXPECT_TRUE(cache.find(NodeKey({}), tries.trie.root));
+}
+
+TEST(ListTrie, HasTheReferencesRootAndProvesEachItem) {
+  for (const std::size_t count : {1u, 2u, 16u, 17u, 127u, 128u, 129u, 256u, 257u, 1'000u}) {
+    Messages items;
+    reference::Entries entries;
+    std::vector<Bytes> keys(count);
+    for (std::uint64_t i = 0; i < count; ++i) {
+      rlp::put_uint(keys[i], i);
+      append(items.bytes, entries[reference::nibbles_of(keys[i])] = Bytes(32 + 7 * i % 400, static_cast<std::uint8_t>(i)));
+      items.end_one();
+    }
+    const Hash root = list_root(Suite::standard, items);
+    ASSERT_EQ(root, reference::root_of(Suite::standard, entries)) << count;
+    for (std::size_t i = 0; i < count; i += 1 + count / 40)
+      EXPECT_EQ(proof::value_in(Suite::standard, root, keys[i], list_proof(Suite::standard, items, i)).value(),
+                entries[reference::nibbles_of(keys[i])]);
+  }
+}
+
+struct TriePart : testing::Test {
+  TriePart() { tries.add(random.next_block(900)), tries.add(random.next_block(900)); }
+  // Shows each part of the state with what was wanted.
+  void each_part(std::size_t bytes, const auto& visit) {
+    for (std::vector wanted{whole_trie({}, tries.trie.root)}; !wanted.empty();) {
+      const WantedPart next = wanted.back();
+      wanted.pop_back();
+      const Part part = read_part(tries.trie, random.state, next.name, bytes).value();
+      const CheckedPart checked = check_part(Suite::standard, next, part).value();
+      visit(next, part, checked);
+      wanted.insert(wanted.end(), checked.below.begin(), checked.below.end());
+    }
+  }
+  RandomState random{11, 120};
+  StoredTries tries;
+};
+
+TEST_F(TriePart, AllTogetherAreTheState) {
+  for (const std::size_t bytes : {0u, 300u, 1u << 20}) {
+    state::MapState copy;
+    std::vector<Address> marked;
+    each_part(bytes, [&](const auto&, const auto&, const CheckedPart& checked) {
+      copy.apply(checked.rows);
+      marked.insert(marked.end(), checked.marked.begin(), checked.marked.end());
+    });
+    for (const Address& address : marked) {
+      state::Account account = copy.account(address);
+      account.is_restricted = true, copy.put(address, account);
+    }
+    std::erase_if(random.state.rows, [](const auto& row) { return row.first[0] == 'c'; });
+    EXPECT_EQ(copy.rows, random.state.rows) << bytes;
+  }
+}
+
+TEST_F(TriePart, WithAnyByteWrongOrMissingOrTwiceIsRefused) {
+  each_part(200, [&](const WantedPart& wanted, const Part& part, const CheckedPart&) {
+    for (Bytes Part::*member : {&Part::leaves, &Part::extension, &Part::branch}) {
+      if ((part.*member).empty()) continue;
+      for (std::size_t at = 0; at < (part.*member).size(); ++at) {
+        Part changed = part;
+        (changed.*member)[at] ^= static_cast<std::uint8_t>(1u << at % 8);
+        EXPECT_FALSE(check_part(Suite::standard, wanted, changed)) << at;
+      }
+      Part cut = part, twice = part;
+      (cut.*member).pop_back(), append(twice.*member, part.*member);
+      EXPECT_FALSE(check_part(Suite::standard, wanted, cut));
+      EXPECT_FALSE(check_part(Suite::standard, wanted, twice));
+    }
+  });
+}
+
+}  // namespace
+}  // namespace hanse::commitment

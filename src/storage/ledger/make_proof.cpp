@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "storage/ledger/make_proof.hpp"
+
+#include "codec/tars.hpp"
+#include "protocol/bloom.hpp"
+#include "storage/commitment/list_trie.hpp"
+#include "storage/ledger/state_history.hpp"
+#include "storage/ledger/trie_rows.hpp"
+
+namespace hanse::ledger {
+namespace {
+
+constexpr std::size_t kEpochBytesMax = 12u << 20;  // as JSON they are twice as long
+
+Result<void> take(Result<proof::Nodes> nodes, proof::Nodes& into) {
+  if (!nodes) return pass(nodes);
+  into = std::move(*nodes);
+  return {};
+}
+
+Result<void> prove(const commitment::Trie& tries, const state::StateReader&, proof::AccountClaim& claim) {
+  for (auto& [slot, nodes] : claim.slots)
+    if (auto taken = take(commitment::storage_proof(tries, claim.address, slot), nodes); !taken) return taken;
+  return take(commitment::account_proof(tries, claim.address), claim.nodes);
+}
+
+Result<void> prove(const commitment::Trie& tries, const state::StateReader& state, proof::RowClaim& claim) {
+  const Bytes key = state::table_key(claim.table, claim.row);
+  auto value = state.get(key);
+  if (!value) return pass(value);
+  claim.value = std::move(*value);
+  auto taken = take(commitment::storage_proof(tries, proof::kRowsAccount, hash_of(tries.suite, key)), claim.nodes);
+  return taken ? take(commitment::account_proof(tries, proof::kRowsAccount), claim.account_nodes) : taken;
+}
+
+Result<void> prove(const commitment::Trie& tries, const state::StateReader& state, proof::Claim& claim) {
+  if (auto* account = std::get_if<proof::AccountClaim>(&claim)) return prove(tries, state, *account);
+  return prove(tries, state, std::get<proof::RowClaim>(claim));
+}
+
+}  // namespace
+
+Result<proof::SignedHeader> signed_header(const LedgerView& view, BlockNumber number) {
+  if (number == 0)
+    return fail(Code::not_supported, "block 0 is the genesis, which nobody signs: there are proofs from block 1 on");
+  const auto header = view.header(number);
+  if (!header) return pass(header);
+  auto certificate = view.certificate(number);
+  if (!certificate) return pass(certificate);
+  return proof::SignedHeader{header_message(header->header), certificate->view, std::move(certificate->signatures)};
+}
+
+Result<std::vector<proof::EpochEnd>> epoch_ends(const LedgerView& view, Epoch first, BlockNumber number) {
+  std::vector<proof::EpochEnd> ends;
+  std::size_t bytes = 0;
+  Epoch reached = first;
+  Result<void> good;
+  const auto add = [&](BlockNumber last, BytesView row) -> Result<void> {
+    const auto config = tars::decode<GroupConfig>(row);
+    if (!config) return fail(Code::corrupt, "ledger: the configuration after block {} cannot be read", last);
+    if (config->epoch <= reached) return {};  // also a developer's change, which ends no epoch
+    auto header = signed_header(view, last);
+    if (!header) return pass(header);
+    bytes += row.size() + header->header.size() + header->signatures.size() * 150;
+    if (bytes > kEpochBytesMax)
+      return fail(Code::too_large, "the changes of members are too many for one answer: ask for block {} first, which "
+                  "is of epoch {}, and then from that epoch on", last, reached);
+    ends.push_back({std::move(*header), to_bytes(row)});
+    reached = config->epoch;
+    return {};
+  };
+  const auto scanned = view.snapshot().scan(key_of(Tag::config, 2), key_of(Tag::config, number + 1),
+                                            [&](BytesView key, BytesView row) {
+                                              return (good = add(number_in(key) - 1, row)).has_value();
+                                            });
+  if (!scanned || !good) return pass(scanned ? good : scanned);
+  return ends;
+}
+
+Result<PinnedState> pin_state(const std::shared_ptr<const LedgerView>& view, BlockNumber number) {
+  if (const auto kept = view->keeps_state_of(number); !kept) return pass(kept);
+  auto state = std::make_shared<const StateAt>(view, number);
+  auto tries = rebuilt_tries(*view, number, *state);
+  if (!tries) return pass(tries);
+  return PinnedState{view, number, std::move(state), std::move(*tries)};
+}
+
+// A node with the right hash is right, however old: so the latest tries serve for as long as they have the nodes.
+Result<void> prove_state(const std::shared_ptr<const LedgerView>& view, BlockNumber number, proof::Claim& claim,
+                         const std::function<Result<PinnedState>()>& pin) {
+  if (auto kept = view->keeps_state_of(number); !kept) return kept;
+  const auto root = trie_root_at(*view, number);
+  if (!root) return pass(root);
+  commitment::Trie tries = view->tries().value_or(commitment::Trie{view->config().suite});
+  tries.root = *root;
+  if (auto proved = prove(tries, StateAt(view, number), claim); proved || proved.error().code != Code::not_found)
+    return proved;
+  const auto pinned = pin();
+  if (!pinned) return pass(pinned);
+  return prove(pinned->tries, *pinned->state, claim);
+}
+
+Result<void> prove_transaction(Suite suite, std::span<const Transaction> transactions, std::span<const Receipt> receipts,
+                               proof::TransactionClaim& claim) {
+  if (transactions.size() != receipts.size() || claim.index >= receipts.size())
+    return fail(Code::corrupt, "ledger: a block's transactions and receipts do not match");
+  if (const std::size_t count = receipts[claim.index].logs.size(); claim.log && *claim.log >= count)
+    return fail(Code::not_found, "the transaction has {} event(s), counted from 0: none is number {}", count, *claim.log);
+  std::vector<const Transaction*> ran;
+  ran.reserve(transactions.size());
+  for (const Transaction& tx : transactions) ran.push_back(&tx);
+  claim.nodes = commitment::list_proof(suite, commitment::transaction_leaves(ran), claim.index);
+  if (Bloom all; claim.receipt_nodes)
+    claim.receipt_nodes = commitment::list_proof(suite, commitment::receipt_leaves(ran, receipts, all), claim.index);
+  return {};
+}
+
+}  // namespace hanse::ledger

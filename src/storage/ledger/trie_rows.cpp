@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "storage/ledger/trie_rows.hpp"
+
+#include "codec/tars.hpp"
+#include "storage/ledger/ledger_view.hpp"
+
+namespace hanse::ledger {
+namespace {
+
+static_assert(static_cast<std::uint8_t>(Tag::trie_node) == commitment::kNodeTag);
+
+Result<std::optional<SavedTries>> saved_in(const LedgerView& view) {
+  const auto row = view.snapshot().get(key_of(Tag::saved_tries));
+  if (!row) return pass(row);
+  if (!*row) return std::nullopt;
+  const auto saved = tars::decode<SavedTries>(**row);
+  if (!saved || saved->first_changes < 0 || saved->first_changes > saved->number || saved->number > view.head().number)
+    return fail(Code::corrupt, "ledger: the row of the saved tries is malformed");
+  return *saved;
+}
+
+// Both ends count: a developer may have amended the first after it was saved.
+Result<std::vector<Bytes>> keys_changed(const LedgerView& view, BlockNumber first, BlockNumber last) {
+  std::vector<Bytes> keys;
+  Result<void> good;
+  const auto scanned = view.snapshot().scan(
+      key_of(Tag::trie_changes, first), key_of(Tag::trie_changes, last + 1), [&](BytesView, BytesView row) {
+        good = commitment::split_keys(row.subspan(std::min(row.size(), Hash::kSize)), keys);
+        return good.has_value();
+      });
+  if (!scanned || !good) return pass(scanned ? good : scanned);
+  return keys;
+}
+
+Result<state::StateDiff> whole_state(const LedgerView& view) {
+  state::StateDiff all;
+  const auto scanned = view.snapshot().scan(Bytes{0}, Bytes{kFirstLedgerTag}, [&](BytesView key, BytesView value) {
+    if (key[0] != 'c') all.put(key, value);
+    return true;
+  });
+  if (!scanned) return pass(scanned);
+  return all;
+}
+
+// As a change of the empty state.
+state::StateDiff without_past(const state::StateDiff& diff) {
+  state::StateDiff out;
+  for (const auto& [key, value] : diff)
+    if (value) out.put(key, *value);
+  return out;
+}
+
+}  // namespace
+
+Result<void> TrieRows::restore(const LedgerView& view) {
+  const auto saved = saved_in(view);
+  if (!saved) return pass(saved);
+  if (!*saved) return {};
+  const auto tries = rebuilt_tries(view, view.head().number, view);
+  if (!tries) return pass(tries);
+  saved_ = *saved, root_ = tries->root;
+  for (const commitment::TrieDiffPtr& diff : tries->diffs) {
+    unsaved_changes_ = diff->key_count + kChangesForABlock * static_cast<std::size_t>(view.head().number - saved_->number);
+    cache_->add(diff);
+  }
+  cache_->trim();
+  return {};
+}
+
+void TrieRows::add(kv::WriteBatch& batch, BlockNumber number, commitment::TrieDiffPtr diff, BytesView earlier_keys) {
+  Bytes row = to_bytes(diff->root);
+  if (saved_) append(row, earlier_keys), append(row, diff->keys);  // the first tries are saved at once
+  batch.put(key_of(Tag::trie_changes, number), row);
+  root_ = diff->root;
+  unsaved_changes_ += diff->key_count + kChangesForABlock;
+  cache_->add(std::move(diff));
+  if (!saved_ || cache_->must_save() || unsaved_changes_ > changes_max_) save(batch, number);
+}
+
+void TrieRows::add_to_first(kv::WriteBatch& batch, BlockNumber number, commitment::TrieDiffPtr diff) {
+  root_ = diff->root;
+  ++unsaved_changes_;
+  cache_->add(std::move(diff));
+  if (cache_->must_save()) save(batch, number);
+}
+
+void TrieRows::save(kv::WriteBatch& batch, BlockNumber number) {
+  if (std::exchange(unsaved_changes_, 0) == 0) return;
+  for (const commitment::NodePtr& node : cache_->take_unsaved()) {
+    if (node->is_gone()) batch.erase(node->key());
+    else batch.put(node->key(), node->row());
+  }
+  BlockNumber first = saved_ ? saved_->first_changes : number;
+  for (; first < number - kProvableBlocks; ++first) batch.erase(key_of(Tag::trie_changes, first));
+  saved_ = {number, root_.value_or(Hash()), first};
+  batch.put(key_of(Tag::saved_tries), tars::encode(*saved_));
+}
+
+Result<Hash> trie_root_at(const LedgerView& view, BlockNumber number) {
+  const auto row = view.snapshot().get(key_of(Tag::trie_changes, number));
+  if (!row) return pass(row);
+  if (*row && (*row)->size() >= Hash::kSize) return Hash::of(**row);
+  const auto saved = saved_in(view);
+  if (!saved) return pass(saved);
+  if (!*saved)
+    return fail(Code::not_supported, "this group's state has no trie that values can be proved against: its members "
+                                     "switch one on with the setting feature_state_trie");
+  return fail(Code::not_supported, "the state of block {} cannot be proved here: the oldest is that of block {}", number,
+              (*saved)->first_changes);
+}
+
+Result<commitment::Trie> rebuilt_tries(const LedgerView& view, BlockNumber number, const state::StateReader& state) {
+  const auto root = trie_root_at(view, number);
+  if (!root) return pass(root);
+  const auto saved = saved_in(view);
+  if (!saved) return pass(saved);
+  if (!*saved) return fail(Code::corrupt, "ledger: the row of the saved tries is missing");
+  const Suite suite = view.config().suite;
+  const commitment::Trie stored{suite, (*saved)->root, stored_nodes(suite, view.snapshot()), {}};
+  if (stored.root == *root) return stored;
+  auto keys = keys_changed(view, std::min(number, (*saved)->number), std::max(number, (*saved)->number));
+  if (!keys) return pass(keys);
+  const auto diff = commitment::commit_keys(stored, std::move(*keys), state);
+  if (!diff && diff.error().code != Code::not_found) return pass(diff);
+  if (!diff || (*diff)->root != *root)
+    return fail(Code::corrupt, "ledger: the state of block {} does not give the root that it was stored with", number);
+  return stored.after(*diff);
+}
+
+Result<commitment::TrieDiffPtr> commit_after(const LedgerView& view, std::span<const Undecided> ancestors,
+                                             const state::StateDiff& diff) {
+  commitment::Trie parent = view.tries().value_or(commitment::Trie{view.config().suite});
+  for (const Undecided& ancestor : ancestors)
+    if (ancestor.tries) parent = parent.after(ancestor.tries);
+  if (parent.find || !parent.diffs.empty()) return commitment::commit(parent, diff);
+  auto all = whole_state(view);
+  if (!all) return pass(all);
+  for (const Undecided& ancestor : ancestors) *all = state::StateDiff::merged(*ancestor.diff, *all);
+  *all = without_past(state::StateDiff::merged(diff, *all));
+  return commitment::commit(parent, *all);
+}
+
+}  // namespace hanse::ledger
