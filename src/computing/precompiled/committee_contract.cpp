@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "base/lower_case.hpp"
 #include "computing/precompiled/committee_change.hpp"
 #include "computing/precompiled/configuration.hpp"
 

@@ -81,13 +81,6 @@ void end_suspensions(const GroupConfig& config, BlockNumber number, state::Journ
   journal.end_transaction(true);
 }
 
-std::string in_lower_case(std::string_view text) {
-  std::string key(text);
-  for (char& c : key)
-    if (c >= 'A' && c <= 'Z') c += 'a' - 'A';
-  return key;
-}
-
 std::optional<GroupConfig> next_config(const GroupConfig& config, const state::StateDiff& diff) {
   if (!config.features.has(Feature::membership)) return std::nullopt;
   const auto planned = diff.find(state::table_key(kTable, key_after(config)));

@@ -21,8 +21,6 @@ Result<void> plan_config_of_sealers(Call& call, GroupConfig next);
 // Changes the plan outside any call, where a block begins.
 void change_planned_config(const GroupConfig& config, state::Journal& journal, void (*change)(GroupConfig&));
 
-std::string in_lower_case(std::string_view text);  // as names of settings and nodes are kept
-
 // Where calls that read or change it meet.
 constexpr Address kConfigMeeting = built_in(0x1000);
 

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 // SystemConfig: limits, prices and flags of the group by name (protocol/settings.hpp), in force from the next block on.
 // In a governed group only its committee sets them.
+#include "base/lower_case.hpp"
 #include "computing/precompiled/committee.hpp"
 #include "computing/precompiled/configuration.hpp"
 #include "protocol/settings.hpp"

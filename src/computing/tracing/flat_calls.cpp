@@ -3,6 +3,7 @@
 // geth's flatCallTracer: the frames of a run side by side, as Parity's nodes list them.
 #include <algorithm>
 
+#include "base/lower_case.hpp"
 #include "computing/tracing/call_tree.hpp"
 #include "computing/tracing/names.hpp"
 
@@ -27,11 +28,6 @@ std::string_view parity_error(const CallFrame& frame) {
   for (const auto& [geths, paritys] : kParityErrors)
     if (frame.error.starts_with(geths)) return paritys;
   return frame.error;
-}
-
-std::string in_lower_case(std::string name) {
-  std::ranges::transform(name, name.begin(), [](char c) { return c >= 'A' && c <= 'Z' ? char(c + ('a' - 'A')) : c; });
-  return name;
 }
 
 class FlatCalls final : public CallTree {

@@ -6,7 +6,7 @@
 #include <limits>
 
 #include "base/hex.hpp"
-#include "computing/precompiled/configuration.hpp"
+#include "base/lower_case.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -51,7 +51,7 @@ Result<void> read_rates(Words values, ProposedChange& change) {
 }
 
 Result<void> read_threshold(Words values, ProposedChange& change) {
-  change.name = precompiled::in_lower_case(values[0]);
+  change.name = in_lower_case(values[0]);
   if (subject_named(change.name)) return read_number(values[1], change.rate);
   return fail(Code::bad_request, "\"{}\" is none of {}", values[0], fmt::join(kSubjectNames, ", "));
 }
@@ -62,19 +62,19 @@ Result<void> read_rules(Words values, ProposedChange& change) {
 }
 
 Result<void> read_setting(Words values, ProposedChange& change) {
-  change.name = precompiled::in_lower_case(values[0]);
+  change.name = in_lower_case(values[0]);
   change.value = values[1];
   return {};
 }
 
 Result<void> read_node(Words values, ProposedChange& change) {
-  change.name = precompiled::in_lower_case(values[0]);
+  change.name = in_lower_case(values[0]);
   change.adds = true;
   return read_number(values[1], change.weight);
 }
 
 Result<void> read_node_removal(Words values, ProposedChange& change) {
-  change.name = precompiled::in_lower_case(values[0]);
+  change.name = in_lower_case(values[0]);
   return {};
 }
 

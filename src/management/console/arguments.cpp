@@ -7,6 +7,7 @@
 #include <ranges>
 
 #include "base/config_file.hpp"
+#include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
 #include "crypto/suite.hpp"
 
@@ -146,13 +147,6 @@ std::vector<std::string> choices_of(const Field& field) {
   std::vector<std::string> all;
   for (const auto word : std::views::split(field.choices, ' ')) all.emplace_back(word.begin(), word.end());
   return all;
-}
-
-std::string in_lower_case(std::string_view text) {
-  std::string lower(text);
-  for (char& c : lower)
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-  return lower;
 }
 
 }  // namespace hanse::console

@@ -53,6 +53,5 @@ class Arguments {
 
 Json parse_query(std::string_view query);  // "a=1&b=x%20y", as an object of texts
 std::vector<std::string> choices_of(const Field& field);
-std::string in_lower_case(std::string_view text);  // ASCII
 
 }  // namespace hanse::console

@@ -3,6 +3,7 @@
 #include <future>
 
 #include "access/rpc/facades.hpp"
+#include "base/lower_case.hpp"
 #include "management/console/methods.hpp"
 #include "protocol/settings.hpp"
 

@@ -4,7 +4,7 @@
 
 #include <fstream>
 
-#include "management/console/arguments.hpp"
+#include "base/lower_case.hpp"
 
 namespace hanse::console {
 namespace {

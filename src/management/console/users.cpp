@@ -7,6 +7,7 @@
 #include <openssl/rand.h>
 
 #include "base/check.hpp"
+#include "base/lower_case.hpp"
 #include "management/console/arguments.hpp"
 
 namespace hanse::console {
