@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "base/text_encoding.hpp"
+
 namespace hanse::net {
 
 bool equal_ignoring_case(std::string_view a, std::string_view b) {
@@ -15,6 +17,12 @@ std::string_view HttpRequest::field(std::string_view name) const {
   for (const HttpField& field : fields)
     if (equal_ignoring_case(field.name, name)) return field.value;
   return {};
+}
+
+std::string_view HttpRequest::bearer_token() const {
+  constexpr std::string_view kScheme = "Bearer ";
+  const std::string_view value = field("Authorization");
+  return equal_ignoring_case(value.substr(0, kScheme.size()), kScheme) ? trimmed(value.substr(kScheme.size())) : "";
 }
 
 std::string_view reason_phrase(int status) {

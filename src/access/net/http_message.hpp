@@ -24,6 +24,7 @@ struct HttpRequest {
 
   // The first field of that name, whatever its case; empty if there is none. Valid as long as the request.
   std::string_view field(std::string_view name) const;
+  std::string_view bearer_token() const;  // of the field Authorization (RFC 6750); empty if there is none
 };
 
 struct HttpResponse {

@@ -40,7 +40,7 @@ net::HttpResponse refusal(const Error& error) {
 
 // A token that is over gives no role, also on this machine: whoever sends it means to be that user.
 Result<Visitor> identify(const Services& services, const std::string& owner_token, const net::HttpRequest& request) {
-  const std::string token = token_of(request);
+  const std::string token(request.bearer_token());
   Result<Visitor> visitor;
   if (token.empty()) visitor->role = is_local(request) ? services.node.config.console.local_role : Role::none;
   else if (sha256(as_bytes(token)) == sha256(as_bytes(owner_token))) visitor->role = Role::admin;

@@ -5,7 +5,6 @@
 #include <arpa/inet.h>
 
 #include "access/net/address.hpp"
-#include "base/text_encoding.hpp"
 
 namespace hanse::console {
 namespace {
@@ -27,13 +26,6 @@ std::string host_in(std::string_view authority) {
 }  // namespace
 
 std::string address_of(const net::HttpRequest& request) { return host_in(request.peer); }
-
-std::string token_of(const net::HttpRequest& request) {
-  constexpr std::string_view kScheme = "Bearer ";
-  const std::string_view field = request.field("Authorization");
-  if (!net::equal_ignoring_case(field.substr(0, kScheme.size()), kScheme)) return {};
-  return std::string(trimmed(field.substr(kScheme.size())));
-}
 
 bool is_private(const net::HttpRequest& request, const std::string& listen_host) {
   const std::string address = address_of(request);

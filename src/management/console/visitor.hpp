@@ -18,7 +18,6 @@ struct Visitor {
 };
 
 std::string address_of(const net::HttpRequest& request);  // without its port
-std::string token_of(const net::HttpRequest& request);    // empty: it has none
 
 // Whether passwords and tokens are safe on its way: it came with TLS, or from this machine.
 bool is_private(const net::HttpRequest& request, const std::string& listen_host);

@@ -90,11 +90,10 @@ struct Signer::Impl {
 };
 
 std::optional<Caller> Signer::Impl::caller_of(const net::HttpRequest& request) {
-  constexpr std::string_view kScheme = "Bearer ";
-  const std::string_view field = request.field("Authorization");
-  if (!net::equal_ignoring_case(field.substr(0, kScheme.size()), kScheme)) return std::nullopt;
+  const std::string_view token = request.bearer_token();
+  if (token.empty()) return std::nullopt;
   const std::lock_guard lock(callers_mutex);
-  const auto found = std::ranges::find(callers, sha256(as_bytes(field.substr(kScheme.size()))), &Caller::token_hash);
+  const auto found = std::ranges::find(callers, sha256(as_bytes(token)), &Caller::token_hash);
   return found == callers.end() ? std::nullopt : std::optional(*found);
 }
 
