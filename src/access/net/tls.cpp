@@ -50,6 +50,15 @@ Result<void> use_key(SSL_CTX* context, const PemFile& file, const std::string& c
   return fail(Code::bad_certificate, "{} is not the key of the certificate in {}", path, cert_file);
 }
 
+Result<void> read_texts(const TlsFiles& files, const std::vector<PemFile*>& wanted) {
+  for (PemFile* file : wanted) {
+    auto text = file == &files.key ? read_open_key_file(file->path) : read_pem_file(file->path);
+    if (!text) return pass(text);
+    file->text = std::move(*text);
+  }
+  return {};
+}
+
 }  // namespace
 
 // Where OpenSSL reads from and writes to: the engine's own memory.
@@ -122,12 +131,15 @@ Result<std::shared_ptr<const TlsContext>> TlsContext::from_files(const std::stri
     if (!other_ca_file.empty() && other_ca_file != ca_file)
       wanted.push_back(&(files.other_authorities = {other_ca_file}));
   }
-  for (PemFile* file : wanted) {
-    auto text = file == &files.key ? read_open_key_file(file->path) : read_pem_file(file->path);
-    if (!text) return pass(text);
-    file->text = std::move(*text);
-  }
-  return from(std::move(files), peers);
+  const auto read = read_texts(files, wanted);
+  return read ? from(std::move(files), peers) : pass(read);
+}
+
+Result<std::shared_ptr<const TlsContext>> TlsContext::for_browsers(const std::string& cert_file,
+                                                                   const std::string& key_file) {
+  TlsFiles files{.certificate = {cert_file}, .key = {key_file}};
+  const auto read = read_texts(files, {&files.certificate, &files.key});
+  return read ? from(std::move(files), TlsPeers::browsers) : pass(read);
 }
 
 Result<std::shared_ptr<const TlsContext>> TlsContext::from(TlsFiles files, TlsPeers peers) {
@@ -139,8 +151,10 @@ Result<std::shared_ptr<const TlsContext>> TlsContext::from(TlsFiles files, TlsPe
   CHECK(SSL_CTX_set_cipher_list(context, "ECDHE+AESGCM:ECDHE+CHACHA20") == 1);  // of 1.2
   SSL_CTX_set_options(context, SSL_OP_NO_RENEGOTIATION | SSL_OP_NO_TICKET);
   CHECK(SSL_CTX_set_ciphersuites(context, "TLS_AES_128_GCM_SHA256:TLS_AES_256_GCM_SHA384:TLS_CHACHA20_POLY1305_SHA256") == 1);
-  CHECK(SSL_CTX_set1_groups_list(context, "X25519:P-256") == 1);
-  SSL_CTX_set_verify(context, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, TlsPipe::on_verified);
+  // TLS 1.2 needs the curve of our certificate among the groups, and public authorities also certify keys of P-384.
+  CHECK(SSL_CTX_set1_groups_list(context, peers == TlsPeers::browsers ? "X25519:P-256:P-384" : "X25519:P-256") == 1);
+  if (peers != TlsPeers::browsers)
+    SSL_CTX_set_verify(context, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, TlsPipe::on_verified);
   SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_OFF);
   SSL_CTX_set_num_tickets(context, 0);
   SSL_CTX_set_mode(context, SSL_MODE_RELEASE_BUFFERS);

@@ -22,7 +22,9 @@ struct ssl_st;
 
 namespace hanse::net {
 
-enum class TlsPeers : std::uint8_t { nodes, clients };  // whom we speak with
+// Whom we speak with. Browsers are asked for no certificate, so their context has no authorities and their sessions
+// have no peer(): who they are, a login tells.
+enum class TlsPeers : std::uint8_t { nodes, clients, browsers };
 
 class TlsTrust;  // tls_trust.hpp, for the sources of this room
 
@@ -52,6 +54,8 @@ class TlsContext {
                                                               const std::string& key_file,
                                                               TlsPeers peers = TlsPeers::nodes,
                                                               const std::string& other_ca_file = {});
+  static Result<std::shared_ptr<const TlsContext>> for_browsers(const std::string& cert_file,
+                                                                const std::string& key_file);
   static Result<std::shared_ptr<const TlsContext>> from(TlsFiles files, TlsPeers peers);
   ~TlsContext();
 

@@ -63,7 +63,7 @@ Result<TlsTrust::Authorities> TlsTrust::read_authorities(const PemFile& file) {
 }
 
 Result<TlsTrust> TlsTrust::from(const TlsFiles& files, TlsPeers peers) {
-  const auto authorities = read_authorities(files.authorities);
+  const auto authorities = peers == TlsPeers::browsers ? Result<Authorities>() : read_authorities(files.authorities);
   if (!authorities) return pass(authorities);
   TlsTrust trust;
   trust.peers_ = peers;

@@ -4,7 +4,7 @@
 
 #include <sys/stat.h>
 
-#include "access/net/browser_tls.hpp"
+#include "access/net/tls.hpp"
 #include "crypto/pem_file.hpp"
 #include "management/console/api.hpp"
 #include "management/console/page_files.hpp"
@@ -39,7 +39,7 @@ std::string write_owner_token(const Surroundings& node) {
 
 Result<std::shared_ptr<const net::TlsContext>> tls_of(const node::NodeConfig& config) {
   if (config.console.cert_file.empty()) return nullptr;
-  return net::browser_tls(config.console.cert_file, config.console.key_file);
+  return net::TlsContext::for_browsers(config.console.cert_file, config.console.key_file);
 }
 
 }  // namespace

@@ -8,8 +8,8 @@
 
 #include <mutex>
 
-#include "access/net/browser_tls.hpp"
 #include "access/net/http_server.hpp"
+#include "access/net/tls.hpp"
 #include "access/rpc/jsonrpc.hpp"
 #include "access/sdk/account.hpp"
 #include "codec/json_writer.hpp"
@@ -150,7 +150,7 @@ Result<std::unique_ptr<Signer>> Signer::start(SignerConfig config, std::map<Addr
       .host = config.listen_host, .port = config.port, .refusal_fields = kCrossOrigin, .plain = net::Plain::loopback};
   http.limits.body_bytes_max = 3 * kTransactionBytesMax;
   if (!config.cert_file.empty()) {
-    auto tls = net::browser_tls(config.cert_file, config.key_file);
+    auto tls = net::TlsContext::for_browsers(config.cert_file, config.key_file);
     if (!tls) return pass(tls);
     http.tls = std::move(*tls);
   }
