@@ -72,9 +72,10 @@ Result<Ledger> ledger_of(const Services& services, const Method& method, const s
 }
 
 // Tries that were turned away unread are left out, or anybody could fill the disk.
-void write_audit(const Services& services, const Visitor& visitor, const Method& method, Json arguments,
+void write_audit(const Services& services, const Visitor& visitor, const Method& method, const Arguments& given,
                  const Result<Json>& result) {
   if (method.effect != Effect::changes || (!result && result.error().code == Code::rate_limited)) return;
+  Json arguments = given.summary(method.fields);
   if (result && result->contains("hash")) arguments["transaction"] = result->at("hash");
   const std::string summary = json_text(arguments);
   const auto written = services.database.run(
@@ -107,7 +108,7 @@ net::HttpResponse answer_api(const Services& services, const std::string& owner_
       return refusal(401, {Code::refused, visitor->token.empty() ? "log in first" : "the login is over: log in again"});
     const Error refused{Code::refused, fmt::format("{} needs the role {}, and yours is {}: log in", method->name,
                                                    node::role_name(method->role), node::role_name(visitor->role))};
-    write_audit(services, *visitor, *method, Json::object(), std::unexpected(refused));
+    write_audit(services, *visitor, *method, Arguments(), std::unexpected(refused));
     return refusal(refused);
   }
   if (visitor->role == Role::none && request.body.size() > kAnonymousBodyMax)
@@ -119,8 +120,7 @@ net::HttpResponse answer_api(const Services& services, const std::string& owner_
 
   const Call call{services, *visitor, *arguments, std::move(*ledger)};
   Result<Json> result = guarded([&] { return method->handle(call); });
-  if (method->effect == Effect::changes)
-    write_audit(services, *visitor, *method, arguments->summary(method->fields), result);
+  write_audit(services, *visitor, *method, *arguments, result);
   if (!result) return refusal(result.error());
   return {.body = method->effect == Effect::relays ? std::move(result->get_ref<std::string&>()) : json_text(*result)};
 }
