@@ -69,13 +69,14 @@ async function compileOwnFile(page) {
   assert.equal(await page.getByLabel('Open a template or a saved file').locator('option').count(), 1 + 1 + 25);
 }
 
-async function useTable(page) {
+async function useTable(page, dev) {
   await go(page, 'group0/files');
   await type(page, 'Name', 'orders');
   await type(page, 'Key column', 'id');
   await type(page, 'Other columns', 'buyer， amount');
   await press(page, 'Make it');
   await see(page, 'Decided:');
+  await assert.rejects(shell(await shownFor(page.locator('section', { hasText: 'Make one' }))), /there is such a table \(-50001\)/);
   await look(page, 'files');
   await search(page, '/tables/orders');
   for (const [label, text] of [['id', 'a1'], ['buyer', '=HYPERLINK("x")<b>'], ['amount', '007']]) await type(page, label, text);
@@ -86,6 +87,13 @@ async function useTable(page) {
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'This page as CSV')]);
   assert.equal(readFileSync(await download.path(), 'utf8'), '\ufeff"id","buyer","amount"\r\n"a1","\'=HYPERLINK(""x"")<b>","\'007"\r\n');
   await look(page, 'table');
+
+  const insert = () => shownFor(page.locator('section', { hasText: 'Change a row' }));
+  for (const line of [await insert(), (await insert()).replace(dev.web3, `${dev.native} --group group0`)])
+    await assert.rejects(shell(line), /a row has this key \(-51506\)/);
+  await type(page, 'id', 'a2');
+  await shell(await insert());
+  await see(page.getByRole('table'), 'a2');
 }
 
 async function talk(page) {
@@ -133,7 +141,7 @@ export const run = () => withBrowser(async newTab => {
     await see(page.getByRole('table'), '0x7');
     assert.equal((await api(dev.url, 'contract', { address, with_source: true })).source.includes('contract Greeter'), true);
 
-    await useTable(page);
+    await useTable(page, dev);
     await talk(page);
     await go(page, 'group0/settings');
     await type(page, 'Value', '1,234');

@@ -51,7 +51,7 @@ export async function withProgram(args, body) {
 
 export async function withDev(body, ...args) {
   const port = await freePorts(20500, 4), ports = ['web3', 'rpc', 'p2p', 'console'].flatMap((name, i) => [`--${name}-port`, String(port + i)]);
-  await withProgram(['dev', ...ports, ...args], ({ nodes: [node], folder }, child) => body({ url: node.console, web3: node.web3, folder: join(folder, 'node0'), ...child }));
+  await withProgram(['dev', ...ports, ...args], ({ nodes: [node], folder }, child) => body({ url: node.console, web3: node.web3, native: `http://127.0.0.1:${port + 1}`, folder: join(folder, 'node0'), ...child }));
 }
 
 export async function withChain(options, body) {

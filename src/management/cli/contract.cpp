@@ -10,6 +10,7 @@
 #include "management/cli/command.hpp"
 #include "management/cli/contract_code.hpp"
 #include "management/cli/group_client.hpp"
+#include "management/cli/return_code.hpp"
 #include "management/cli/word_list.hpp"
 
 namespace hanse::cli {
@@ -22,6 +23,7 @@ struct Options {
   std::string file, contract, constructor;        // deploy
   std::string address, function, data;            // call, send
   std::vector<std::string> arguments;
+  bool checks_code = false;  // send
 };
 
 Result<Outcome> sign_and_send(GroupClient& group, const Options& options, Order order) {
@@ -103,8 +105,12 @@ Result<Prepared> prepare(const Options& options) {
 Result<Answer> send(const Options& options) {
   auto prepared = prepare(options);
   if (!prepared) return pass(prepared);
+  prepared->order.needs_output = options.checks_code;
   const auto outcome = sign_and_send(*prepared->group, options, std::move(prepared->order));
   if (!outcome) return pass(outcome);
+  if (const auto why = options.checks_code ? refusal_in(outcome->output) : std::nullopt)
+    return fail(Code::refused, "transaction {} was refused in block {}: {}", outcome->transaction_hash,
+                outcome->block_number, *why);
   return answer_of(*outcome);
 }
 
@@ -182,6 +188,8 @@ void add_contract(Commands& commands) {
   add_target(sending, *options);
   add_signer(sending, *options);
   add_endpoint(sending, *options);
+  sending.add_flag("--check-code", options->checks_code,
+                   "fail where the result is a negative number, by which FISCO BCOS's built-in contracts refuse");
 }
 
 }  // namespace hanse::cli

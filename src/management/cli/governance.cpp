@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <nlohmann/json.hpp>
 
 #include "base/hex.hpp"
 #include "computing/precompiled/committee_record.hpp"
@@ -87,8 +86,7 @@ Result<Bytes> send(GroupClient& group, const KeyPair& key, Bytes input) {
   const auto sent = group.send(key, {.to = kCommitteeManager, .input = std::move(input)});
   if (!sent) return pass(sent);
   if (!sent->succeeded) return fail(Code::refused, "{}", sent->message);
-  const auto receipt = nlohmann::json::parse(sent->receipt, nullptr, false);
-  return from_hex(receipt.is_object() ? receipt.value("output", "") : "");
+  return sent->output;
 }
 
 // Unreadable answers read as zero: the caller sees an unknown proposal.

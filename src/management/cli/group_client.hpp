@@ -24,6 +24,7 @@ struct Order {
   Bytes input;
   std::string abi;            // native deployments keep it beside the code
   std::optional<Address> from;  // of a call
+  bool needs_output = false;    // of a transaction; on the web3 port that takes two more requests
 };
 
 struct Outcome {
@@ -33,6 +34,7 @@ struct Outcome {
   BlockNumber block_number = 0;
   std::string contract_address;   // of a deployment
   std::string receipt;        // JSON as the node answered it
+  Bytes output;               // on the web3 port only with Order::needs_output
 };
 
 class GroupClient {

@@ -61,12 +61,14 @@ class NativeGroupClient : public GroupClient {
     if (!receipt) return pass(receipt);
     const std::int64_t status = number_member(*receipt, "status", -1);
     const std::string message = text_member(*receipt, "message");
-    return Outcome{.transaction_hash = text_member(*receipt, "transactionHash"),
-                   .succeeded = status == 0,
-                   .message = message.empty() ? fmt::format("status {}", status) : fmt::format("status {}: {}", status, message),
-                   .block_number = number_member(*receipt, "blockNumber", 0),
-                   .contract_address = text_member(*receipt, "contractAddress"),
-                   .receipt = receipt->dump()};
+    return Outcome{
+        .transaction_hash = text_member(*receipt, "transactionHash"),
+        .succeeded = status == 0,
+        .message = message.empty() ? fmt::format("status {}", status) : fmt::format("status {}: {}", status, message),
+        .block_number = number_member(*receipt, "blockNumber", 0),
+        .contract_address = text_member(*receipt, "contractAddress"),
+        .receipt = receipt->dump(),
+        .output = from_hex(text_member(*receipt, "output")).value_or(Bytes())};
   }
 
   Result<Bytes> call(const Order& order) override {

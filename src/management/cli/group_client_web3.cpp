@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include <nlohmann/json.hpp>
+
 #include "access/sdk/account.hpp"
 #include "access/sdk/client.hpp"
 #include "base/hex.hpp"
@@ -25,6 +27,11 @@ class Web3GroupClient : public GroupClient {
     // The estimate runs the call: a revert is reported before anything is sent.
     const auto gas = client_.estimate_gas({.from = account->address, .to = order.to, .value = order.value, .input = order.input});
     if (!gas) return pass(gas);
+    const auto expected =
+        order.needs_output
+            ? call({.to = order.to, .value = order.value, .input = order.input, .from = account->address})
+            : Bytes();
+    if (!expected) return pass(expected);
     const Bytes signed_form = sdk::sign_web3(*account, {.chain_id = chain_id_, .nonce = *nonce, .to = order.to, .value = order.value,
                                                         .input = order.input, .gas_limit = *gas + *gas / 4, .fee = *price});
     const auto hash = client_.send_raw(signed_form);
@@ -36,7 +43,8 @@ class Web3GroupClient : public GroupClient {
                    .message = "the contract reverted or ran out of gas",
                    .block_number = receipt->block_number,
                    .contract_address = receipt->contract_address ? to_hex0x(*receipt->contract_address) : "",
-                   .receipt = receipt->json};
+                   .receipt = receipt->json,
+                   .output = order.needs_output ? traced_output(*hash).value_or(*expected) : Bytes()};
   }
 
   Result<Bytes> call(const Order& order) override {
@@ -62,6 +70,17 @@ class Web3GroupClient : public GroupClient {
   }
 
  private:
+  // Ethereum's receipts have no output. None: the node keeps no state to trace it in, and what the call answered just
+  // before it was sent is all there is.
+  std::optional<Bytes> traced_output(const Hash& hash) {
+    const auto trace = client_.rpc().call(
+        "debug_traceTransaction",
+        fmt::format(R"(["{}",{{"tracer":"callTracer","tracerConfig":{{"onlyTopCall":true}}}}])", to_hex0x(hash)));
+    const auto frame = nlohmann::json::parse(trace.value_or(""), nullptr, false);
+    if (!frame.contains("output") || !frame["output"].is_string()) return std::nullopt;
+    return from_hex(frame["output"].get<std::string>()).value_or(Bytes());
+  }
+
   Result<std::string> found(std::string_view method, std::string_view params, const std::string& what) {
     auto result = client_.rpc().call(method, params);
     if (result && *result == "null") return fail(Code::not_found, "{} is not known to {}", what, client_.rpc().url());

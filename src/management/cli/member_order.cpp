@@ -3,31 +3,14 @@
 #include "management/cli/member_order.hpp"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
 #include "base/hex.hpp"
 #include "management/cli/account_store.hpp"
 #include "management/cli/node_client.hpp"
+#include "management/cli/return_code.hpp"
 
 namespace hanse::cli {
 namespace {
-
-std::string_view refusal_text(std::int64_t code) {
-  switch (code) {
-    case -51100:
-      return "it is no node id";
-    case -51101:
-      return "it is the last sealer";
-    case -51102:
-      return "the weight is out of bounds";
-    case -51103:
-      return "it is no member";
-    case -51104:
-      return "it must observe before it seals";
-    default:
-      return "the contract refused";
-  }
-}
 
 Bytes input_for(Suite suite, const MemberOrder& order) {
   const std::string id = to_hex(order.node);
@@ -47,10 +30,7 @@ Result<void> change_openly(GroupClient& group, const MemberOrder& order, const S
   const auto sent = group.send(*key, {.to = built_in(0x1003), .input = input_for(group.suite(), order)});
   if (!sent) return pass(sent);
   if (!sent->succeeded) return fail(Code::refused, "group {}: {}", order.group, sent->message);
-  const auto receipt = nlohmann::json::parse(sent->receipt, nullptr, false);
-  const auto output = from_hex(receipt.is_object() ? receipt.value("output", "") : "");
-  const std::int64_t code = output ? static_cast<std::int64_t>(U256::from_be(*output).limbs[0]) : 0;
-  if (code != 0) return fail(Code::refused, "group {}: {} ({})", order.group, refusal_text(code), code);
+  if (const auto why = refusal_in(sent->output)) return fail(Code::refused, "group {}: {}", order.group, *why);
   return {};
 }
 

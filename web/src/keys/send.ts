@@ -51,7 +51,11 @@ export const sendOptions = (value?: bigint): string[] => [...(value ? ['--value'
 export function orderOf(to: string, entry: Entry, values: Value[], value?: bigint): Order {
   return { to, value, data: encodeCall(entry, values), command: command('contract', 'send', to, ...callWords(entry, values), ...sendOptions(value)) };
 }
-export const builtInOrder = (to: string, entry: Entry, values: Value[]): Order => ({ ...orderOf(to, entry, values), answersCode: true });
+
+export function builtInOrder(to: string, entry: Entry, values: Value[]): Order {
+  const order = orderOf(to, entry, values);
+  return { ...order, command: `${order.command} --check-code`, answersCode: true };
+}
 
 interface Fields { from: string; to?: string; data: string; value: string; gas: string; chainId: string }
 
