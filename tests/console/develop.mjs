@@ -35,7 +35,10 @@ async function greet(page) {
   await see(writes, 'the greeting is empty');
   const text = "Moin, 汉萨 $HOME 'x' \"y\" `id`";
   await type(writes, 'text (string)', text);
-  await press(writes, 'Send');
+  await page.keyboard.press('Shift+Enter');
+  assert.equal(await writes.getByLabel('text (string)').inputValue(), `${text}\n`);
+  await page.keyboard.press('Backspace');
+  await page.keyboard.press('Enter');
   await see(writes.locator('[data-event]'), text);
   const hash = await writes.getByRole('status').getByRole('link').getAttribute('title');
   assert.equal(JSON.parse(await shell(`${await shownFor(writes, 'request')} -s`)).error.code, 10005, 'the request holds that very transaction');
@@ -145,7 +148,7 @@ export const run = () => withBrowser(async newTab => {
     await talk(page);
     await go(page, 'group0/settings');
     await type(page, 'Value', '1,234');
-    await press(page, 'Set it');
+    await page.keyboard.press('Enter');
     await see(page.locator('[data-setting=tx_count_limit]'), '1234');
     for (const name of ['contracts', 'transactions', 'search?text=nothing']) {
       await go(page, `group0/${name}`);

@@ -14,7 +14,7 @@ async function pay(page, to, wei, group = 'group0') {
   await go(page, `${group}/address/${to}`);
   await press(page, 'Pay');
   await type(page, 'Coins to send, in wei', wei);
-  await press(page, 'Send');
+  await page.keyboard.press('Enter');
 }
 
 async function expectPaid(page, url, from, group = 'group0') {

@@ -51,21 +51,20 @@ const same = computed(() => {
     return undefined;
   }
 });
-const onEnter = (event: KeyboardEvent): unknown => onlyReads(props.entry) && event.target instanceof HTMLInputElement && ask();
 if (onlyReads(props.entry) && !props.entry.inputs.length) void ask();
 </script>
 
 <template>
-  <div class="stack" @keydown.enter="onEnter">
+  <form class="stack" @submit.prevent>
     <ValueField v-for="(one, i) in entry.inputs" :key="i" :parameter="one" :name="one.name || String(i)" :model-value="typed[i]" @update:model-value="typed = typed.with(i, $event)" />
     <TextField v-if="entry.stateMutability === 'payable'" v-model="wei" :label="t('Coins to send, in wei', '随交易发送的金额（wei）')" hint="1.5 ether" />
     <template v-if="onlyReads(entry)">
-      <div><NButton :disabled="action.isBusy" @click="ask">{{ t('Call', '调用') }}</NButton></div>
+      <div><NButton attr-type="submit" :disabled="action.isBusy" @click="ask">{{ t('Call', '调用') }}</NButton></div>
       <ErrorNote :error="action.error" />
       <SameAs v-if="same" v-bind="same" />
     </template>
     <SendButton v-else :button="t('Send', '发送')" :order="order" :after="showDecided" />
     <div aria-live="polite" data-answer><ValueList v-if="answer" :values="answer" /></div>
     <EventItem v-for="event in last?.events?.slice(0, 10)" :key="`${last?.hash} ${event.place}`" :event="event" />
-  </div>
+  </form>
 </template>

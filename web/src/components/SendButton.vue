@@ -1,7 +1,7 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
-// Signs and sends what a form wants, and shows what became of it.
+// Signs and sends what a form wants, and shows what became of it. Inside a <form>, Enter presses it unless it is plain.
 import { computed, shallowRef } from 'vue';
 import { RouterLink } from 'vue-router';
 import { reasonOf } from '../abi/coding';
@@ -59,7 +59,7 @@ const send = (): Promise<void> => action.run(async () => {
 <template>
   <div class="stack">
     <div class="row">
-      <NButton :type="isPlain ? 'default' : 'primary'" :disabled="!account || !may('developer') || action.isBusy" @click="send">{{ button }}</NButton>
+      <NButton :type="isPlain ? 'default' : 'primary'" :attr-type="isPlain ? 'button' : 'submit'" :disabled="!account || !may('developer') || action.isBusy" @click="send">{{ button }}</NButton>
       <span v-if="!may('developer')" class="faint">{{ t('Sending takes the role developer.', '发送交易需要开发者角色。') }}</span>
       <RouterLink v-else-if="!account" :to="link('keys')">{{ t('Add a key first', '请先添加密钥') }}</RouterLink>
       <span v-if="sent" role="status">

@@ -20,11 +20,18 @@ const isPlain = computed(() => !list.value && !props.parameter.components);
 const hint = computed(() => (!isPlain.value ? '[…]' : /int/.test(props.parameter.type) ? '0' : props.parameter.type === 'string' ? '' : '0x…'));
 const partOf = (i: number): { parameter: Parameter; name: string } => (list.value ? { parameter: list.value.item, name: `${props.name}[${i}]` }
   : { parameter: props.parameter.components![i], name: `${props.name}.${props.parameter.components![i].name || i}` });
+
+// Texts have fields that grow, and browsers submit no form from those. Shift Enter begins a line.
+function submitForm(event: KeyboardEvent): void {
+  if (!(event.target instanceof HTMLTextAreaElement) || event.isComposing) return;
+  event.preventDefault();
+  event.target.form?.querySelector<HTMLElement>('[type=submit]')?.click();
+}
 </script>
 
 <template>
   <ChoiceField v-if="parameter.type === 'bool' && typeof typed === 'string'" v-model="typed" :label="label" :choices="['false', 'true']" />
-  <TextField v-else-if="typeof typed === 'string'" v-model="typed" :label="label" :hint="hint" :type="!isPlain || /^(string|bytes)$/.test(parameter.type) ? 'textarea' : 'text'" />
+  <TextField v-else-if="typeof typed === 'string'" v-model="typed" :label="label" :hint="hint" :type="!isPlain || /^(string|bytes)$/.test(parameter.type) ? 'textarea' : 'text'" @keydown.enter.exact="submitForm" />
   <fieldset v-else class="stack">
     <legend class="faint wraps">{{ label }}</legend>
     <ValueField v-for="(part, i) in parts" :key="i" v-bind="partOf(i)" :model-value="part" @update:model-value="typed = parts.with(i, $event)" />

@@ -15,11 +15,13 @@ watch(name, () => { typed.value = kind.value.fields.map(field => [field.choices?
 
 <template>
   <ChoiceField v-model="name" :label="t('What is to change', '变更类型')" :choices="kinds().map(one => [one.name, one.title])" />
-  <div :key="name" class="row fields">
-    <template v-for="(field, i) in kind.fields" :key="i">
-      <ChoiceField v-if="field.choices" v-model="typed[i]" :label="field.label" :choices="field.choices" />
-      <TextField v-else v-model="typed[i]" :label="field.label" />
-    </template>
-  </div>
-  <SendButton :button="t('Propose, and agree', '发起提案并同意')" :order="() => proposalOrder(kind, typed)" />
+  <form class="stack" @submit.prevent>
+    <div :key="name" class="row fields">
+      <template v-for="(field, i) in kind.fields" :key="i">
+        <ChoiceField v-if="field.choices" v-model="typed[i]" :label="field.label" :choices="field.choices" />
+        <TextField v-else v-model="typed[i]" :label="field.label" />
+      </template>
+    </div>
+    <SendButton :button="t('Propose, and agree', '发起提案并同意')" :order="() => proposalOrder(kind, typed)" />
+  </form>
 </template>

@@ -80,10 +80,10 @@ function payment(): Order {
         <MethodList v-else-if="tab === 'methods' && abi.some(one => one.type === 'function')" :address="own" :abi="abi" />
         <StorageSlots v-else-if="tab === 'storage'" :address="own" />
         <ContractRules v-else-if="tab === 'rules'" :address="own" :abi="abi" />
-        <template v-else-if="tab === 'pay'">
+        <form v-else-if="tab === 'pay'" class="stack" @submit.prevent>
           <TextField v-model="wei" :label="t('Coins to send, in wei', '转账金额（wei）')" hint="1.5 ether" />
           <SendButton :button="t('Send', '发送')" :order="payment" />
-        </template>
+        </form>
         <AbiForm v-else :address="own" @saved="contract.reload().then(() => tab = 'methods')" />
       </section>
     </template>

@@ -62,16 +62,18 @@ function order(): Order {
     <TableRows v-if="found.value?.address && found.value.at.startsWith('/tables/')" :key="found.value.at" :path="found.value.at" :address="found.value.address" />
     <section v-else class="panel">
       <h2>{{ t('Make one', '新建') }}</h2>
-      <div class="row fields">
-        <ChoiceField v-model="kind" :label="t('Kind', '类型')" :choices="[['table', t('a table', '表')], ['link', t('a name for a contract', '合约别名')], ['folder', t('a folder', '目录')]]" />
-        <TextField v-model="name" :label="t('Name', '名称')" :hint="kind === 'table' ? 'orders' : '/apps/trade'" />
-        <template v-if="kind === 'table'">
-          <TextField v-model="key" :label="t('Key column', '主键列')" hint="id" />
-          <TextField v-model="columns" :label="t('Other columns', '其他列')" hint="buyer, amount" />
-        </template>
-        <TextField v-if="kind === 'link'" v-model="target" :label="t('Contract', '合约地址')" hint="0x…" />
-      </div>
-      <SendButton :key="kind + path" :button="t('Make it', '创建')" :order="order" />
+      <form class="stack" @submit.prevent>
+        <div class="row fields">
+          <ChoiceField v-model="kind" :label="t('Kind', '类型')" :choices="[['table', t('a table', '表')], ['link', t('a name for a contract', '合约别名')], ['folder', t('a folder', '目录')]]" />
+          <TextField v-model="name" :label="t('Name', '名称')" :hint="kind === 'table' ? 'orders' : '/apps/trade'" />
+          <template v-if="kind === 'table'">
+            <TextField v-model="key" :label="t('Key column', '主键列')" hint="id" />
+            <TextField v-model="columns" :label="t('Other columns', '其他列')" hint="buyer, amount" />
+          </template>
+          <TextField v-if="kind === 'link'" v-model="target" :label="t('Contract', '合约地址')" hint="0x…" />
+        </div>
+        <SendButton :key="kind + path" :button="t('Make it', '创建')" :order="order" />
+      </form>
     </section>
   </div>
 </template>

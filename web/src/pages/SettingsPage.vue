@@ -30,11 +30,13 @@ const order = (): Order => (status.value!.is_governed ? proposalOrder(kinds()[0]
     </section>
     <section class="panel">
       <h2>{{ t('Change one', '修改配置') }}</h2>
-      <div class="row fields">
-        <ChoiceField v-model="key" :label="t('Key', '配置项')" :choices="status!.settings.map(one => [one.key, one.key])" />
-        <TextField v-model="value" :label="t('Value', '值')" />
-      </div>
-      <SendButton :button="status!.is_governed ? t('Propose, and agree', '发起提案并同意') : t('Set it', '设置')" :order="order" />
+      <form class="stack" @submit.prevent>
+        <div class="row fields">
+          <ChoiceField v-model="key" :label="t('Key', '配置项')" :choices="status!.settings.map(one => [one.key, one.key])" />
+          <TextField v-model="value" :label="t('Value', '值')" />
+        </div>
+        <SendButton :button="status!.is_governed ? t('Propose, and agree', '发起提案并同意') : t('Set it', '设置')" :order="order" />
+      </form>
       <p v-if="status!.is_governed" class="faint">{{ t('It holds once the committee has agreed:', '委员会通过后生效：') }} <RouterLink :to="link('governance')">{{ t('Governance', '治理') }}</RouterLink></p>
     </section>
   </div>

@@ -55,9 +55,11 @@ const save = (kind: string, write: typeof hardhatProject): Promise<void> => acti
 
 <template>
   <p class="faint">{{ bytes(contract.bytecode.length / 2 - 1) }} · solc {{ compilation.version.split('+')[0] }}</p>
-  <ValueField v-for="(one, i) in inputs" :key="i" :parameter="one" :name="one.name || String(i)" :model-value="typed[i]" @update:model-value="typed = typed.with(i, $event)" />
-  <TextField v-if="constructor?.stateMutability === 'payable'" v-model="wei" :label="t('Coins to send, in wei', '随交易发送的金额（wei）')" hint="1.5 ether" />
-  <SendButton :button="t('Deploy', '部署')" :order="order" :after="remember" />
+  <form class="stack" @submit.prevent>
+    <ValueField v-for="(one, i) in inputs" :key="i" :parameter="one" :name="one.name || String(i)" :model-value="typed[i]" @update:model-value="typed = typed.with(i, $event)" />
+    <TextField v-if="constructor?.stateMutability === 'payable'" v-model="wei" :label="t('Coins to send, in wei', '随交易发送的金额（wei）')" hint="1.5 ether" />
+    <SendButton :button="t('Deploy', '部署')" :order="order" :after="remember" />
+  </form>
   <div class="row">
     <NButton size="small" @click="save('hardhat', hardhatProject)">{{ t('Hardhat project', '导出 Hardhat 项目') }}</NButton>
     <NButton size="small" @click="save('maven', mavenProject)">{{ t('Maven project', '导出 Maven 项目') }}</NButton>
