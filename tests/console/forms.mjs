@@ -6,7 +6,7 @@ import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { accounts, rpc, until } from '../accept/chain.mjs';
 import { choose, go, press, see, shownFor, withBrowser } from './browser.mjs';
-import { api, shell, walletAt, withChain } from './nodes.mjs';
+import { api, ask, shell, walletAt, withChain } from './nodes.mjs';
 
 async function indexOutlasts(chain) {
   const url = chain.console(0), folder = join(chain.node(0), 'groups/group0/index'), wallet = walletAt(chain.web3(0)), sent = [];
@@ -28,7 +28,25 @@ async function indexOutlasts(chain) {
   await assert.rejects(rpc(chain.web3(0), 'ots_searchTransactionsBefore', wallet.address, 0, 5), /an RPC service has no index/);
 }
 
-export const run = () => withChain({ nodes: 1, form: 'pro', args: ['--console', 'admin', '--rpcs', '1', '--gateways', '1', '--group', 'group0', '--group', 'trade'] }, async chain => {
+// Of two sealers neither can be spared.
+const stopsByForce = () => withChain({ nodes: 2, args: ['--console', 'admin', '--group', 'group0', '--group', 'trade'] }, chain => withBrowser(async newTab => {
+  chain.start();
+  await until('the two are connected', 30_000, async () => (await rpc(chain.native(0), 'getGroupPeers', 'trade')).length === 2);
+  const page = await newTab(), dialog = page.getByRole('dialog');
+  await page.goto(`${chain.console(0)}/#/group0/groups`);
+  await press(page, 'Stop: trade');
+  await press(dialog, 'Stop');
+  await see(dialog, 'would stand still');
+  await dialog.getByLabel('Force').check();
+  assert.match(await shownFor(dialog), /^hanse group stop .* trade --force$/);
+  await press(dialog, 'Stop');
+  await see(page.locator('[data-group=trade]'), 'stopped');
+  await press(page, 'Remove: trade');
+  assert(!await dialog.getByLabel('Force').isChecked(), 'each action is forced by itself');
+  assert.equal((await ask(chain.console(0), 'change-group', { name: 'trade', action: 'start', force: true })).status, 400);
+}));
+
+const servesSite = () => withChain({ nodes: 1, form: 'pro', args: ['--console', 'admin', '--rpcs', '1', '--gateways', '1', '--group', 'group0', '--group', 'trade'] }, async chain => {
   chain.start();
   const { console: port } = chain.processes().find(one => one.role === 'node');
   chain.console = () => `http://127.0.0.1:${port}`;
@@ -55,3 +73,5 @@ export const run = () => withChain({ nodes: 1, form: 'pro', args: ['--console', 
     await page.locator('[data-block="0"]').waitFor();
   });
 });
+
+export const run = () => servesSite().then(stopsByForce);

@@ -50,7 +50,7 @@ std::span<const Method> methods() {
       {"network", viewer, reads, {kGroup}, network, "connected processes, refusals, traffic and certificates"},
       {"site", viewer, reads, {}, site_processes, "what `hanse site status` says of this node's processes"},
       {"groups", viewer, reads, {}, groups, "what `hanse group list` says of this node"},
-      {"change-group", admin, changes, {kName, {"action", Kind::choice, true, "start stop remove recover"}}, change_group, "runs `hanse group ACTION` for this node"},
+      {"change-group", admin, changes, {kName, {"action", Kind::choice, true, "start stop remove recover"}, {"force", Kind::flag, false}}, change_group, "runs `hanse group ACTION` for this node; `force` stops or removes it also where it would stand still"},
       {"logs", viewer, reads, {{"process", Kind::name, false}, {"level", Kind::choice, false, "trace debug info warn error"}, {"text", Kind::name, false}, kCount}, logs, "the newest lines of the node or one of its services"},
       {"amop-listen", developer, acts, {kTopic}, amop_listen, "subscribes for ten seconds, and answers what has come"},
       {"amop-publish", developer, changes, {kTopic, {"text", Kind::text}, {"all", Kind::flag, false}}, amop_publish, "to one subscriber, who answers, or to all"},

@@ -12,8 +12,10 @@ namespace hanse::console {
 namespace {
 
 Result<Json> run_hanse(const Call& call, const char* noun, const std::string& verb,
-                       const std::vector<std::string>& more = {}) {
-  Program program{.words = {"/proc/self/exe", noun, verb, "-o", "json", "--", call.node.config.folder}};
+                       const std::vector<std::string>& more = {}, bool force = false) {
+  Program program{.words = {"/proc/self/exe", noun, verb, "-o", "json"}};
+  if (force) program.words.emplace_back("--force");
+  program.words.insert(program.words.end(), {"--", call.node.config.folder});
   std::ranges::copy(more, std::back_inserter(program.words));
   const auto end = run_program(program, call.stop);
   if (!end) return pass(end);
@@ -85,7 +87,11 @@ Result<Json> groups(const Call& call) {
 Result<Json> change_group(const Call& call) {
   if (call.node.config.console.is_development)
     return fail(Code::not_supported, "the group of `hanse dev` runs until Ctrl-C");
-  return run_hanse(call, "group", call.arguments.text("action"), {call.arguments.text("name")});
+  const std::string action = call.arguments.text("action");
+  const bool force = call.arguments.flag("force");
+  if (force && action != "stop" && action != "remove")
+    return fail(Code::bad_request, "`force` goes with stop and remove");
+  return run_hanse(call, "group", action, {call.arguments.text("name")}, force);
 }
 
 Result<Json> logs(const Call& call) {

@@ -14,12 +14,13 @@ import ModalDialog from './ModalDialog.vue';
 import SameAs from './SameAs.vue';
 
 const props = defineProps<{ method: string; given: Arguments; button: string; subject: string; command?: string; success?: string }>();
-const emit = defineEmits<{ done: [] }>();
+const emit = defineEmits<{ open: []; done: [] }>();
 const isOpen = ref(false), action = useAction();
 
 function open(): void {
   Object.assign(action, { error: '', isDone: false });
   isOpen.value = true;
+  emit('open');
 }
 
 const act = (): Promise<void> => action.run(async () => {
@@ -31,6 +32,7 @@ const act = (): Promise<void> => action.run(async () => {
 <template>
   <NButton size="small" :aria-label="`${button}: ${subject}`" @click="open">{{ button }}</NButton>
   <ModalDialog :title="`${button}: ${visible(subject)}`" :is-open="isOpen" @close="isOpen = false">
+    <slot />
     <SameAs :command="command ?? consoleCommand(method, given)" :request="request(method, given)" is-open />
     <ErrorNote :error="action.error" />
     <p v-if="action.isDone && success" class="note good" role="status">{{ success }}</p>

@@ -1,7 +1,7 @@
 <!-- SPDX-License-Identifier: Apache-2.0 -->
 <!-- Copyright the Hanse authors -->
 <script setup lang="ts">
-import { watch } from 'vue';
+import { ref, watch } from 'vue';
 import { RouterLink } from 'vue-router';
 import { call } from '../api/client';
 import { command, folder, request } from '../api/equivalents';
@@ -18,6 +18,7 @@ import { word } from '../text/words';
 interface Group { group: string; status: string; suite: string; consensus?: string; digest?: string; note?: string }
 
 const ACTIONS: Record<string, string[]> = { running: ['stop', 'remove'], stopped: ['start', 'remove'], removed: ['recover'] };
+const isForced = ref(false);
 const groups = useQuery(async () => (await call<{ groups: Group[] }>('groups')).groups, [], 4_000);
 watch(() => groups.value?.map(one => one.status).join(), () => readSession().catch(() => undefined));
 </script>
@@ -33,8 +34,13 @@ watch(() => groups.value?.map(one => one.status).join(), () => readSession().cat
           <td class="wraps"><span class="tag" :class="one.status === 'running' ? 'good' : 'warning'">{{ word(one.status) }}</span> {{ visible(one.note ?? '') }}</td>
           <td>{{ one.consensus }}</td><td>{{ one.suite }}</td><td class="mono">{{ one.digest }}</td>
           <td class="row">
-            <ApiButton v-for="action in may('admin') && !session?.is_development ? ACTIONS[one.status] : []" :key="action" method="change-group" :given="{ name: one.group, action }"
-                       :button="word(action)" :subject="one.group" :command="command('group', action, folder(), one.group)" @done="groups.reload" />
+            <ApiButton v-for="action in may('admin') && !session?.is_development ? ACTIONS[one.status] : []" :key="action" method="change-group" :given="{ name: one.group, action, force: isForced || undefined }"
+                       :button="word(action)" :subject="one.group" :command="command('group', action, folder(), one.group, ...isForced ? ['--force'] : [])"
+                       @open="isForced = false" @done="groups.reload">
+              <label v-if="action === 'stop' || action === 'remove'" class="row">
+                <input v-model="isForced" type="checkbox">{{ t('Force: also if the group then stands still', '强制执行：即使群组将因此停止出块') }}
+              </label>
+            </ApiButton>
           </td>
         </tr>
       </DataTable>
