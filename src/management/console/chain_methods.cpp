@@ -131,6 +131,13 @@ Result<Json> status(const Call& call) {
               {"indexed", index.depth == node::IndexDepth::off ? Json() : Json(index.number)}};
 }
 
+Result<Json> quorum(const Call& call) {
+  const auto info = call.ask(port::GetGroupInfo{});
+  if (!info) return pass(info);
+  const auto weight = static_cast<std::uint64_t>(call.arguments.number_or("weight", 0));
+  return Json{{"quorum", quorum_weight(consensus_of(info->config), weight)}};
+}
+
 Result<Json> blocks(const Call& call) {
   const auto head = call.ask(port::GetHead{});
   const auto info = call.ask(port::GetGroupInfo{});

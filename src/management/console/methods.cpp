@@ -25,6 +25,7 @@ std::span<const Method> methods() {
       {"audit", admin, reads, {kBefore, kCount}, audit, "who changed what, the newest first"},
 
       {"status", viewer, reads, {kGroup}, status, "head, consensus, members, settings, rate and raised alerts"},
+      {"quorum", viewer, reads, {kGroup, {"weight", Kind::number}}, quorum, "the weight that a decision would need if the sealers had this much together"},
       {"blocks", viewer, reads, {kGroup, kBefore, kCount}, blocks, "the newest blocks before a number"},
       {"block", viewer, reads, {kGroup, {"number", Kind::number}}, block, "its header, and who signed it"},
       {"transactions", viewer, reads, {kGroup, {"address", Kind::address, false}, {"only", Kind::choice, false, "transfers events"}, {"block", Kind::number, false}, kBefore, kCount},

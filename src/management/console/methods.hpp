@@ -70,7 +70,7 @@ struct Method {
 std::span<const Method> methods();
 
 // chain_methods.cpp
-Handler status, blocks, block, account, search, rebuild_index, web3, send;
+Handler status, quorum, blocks, block, account, search, rebuild_index, web3, send;
 // transaction_methods.cpp
 Handler transactions, transaction, trace, contracts;
 // record_methods.cpp

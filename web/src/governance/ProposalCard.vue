@@ -12,12 +12,14 @@ import { t } from '../text/language';
 import { word } from '../text/words';
 import { effectOf } from './changes';
 import { committeeOrder, stateAfterAgreeing, voteOrder, type Committee, type Proposal } from './committee';
+import { outlookWith } from './quorum';
 
 const props = defineProps<{ proposal: Proposal; committee: Committee }>();
 const isOpen = computed(() => props.proposal.state === 'open');
 const weightOf = (governors: Iterable<string>): number => [...governors].reduce((sum, one) => sum + (props.committee.weights.get(one) ?? 0), 0);
 const missing = computed(() => [...props.committee.weights.keys()].filter(one => ![...props.proposal.agree, ...props.proposal.against].includes(one)));
-const effects = computed(() => props.proposal.changes.map((change, i) => ({ ...effectOf(change, props.committee), ...isOpen.value ? {} : { now: props.proposal.replaced[i], outlook: undefined } })));
+const effects = computed(() => props.proposal.changes.map((change, i) => ({ ...effectOf(change, props.committee), ...isOpen.value ? {} : { now: props.proposal.replaced[i], members: undefined } })));
+const outlooks = useQuery(() => Promise.all(effects.value.map(one => one.members && outlookWith(one.members))), [() => JSON.stringify(effects.value)]);
 const after = useQuery(async () => (isOpen.value && account.value ? stateAfterAgreeing(props.proposal.id, account.value.address) : undefined), [head, () => account.value?.address]);
 </script>
 
@@ -31,7 +33,7 @@ const after = useQuery(async () => (isOpen.value && account.value ? stateAfterAg
     </div>
     <template v-for="(effect, i) in effects" :key="i">
       <p class="wraps" data-effect>{{ cut(visible(effect.what), 200) }}: <template v-if="effect.now">{{ cut(visible(effect.now), 200) }} → </template><strong>{{ cut(visible(effect.then), 200) }}</strong></p>
-      <p v-if="effect.outlook" class="note" :class="effect.outlook.level">{{ t('Afterwards', '变更之后') }} {{ effect.outlook.text }}</p>
+      <p v-if="outlooks.value?.[i]" class="note" :class="outlooks.value[i].level">{{ t('Afterwards', '变更之后') }} {{ outlooks.value[i].text }}</p>
     </template>
     <progress v-if="isOpen" :value="weightOf(proposal.agree)" :max="weightOf(committee.weights.keys())" :aria-label="t('Weight that agrees', '同意的权重')" />
     <dl class="facts">

@@ -8,7 +8,6 @@ import type { Order } from '../keys/send';
 import { t } from '../text/language';
 import { word } from '../text/words';
 import { committeeOrder, VOTING_BLOCKS, type Change, type Committee } from './committee';
-import { outlookOf, type Outlook } from './quorum';
 
 const ZERO = `0x${'0'.repeat(40)}`, ACCOUNT_STATES = ['normal', 'frozen', 'abolished'];
 const deployers = (): string[] => [t('everybody', '所有人'), t('only who has the right', '仅白名单'), t('all but who lost the right', '黑名单之外')];
@@ -58,7 +57,8 @@ export function proposalOrder(kind: Kind, typed: string[]): Order {
   return committeeOrder(method, [...given, VOTING_BLOCKS], 'new', [kind.name, ...values.map(String)]);
 }
 
-export interface Effect { what: string; now?: string; then: string; outlook?: Outlook }
+/** `members`: those of the group afterwards, where it changes them. */
+export interface Effect { what: string; now?: string; then: string; members?: Member[] }
 
 // A node that is no member yet is taken to be away: it has to fetch the blocks first.
 function effectOnNode(id: string, weight?: number): Effect {
@@ -66,7 +66,7 @@ function effectOnNode(id: string, weight?: number): Effect {
   const roleOf = (votes?: number): string => (votes === undefined ? t('no member', '非成员') : votes ? `${word('sealer')}, ${t('weight', '权重')} ${votes}` : word('observer'));
   const changed: Member[] = weight ? [{ id, name: '', is_self: false, is_leader: false, number: member?.number ?? null, role: 'sealer', weight }] : [];
   return { what: `${t('Node', '节点')} ${member?.name ?? id}`, now: roleOf(member?.weight), then: roleOf(weight),
-    outlook: consensus === 'rpbft' ? undefined : outlookOf([...members.filter(one => one !== member), ...changed], consensus) };
+    members: consensus === 'rpbft' ? undefined : [...members.filter(one => one !== member), ...changed] };
 }
 
 export function effectOf([kind, account, contract, name, value, weight, rate, adds]: Change, committee: Committee): Effect {

@@ -20,8 +20,8 @@ interface Process { name: string; role: string; pid: number | null; build: strin
 
 const network = useQuery(() => callGroup<Network>('network'), [], 5_000);
 const site = useQuery(async () => (session.value?.is_site ? (await call<{ processes: Process[] }>('site')).processes : undefined), [], 15_000);
-const outlook = computed(() => outlookOf(status.value!.members, status.value!.consensus));
-const members = computed(() => status.value!.members.map(one => ({ ...one, without: outlookOf(status.value!.members, status.value!.consensus, one.id) })));
+const outlook = computed(() => outlookOf(status.value!.members, status.value!.quorum));
+const members = computed(() => status.value!.members.map(one => ({ ...one, without: outlookOf(status.value!.members, status.value!.quorum, one.id) })));
 const daysLeft = (ms: number): number => Math.floor((ms - Date.now()) / 86_400_000);
 </script>
 
