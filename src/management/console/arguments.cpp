@@ -57,6 +57,7 @@ Result<Json> checked(const Json& given, const Field& field) {
       if (std::ranges::count(choices_of(field), in_lower_case(text)) != 0) return in_lower_case(text);
       return fail(Code::bad_request, "one of {} expected", fmt::join(choices_of(field), ", "));
     case Kind::number:
+    case Kind::count:
       if (const auto number = number_in(text, 0, kWholeMax)) return *number;
       return fail(Code::bad_request, "a whole number from 0 to {} expected", kWholeMax);
     case Kind::decimal:

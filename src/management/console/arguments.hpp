@@ -16,6 +16,7 @@ enum class Kind : std::uint8_t {
   secret,  // up to 2,000 bytes; never written to the audit trail
   choice,  // one of Field::choices, in any case
   number,  // a whole one from 0 to 2^53
+  count,   // such a number, of the items of a page
   decimal,
   flag,
   address,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // OpenAPI 3.1, from the console's table of methods and that of the web3 façade.
+#include "management/console/answer_schema.hpp"
 #include "management/console/methods.hpp"
 
 namespace hanse::console {
@@ -20,6 +21,8 @@ Json schema_of(const Field& field) {
       return {{"type", "string"}, {"enum", choices_of(field)}};
     case Kind::number:
       return {{"type", "integer"}, {"minimum", 0}};
+    case Kind::count:
+      return {{"type", "integer"}, {"minimum", 1}, {"maximum", kPageCountMax}, {"default", kPageCountUsual}};
     case Kind::decimal:
       return {{"type", "number"}};
     case Kind::flag:
@@ -38,7 +41,8 @@ Json schema_of(const Field& field) {
 
 Json with_schema(Json schema) { return {{"application/json", {{"schema", std::move(schema)}}}}; }
 
-Json path_item(std::string_view name, std::string_view doc, Role role, Json properties, Json required) {
+Json path_item(std::string_view name, std::string_view doc, Role role, Json properties, Json required,
+               std::string_view answer) {
   Json operation{{"operationId", name},
                  {"summary", doc},
                  {"x-role", node::role_name(role)},
@@ -48,7 +52,7 @@ Json path_item(std::string_view name, std::string_view doc, Role role, Json prop
                                             {"required", std::move(required)},
                                             {"additionalProperties", false}})}}},
                  {"responses",
-                  {{"200", {{"description", "the answer"}, {"content", with_schema(Json::object())}}},
+                  {{"200", {{"description", "the answer"}, {"content", with_schema(answer_schema(answer))}}},
                    {"default", {{"$ref", "#/components/responses/Error"}}}}}};
   if (role == Role::none) operation["security"] = Json::array();
   return {{"post", std::move(operation)}};
@@ -62,7 +66,8 @@ Json path_item(const Method& method) {
     query.push_back(
         {{"name", field.name}, {"in", "query"}, {"required", field.required}, {"schema", schema_of(field)}});
   }
-  Json item = path_item(method.name, method.doc, method.role, std::move(properties), std::move(required));
+  Json item =
+      path_item(method.name, method.doc, method.role, std::move(properties), std::move(required), method.answer);
   if (method.effect != Effect::reads) return item;
   Json& get = item["get"] = Json(item["post"]);
   get.erase("requestBody");
@@ -75,15 +80,14 @@ Json web3_path_item(const Json& method) {
   for (const Json& param : method.at("params"))
     (params["prefixItems"].emplace_back(param.at("schema")))["title"] = param.at("name");
   return path_item(method.value("name", ""), method.value("summary", ""), Role::viewer,
-                   {{"group", {{"type", "string"}}}, {"params", std::move(params)}}, Json::array());
+                   {{"group", {{"type", "string"}}}, {"params", std::move(params)}}, Json::array(), "JsonRpcAnswer");
 }
 
 Json components() {
-  const Json error{{"type", "object"},
-                   {"properties", {{"code", {{"type", "integer"}}}, {"text", {{"type", "string"}}}}}};
   const Json response{{"description", "`code` is stable, `text` is for people"},
-                      {"content", with_schema({{"type", "object"}, {"properties", {{"error", error}}}})}};
+                      {"content", with_schema(answer_schema("{error:{code:integer text:text}}"))}};
   return {{"securitySchemes", {{"token", {{"type", "http"}, {"scheme", "bearer"}}}}},
+          {"schemas", named_schemas()},
           {"responses", {{"Error", response}}}};
 }
 

@@ -55,8 +55,7 @@ std::optional<Address> implementation_of(const Call& call, const Address& proxy,
 }  // namespace
 
 std::int64_t page_count(const Call& call) {
-  constexpr std::int64_t kUsual = 25, kMost = 1'000;
-  return std::clamp<std::int64_t>(call.arguments.number_or("count", kUsual), 1, kMost);
+  return std::clamp<std::int64_t>(call.arguments.number_or("count", kPageCountUsual), 1, kPageCountMax);
 }
 
 Result<Json> page_of_rows(const Call& call, std::string_view selection) {

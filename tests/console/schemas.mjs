@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Real answers of every method fit the schemas of the OpenAPI document: they have no member that it lacks, and it has none that
+// they never have.
+import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import { join } from 'node:path';
+import { accounts, transfer, until } from '../accept/chain.mjs';
+import { api, ask, compile, deploy, walletAt, withChain } from './nodes.mjs';
+
+const SOURCE = 'contract Bell { event Rung(address indexed by); function ring() external { emit Rung(msg.sender); } function crack() external pure { revert("no"); } }';
+const typeOf = value => (value === null ? 'null' : Array.isArray(value) ? 'array' : Number.isInteger(value) ? 'integer' : typeof value);
+const answerOf = response => response.content['application/json'].schema;
+let document, url;
+const called = new Set(), seen = new Set();
+
+// What is wrong with a value, as a list of texts.
+function misfits(value, schema, path) {
+  if (schema.$ref) return misfits(value, document.components.schemas[schema.$ref.split('/').at(-1)], path);
+  const wrong = [`${path} is ${JSON.stringify(value)}, and not ${JSON.stringify(schema)}`], type = typeOf(value);
+  if (schema.anyOf) return schema.anyOf.some(one => !misfits(value, one, path).length) ? [] : wrong;
+  if (!schema.type) return [];
+  if (type !== schema.type && !(type === 'integer' && schema.type === 'number')) return wrong;
+  if (type === 'array') return value.flatMap(item => misfits(item, schema.items, `${path}[]`));
+  if (type !== 'object') return (schema.enum?.includes(value) ?? true) && new RegExp(schema.pattern ?? '').test(value) ? [] : wrong;
+  return [...(schema.required ?? []).filter(name => !(name in value)).map(name => `${path}.${name} is missing`), ...Object.entries(value).flatMap(([name, member]) => {
+    const described = schema.properties?.[name] ?? schema.additionalProperties;
+    seen.add(described);
+    return described ? misfits(member, described, `${path}.${name}`) : [`${path}.${name} is not in the schema`];
+  })];
+}
+
+function neverSeen(part, path) {
+  const own = Object.entries(part.properties ?? {}).filter(([, member]) => !seen.has(member)).map(([name]) => `${path}.${name}`);
+  return [...own, ...[part.items ?? [], Object.values(part.properties ?? {})].flat().flatMap(inner => neverSeen(inner, path))];
+}
+
+async function call(method, given, headers) {
+  const answer = await api(url, method, given, headers);
+  assert.deepEqual(misfits(answer, answerOf(document.paths[`/api/v1/${method}`].post.responses[200]), method), []);
+  called.add(method);
+  return answer;
+}
+
+async function useUsers() {
+  const password = 'rye and salt', logIn = async secret => ({ authorization: `Bearer ${(await call('login', { name: 'dora', password: secret })).token}` });
+  await call('save-user', { name: 'dora', role: 'viewer', password });
+  await call('change-password', { password, new_password: `${password}!` }, await logIn(password));
+  const dora = await logIn(`${password}!`);
+  await call('logout', {}, dora);
+  for (const headers of [dora, {}]) await call('session', {}, headers);
+  await call('users');
+  await call('remove-user', { name: 'dora' });
+  for (const count of [1, 1000]) await call('audit', { count });
+}
+
+async function useChain(chain) {
+  const { Bell } = compile(SOURCE), wallet = walletAt(chain.web3(0)), bell = await deploy(wallet, Bell), address = bell.at;
+  const { hash } = await (await bell.ring()).wait();
+  await until('the index has it', 30_000, async () => (await call('transactions', { address, only: 'events' })).items.length);
+  await call('save-contract', { address, abi: Bell.abi, source: SOURCE });
+  await call('set-label', { address, label: 'Bell' });
+  for (const one of [hash, bell.deploymentTransaction().hash]) for (const method of ['transaction', 'trace']) await call(method, { hash: one });
+  for (const one of [address, wallet.address]) for (const method of ['account', 'contract']) await call(method, { address: one });
+  for (const count of [1, 1000]) for (const method of ['blocks', 'transactions', 'contracts']) await call(method, { count });
+  for (const number of [0, 1]) await call('block', { number });
+  for (const text of [hash, '1', 'bell', '/apps', 'node0']) assert((await call('search', { text })).length, text);
+  await call('web3', { method: 'eth_chainId' });
+  await call('web3/eth_call', { params: [{ to: address, data: bell.interface.encodeFunctionData('crack') }] });
+  assert.equal((await call('quorum', { weight: 7 })).quorum, 5);
+  await call('save-source', { name: 'Bell.sol', text: SOURCE });
+  for (const method of ['labels', 'sources', 'network', 'logs', 'rebuild-index']) await call(method);
+  for (const method of ['source', 'remove-source']) await call(method, { name: 'Bell.sol' });
+  await call('amop-listen', { topic: 'rye' });
+  for (const all of [false, true]) await call('amop-publish', { topic: 'rye', text: '100 t', all });
+  await call('amop-listen', { topic: 'rye' });
+}
+
+async function useAlerts() {
+  const hook = createServer((_, response) => response.end()).unref();
+  await once(hook.listen(0, '127.0.0.1'), 'listening');
+  await call('save-receiver', { name: 'night', kind: 'webhook', url: `http://127.0.0.1:${hook.address().port}` });
+  await call('test-receiver', { name: 'night' });
+  await call('receivers');
+  await call('remove-receiver', { name: 'night' });
+  hook.close();
+  await until('the metric is known', 30_000, () => call('save-rule', { name: 'always', metric: 'hanse_peers', comparison: 'below', threshold: 9.5 }));
+  await until('the rule applies', 30_000, async () => (await call('alerts')).items.some(one => one.kind === 'rule'));
+  await until('there is a sample', 30_000, async () => (await call('samples')).items.length);
+  for (const method of ['status', 'rules']) await call(method);
+  await call('remove-rule', { name: 'always' });
+}
+
+// Without its second sealer the chain decides nothing.
+async function useStandstill(chain) {
+  await call('change-group', { name: 'trade', action: 'stop', force: true });
+  chain.run('chain', 'stop', chain.node(1));
+  await call('transaction', await call('send', { transaction: await transfer(accounts[1], 0, accounts[2].address) }));
+  await call('status');
+  await call('groups');
+}
+
+async function useSite(chain) {
+  chain.start();
+  url = `http://127.0.0.1:${chain.processes().find(one => one.role === 'node').console}`;
+  await call('site');
+  chain.run('chain', 'stop', join(chain.node(0), 'rpc0'));
+  await call('site');
+}
+
+export async function run() {
+  await withChain({ nodes: 2, args: ['--console', 'admin', '--group', 'group0', '--group', 'trade'] }, async chain => {
+    chain.start();
+    url = chain.console(0);
+    document = await api(url, 'openapi.json');
+    await call('openapi.json');
+    assert.equal(document.paths['/api/v1/blocks'].get.parameters.find(one => one.name === 'count').schema.maximum, 1000);
+    assert.deepEqual(misfits((await ask(url, 'block')).answer, answerOf(document.components.responses.Error), 'an error'), []);
+    for (const use of [useUsers, useChain, useAlerts, useStandstill]) await use(chain);
+  });
+  await withChain({ nodes: 1, form: 'pro', args: ['--console', 'admin', '--rpcs', '1', '--gateways', '1'] }, useSite);
+  const methods = Object.keys(document.paths).map(path => path.slice('/api/v1/'.length)).filter(name => !name.startsWith('web3/'));
+  assert.deepEqual(methods.filter(name => !called.has(name)), [], 'methods that this test does not call');
+  const schemas = [...Object.entries(document.components.schemas), ...methods.map(name => [name, answerOf(document.paths[`/api/v1/${name}`].post.responses[200])])];
+  assert.deepEqual(schemas.flatMap(([name, schema]) => neverSeen(schema, name)), [], 'members that no answer had');
+}
