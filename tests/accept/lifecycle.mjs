@@ -170,7 +170,10 @@ async function mistakes() {
   await refused(/group recover/, group('join', folder(1), genesis));
   await refused(/another genesis.*delete/, group('join', folder(0), genesis));
 
+  await refused(/odd is removed.*group recover/, group('usage', chain.dir, 'odd'));
   await group('recover', folder(0), 'odd');
+  await refused(/odd is stopped.*group start/, group('usage', folder(0), 'odd'));
+  await refused(/runs no group odd: it is stopped.*group start/, group('usage', 'odd', '--rpc', chain.native(0)));
   assert(/odd is stopped.*group start/.test(chain.run('chain', 'status', folder(0), '--group', 'odd')), 'a stopped group is not called so');
   renameSync(join(folder(0), 'groups/odd/node.key'), join(folder(0), 'groups/odd/node.key.away'));
   await refused(/stays stopped.*node\.key/, group('start', folder(0), 'odd'));

@@ -14,6 +14,7 @@
 #include "management/cli/local_node.hpp"
 #include "management/cli/node_client.hpp"
 #include "management/cli/node_process.hpp"
+#include "node/folder/group_status.hpp"
 #include "protocol/ports/node_port.hpp"
 
 namespace hanse::cli {
@@ -66,7 +67,14 @@ void add_usage_page(UsageReport& report, const nlohmann::json& page) {
   own.at("storeBytes").get_to(report.store_bytes);
 }
 
-std::unexpected<Error> usage_failure(const std::string& url, const Error& error) {
+std::unexpected<Error> usage_failure(const UsageOptions& options, const Error& error) {
+  const std::string& url = options.url;
+  if (error.text.contains("does not exist on this node"))  // the port says that of a stopped group too
+    return fail(
+        error.code,
+        "the node at {0} runs no group {1}: it is stopped or removed there, or does not exist. `hanse group list "
+        "DIR` says which, and `hanse group start DIR {1}` starts a stopped one",
+        url, options.group);
   if (error.code == Code::unreachable)
     return fail(error.code, "no node answers at {}; --rpc names another one ({})", url, error.text);
   if (error.text.contains("does not exist/is not available"))
@@ -78,7 +86,7 @@ Result<UsageReport> ask_usage(const UsageOptions& options) try {
   sdk::JsonRpcClient client(options.url);
   const auto params = [&] { return JsonWriter().begin_array().text(options.group).text(""); };
   const auto head = client.call("getBlockNumber", params().end_array().take());
-  if (!head) return usage_failure(options.url, head.error());
+  if (!head) return usage_failure(options, head.error());
   const BlockNumber last = options.last.value_or(nlohmann::json::parse(*head).get<BlockNumber>());
   UsageReport report{.last = options.first - 1};
   do {
@@ -86,7 +94,7 @@ Result<UsageReport> ask_usage(const UsageOptions& options) try {
     JsonWriter range = params().number(first).number(last);
     if (!options.account.empty()) range.text(options.account);
     const auto page = client.call("getGroupUsage", range.end_array().take());
-    if (!page) return usage_failure(options.url, page.error());
+    if (!page) return usage_failure(options, page.error());
     add_usage_page(report, nlohmann::json::parse(*page));
     if (report.last < first) return fail(Code::bad_encoding, "{} answers a page without blocks", options.url);
   } while (report.last < last);
@@ -168,6 +176,13 @@ Result<void> choose_usage_source(UsageOptions& options) {
     options.url = native_url(one.config).value_or("");
     if (!options.url.empty() && answers(options.url, options.group)) return {};
   }
+  const auto runs_it = [&](const LocalNode& one) { return runs_group(one.config, options.group); };
+  for (const LocalNode& one : *nodes)
+    if (const node::GroupFolder* group = find_group(one.config, options.group);
+        group && std::ranges::none_of(*nodes, runs_it))
+      return fail(Code::unreachable, "group {} is {}: `hanse group {} {} {}` brings it back", group->id,
+                  name_of(group->status), group->status == node::GroupStatus::stopped ? "start" : "recover",
+                  options.folder, group->id);
   return fail(Code::unreachable, "no node of {0} runs group {1} and answers; see `hanse group list {0}`",
               options.folder, options.group);
 }
