@@ -175,6 +175,13 @@ async function mistakes() {
   await refused(/odd is stopped.*group start/, group('usage', folder(0), 'odd'));
   await refused(/runs no group odd: it is stopped.*group start/, group('usage', 'odd', '--rpc', chain.native(0)));
   assert(/odd is stopped.*group start/.test(chain.run('chain', 'status', folder(0), '--group', 'odd')), 'a stopped group is not called so');
+  writeFileSync(join(folder(0), 'groups/odd/status'), 'stoped\n');
+  const listed = await group('list', chain.dir).catch(error => ({ ...JSON.parse(error.stdout), code: error.code }));
+  assert(listed.code === 1 && /node0\/groups\/odd\/status must say/.test(listed.errors?.[0].text), `a mistyped status is not named: ${JSON.stringify(listed)}`);
+  assert(listed.groups.filter(one => one.group === 'group0').length === 4, 'a mistyped status hides other groups');
+  assert(String(listed.groups.filter(one => one.group === 'odd').map(one => one.status)) === 'unknown,removed', 'a mistyped status is guessed at');
+  await group('list', chain.dir, '--node', 'node1');
+  writeFileSync(join(folder(0), 'groups/odd/status'), 'stopped\n');
   renameSync(join(folder(0), 'groups/odd/node.key'), join(folder(0), 'groups/odd/node.key.away'));
   await refused(/stays stopped.*node\.key/, group('start', folder(0), 'odd'));
   await group('remove', folder(0), 'odd');

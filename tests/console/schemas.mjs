@@ -4,6 +4,7 @@
 // they never have.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { accounts, transfer, until } from '../accept/chain.mjs';
@@ -99,6 +100,9 @@ async function useStandstill(chain) {
   await call('transaction', await call('send', { transaction: await transfer(accounts[1], 0, accounts[2].address) }));
   await call('status');
   await call('groups');
+  writeFileSync(join(chain.node(0), 'groups/trade/status'), 'stoped');
+  await call('groups');
+  writeFileSync(join(chain.node(0), 'groups/trade/status'), 'stopped');
 }
 
 async function useSite(chain) {

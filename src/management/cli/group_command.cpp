@@ -4,7 +4,10 @@
 #include "management/cli/group_command.hpp"
 
 #include <CLI/CLI.hpp>
+#include <filesystem>
 
+#include "base/config_file.hpp"
+#include "management/cli/chain_files.hpp"
 #include "management/cli/group_usage.hpp"
 #include "management/cli/invitation.hpp"
 #include "management/cli/local_group.hpp"
@@ -20,8 +23,7 @@ using node::GroupStatus;
 
 enum class GroupVerb : std::uint8_t { start, stop, leave, remove, recover };
 
-Result<std::vector<LocalNode>> target_nodes(const GroupTarget& target) {
-  auto nodes = load_nodes(target.folder);
+Result<std::vector<LocalNode>> named_among(Result<std::vector<LocalNode>> nodes, const GroupTarget& target) {
   if (!nodes || target.nodes.empty()) return nodes;
   for (const std::string& name : target.nodes)
     if (std::ranges::count(*nodes, name, &LocalNode::name) == 0)
@@ -29,6 +31,22 @@ Result<std::vector<LocalNode>> target_nodes(const GroupTarget& target) {
                   nodes->front().name);
   std::erase_if(*nodes, [&](const LocalNode& node) { return std::ranges::count(target.nodes, node.name) == 0; });
   return nodes;
+}
+
+Result<std::vector<LocalNode>> target_nodes(const GroupTarget& target) {
+  return named_among(load_nodes(target.folder), target);
+}
+
+// Of a node whose configuration cannot be loaded: it has only the groups that its file names, if any.
+LocalNode node_with_groups_only(const std::string& folder) {
+  LocalNode node{process_at(folder, Role::node), {}};
+  if (auto file = ConfigFile::load(folder + "/config.ini"))
+    for (const std::string& id : file->keys("groups")) {
+      GroupFolder& group = node.config.groups.emplace_back(
+          node::group_in(id, std::filesystem::path(folder) / file->text_or("groups", id, "")));
+      group.status = read_status(group).value_or(GroupStatus::running);
+    }
+  return node;
 }
 
 // Where the process is not as the folder says.
@@ -216,6 +234,34 @@ Result<Answer> change_group_status(const GroupTarget& target, GroupVerb verb, st
   return answer;
 }
 
+// A node that cannot be read is named, and does not keep the others from being listed.
+Result<Answer> group_list(const GroupTarget& target) {
+  const auto folders = node_folders(target.folder);
+  if (!folders) return pass(folders);
+  std::vector<LocalNode> all;
+  std::map<std::string, std::string> errors;
+  for (const std::string& folder : *folders) {
+    auto node = load_node(folder);
+    all.push_back(node ? std::move(*node) : node_with_groups_only(folder));
+    if (!node) errors[all.back().name] = node.error().text;
+  }
+  const auto nodes = named_among(std::move(all), target);
+  if (!nodes) return pass(nodes);
+  std::erase_if(errors, [&](const auto& one) { return std::ranges::count(*nodes, one.first, &LocalNode::name) == 0; });
+  std::string notes;
+  JsonWriter json;
+  json.begin_object().key("errors").begin_array();
+  for (const auto& [name, text] : errors) {
+    notes += fmt::format("error: {}: {}\n", name, text);
+    json.begin_object().key("node").text(name).key("text").text(text).end_object();
+  }
+  json.end_array();
+  Answer answer = list_groups(*nodes, "", json);
+  answer.text += notes;
+  if (!errors.empty()) answer.exit_code = kFailed;
+  return answer;
+}
+
 void add_status_verb(Commands& commands, CLI::App& group, GroupVerb verb, const std::string& name,
                      const std::string& description) {
   const auto target = std::make_shared<GroupTarget>();
@@ -264,16 +310,17 @@ Answer list_groups(const std::vector<LocalNode>& nodes, const std::string& id, J
   std::string text;
   object.key("groups").begin_array();
   for (const LocalNode& node : nodes) {
-    const std::uint64_t budget_mb = node.config.memory_budget_mb.value_or(0);
-    text += fmt::format("{}, memory budget {} MiB\n", node.name, budget_mb);
+    const auto budget_mb = node.config.memory_budget_mb;
+    text += budget_mb ? fmt::format("{}, memory budget {} MiB\n", node.name, *budget_mb) : node.name + "\n";
     for (const GroupFolder& group : node.config.groups) {
       if (!id.empty() && group.id != id) continue;
       const auto present = check_has_folder(group);
       const auto genesis = present ? Genesis::load(group.genesis_file) : pass(present);
-      const std::string note = genesis ? process_note(node, group) : genesis.error().text;
-      text += fmt::format("  {:<12}  {}", group.id, node::name_of(group.status));
-      object.begin_object().key("node").text(node.name).key("group").text(group.id).key("status").text(
-          node::name_of(group.status));
+      const auto readable = read_status(group);
+      const std::string_view status = readable ? node::name_of(group.status) : "unknown";
+      const std::string note = !readable ? readable.error().text : genesis ? process_note(node, group) : genesis.error().text;
+      text += fmt::format("  {:<12}  {}", group.id, status);
+      object.begin_object().key("node").text(node.name).key("group").text(group.id).key("status").text(status);
       if (genesis) {
         const std::string_view suite = genesis->config.suite == Suite::sm ? "sm" : "standard";
         const std::string_view consensus = hanse::name_of(consensus_of(genesis->config));
@@ -281,7 +328,9 @@ Answer list_groups(const std::vector<LocalNode>& nodes, const std::string& id, J
         object.key("consensus").text(consensus).key("suite").text(suite).key("digest").text(spoken_digest(*genesis));
       }
       text += note.empty() ? "\n" : fmt::format("  ({})\n", note);
-      object.key("note").text(note).key("memory_budget_mb").number(budget_mb).end_object();
+      object.key("note").text(note);
+      if (budget_mb) object.key("memory_budget_mb").number(std::uint64_t{*budget_mb});
+      object.end_object();
     }
   }
   return {text, object.end_array().end_object().take()};
@@ -290,13 +339,8 @@ Answer list_groups(const std::vector<LocalNode>& nodes, const std::string& id, J
 void add_group(Commands& commands) {
   CLI::App& group = commands.noun("group", "the ledgers of a chain, which come and go while its nodes run");
   const auto target = std::make_shared<GroupTarget>();
-  const auto list = [target](Format) -> Result<Answer> {
-    const auto nodes = target_nodes(*target);
-    if (!nodes) return pass(nodes);
-    return list_groups(*nodes, "", JsonWriter().begin_object());
-  };
   add_target_options(commands.add(group, "list", "the groups of each node, with the digits of their geneses",
-                                  "hanse group list /tmp/chain", list),
+                                  "hanse group list /tmp/chain", [target](Format) { return group_list(*target); }),
                      *target);
   add_group_founding(commands, group);
   add_status_verb(commands, group, GroupVerb::start, "start", "run a group that was stopped");

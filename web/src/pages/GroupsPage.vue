@@ -16,20 +16,21 @@ import { t } from '../text/language';
 import { word } from '../text/words';
 
 interface Group { group: string; status: string; suite: string; consensus?: string; digest?: string; note?: string }
+interface Listed { groups: Group[]; errors?: { text: string }[] }
 
 const ACTIONS: Record<string, string[]> = { running: ['stop', 'remove'], stopped: ['start', 'remove'], removed: ['recover'] };
 const isForced = ref(false);
-const groups = useQuery(async () => (await call<{ groups: Group[] }>('groups')).groups, [], 4_000);
-watch(() => groups.value?.map(one => one.status).join(), () => readSession().catch(() => undefined));
+const groups = useQuery(() => call<Listed>('groups'), [], 4_000);
+watch(() => groups.value?.groups.map(one => one.status).join(), () => readSession().catch(() => undefined));
 </script>
 
 <template>
   <div class="stack">
     <section class="panel">
       <h2>{{ t('The groups of this node', '本节点的群组') }}</h2>
-      <ErrorNote :error="groups.error" />
-      <DataTable :label="t('Groups', '群组')" :count="groups.value?.length" :heads="[t('Group', '群组'), t('State', '状态'), t('Consensus', '共识'), t('Suite', '密码套件'), t('Digits of its genesis', '创世块摘要'), '']">
-        <tr v-for="one in groups.value" :key="one.group" :data-group="one.group">
+      <ErrorNote :error="groups.error || (groups.value?.errors?.[0]?.text ?? '')" />
+      <DataTable :label="t('Groups', '群组')" :count="groups.value?.groups.length" :heads="[t('Group', '群组'), t('State', '状态'), t('Consensus', '共识'), t('Suite', '密码套件'), t('Digits of its genesis', '创世块摘要'), '']">
+        <tr v-for="one in groups.value?.groups" :key="one.group" :data-group="one.group">
           <td><RouterLink :to="link('', one.group)">{{ one.group }}</RouterLink></td>
           <td class="wraps"><span class="tag" :class="one.status === 'running' ? 'good' : 'warning'">{{ word(one.status) }}</span> {{ visible(one.note ?? '') }}</td>
           <td>{{ one.consensus }}</td><td>{{ one.suite }}</td><td class="mono">{{ one.digest }}</td>
