@@ -120,7 +120,16 @@ async function founders() {
   assert(chain.run('proposal', 'show', folder(2), String(winner.proposal)).includes('the group trade is founded'), 'the proposal is not told in words');
   await chain.agree();
   assert(!(await group('join', folder(2), winner.genesis)).decided && !(await served(2)).includes('trade'), 'two of four have founded a group');
+  const founderHears = words => eventually(`the founder hears ${words}`, () => words.test(chain.run('group', 'list', folder(winner.i))));
+  await founderHears(/trade is not joined: .* waits for votes/);
+  const waiting = group('join', folder(2), winner.genesis, '--wait');
+  waiting.catch(() => {});   // awaited below
+  await sleep(1000);
+  await group('join', folder(3), winner.genesis);
+  assert((await waiting).decided && (await served(2)).includes('trade'), 'who waited for the votes does not run the group');
+  await founderHears(/trade is not joined: .* has passed. `hanse group join/);
   for (const i of [3, 0, 1, 2]) assert((await group('join', folder(i), winner.genesis, '--web3')).decided, 'three of four have not');
+  assert((await group('list', folder(winner.i))).proposed.length === 0, 'a group that runs is still called proposed');
   await holds(0, 'trade', await deploy(3, 'trade'));
   const chainId = async path => Number(await rpc(chain.web3(0) + path, 'eth_chainId'));
   assert(await chainId('/groups/trade') === winner.web3_chain_id && await chainId('') === 20200, 'the web3 port mixes the groups up');
@@ -138,6 +147,12 @@ async function founders() {
   await group('leave', chain.dir, 'trade', '--node', 'node0');
   await holds(1, 'trade', await deploy(2, 'trade'));
   await group('remove', chain.dir, 'trade');
+
+  const givenUp = refused(/not agreed on.*withdrawn/, group('new', folder(0), 'salt', '--wait'));
+  let open;
+  await eventually('salt is proposed', async () => open = (await group('list', folder(0))).proposed.find(one => one.group === 'salt'));
+  await chain.jsonLater('proposal', 'withdraw', folder(0), String(open.proposal));
+  await givenUp;
 }
 
 async function mistakes() {

@@ -105,6 +105,14 @@ async function useStandstill(chain) {
   writeFileSync(join(chain.node(0), 'groups/trade/status'), 'stopped');
 }
 
+// The committee has two governors, and one vote.
+async function useCommittee(chain) {
+  chain.start();
+  url = chain.console(0);
+  await chain.jsonLater('group', 'new', chain.node(0), 'trade');
+  await call('groups');
+}
+
 async function useSite(chain) {
   chain.start();
   url = `http://127.0.0.1:${chain.processes().find(one => one.role === 'node').console}`;
@@ -123,6 +131,7 @@ export async function run() {
     assert.deepEqual(misfits((await ask(url, 'block')).answer, answerOf(document.components.responses.Error), 'an error'), []);
     for (const use of [useUsers, useChain, useAlerts, useStandstill]) await use(chain);
   });
+  await withChain({ nodes: 2, funded: false, args: ['--console', 'admin'] }, useCommittee);
   await withChain({ nodes: 1, form: 'pro', args: ['--console', 'admin', '--rpcs', '1', '--gateways', '1'] }, useSite);
   const methods = Object.keys(document.paths).map(path => path.slice('/api/v1/'.length)).filter(name => !name.startsWith('web3/'));
   assert.deepEqual(methods.filter(name => !called.has(name)), [], 'methods that this test does not call');

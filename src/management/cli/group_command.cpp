@@ -13,6 +13,7 @@
 #include "management/cli/local_group.hpp"
 #include "management/cli/member_order.hpp"
 #include "management/cli/node_problems.hpp"
+#include "management/cli/proposed_groups.hpp"
 #include "management/cli/site_change.hpp"
 
 namespace hanse::cli {
@@ -255,7 +256,7 @@ Result<Answer> group_list(const GroupTarget& target) {
     notes += fmt::format("error: {}: {}\n", name, text);
     json.begin_object().key("node").text(name).key("text").text(text).end_object();
   }
-  json.end_array();
+  notes += list_proposed_groups(target.folder, json.end_array());
   Answer answer = list_groups(*nodes, "", json);
   answer.text += notes;
   if (!errors.empty()) answer.exit_code = kFailed;
@@ -318,7 +319,9 @@ Answer list_groups(const std::vector<LocalNode>& nodes, const std::string& id, J
       const auto genesis = present ? Genesis::load(group.genesis_file) : pass(present);
       const auto readable = read_status(group);
       const std::string_view status = readable ? node::name_of(group.status) : "unknown";
-      const std::string note = !readable ? readable.error().text : genesis ? process_note(node, group) : genesis.error().text;
+      const std::string note = !readable ? readable.error().text
+                               : genesis ? process_note(node, group)
+                                         : genesis.error().text;
       text += fmt::format("  {:<12}  {}", group.id, status);
       object.begin_object().key("node").text(node.name).key("group").text(group.id).key("status").text(status);
       if (genesis) {

@@ -4,6 +4,7 @@
 #include <CLI/CLI.hpp>
 #include <chrono>
 #include <filesystem>
+#include <thread>
 
 #include "base/hex.hpp"
 #include "crypto/pem_file.hpp"
@@ -22,7 +23,7 @@ struct Founding : GroupTarget {
   ChainPlan plan;
   std::vector<std::string> sealers, observers, governors, settings;
   std::string file, agreed_in;
-  bool sm = false, open = false, web3 = false, without_proposal = false;
+  bool sm = false, open = false, web3 = false, without_proposal = false, waits = false;
 
   Suite suite() const { return sm ? Suite::sm : Suite::standard; }
 };
@@ -236,10 +237,12 @@ Result<Answer> agree_and_join(const Founding& options, std::vector<LocalNode>& n
     const ProposalStatus status = proposal->proposal.status;
     const std::string state = fmt::format("proposal {} of {} is {}", proposal->id, asked->group.id, text_of(status));
     json.key("proposal").number(proposal->id).key("decided").boolean(status == ProposalStatus::passed);
+    const char* const then = options.waits ? "This command waits for that, and starts it here"
+                                           : "Run it here, too, then: `hanse group list` tells when, and --wait waits";
     if (status == ProposalStatus::open)
       return Answer{fmt::format("{}{}: {}\nWith that file, `hanse group join DIR FILE` votes for the group, and starts "
-                                "it once the proposal has passed: run it here, too, then.\n",
-                                text, state, votes_text(*proposal, asked->committee)),
+                                "it once the proposal has passed.\n{}.\n",
+                                text, state, votes_text(*proposal, asked->committee), then),
                     json.end_object().take()};
     if (status != ProposalStatus::passed) return fail(Code::refused, "group {} was not agreed on: {}", id, state);
     text += state + "\n";
@@ -254,13 +257,17 @@ Result<Answer> agree_and_join(const Founding& options, std::vector<LocalNode>& n
   return answer;
 }
 
+std::string written_genesis_file(const Founding& options) {
+  return std::filesystem::path(options.folder) / (options.id + ".genesis");
+}
+
 // The file is written before the proposal, so that a command that is repeated goes on with the same genesis.
 Result<Answer> group_new(const Founding& given, std::vector<LocalNode>& nodes) {
   Founding options = given;
   pass_over_removed(options, nodes);
   auto genesis = founding_genesis(options, nodes);
   if (!genesis) return pass(genesis);
-  options.file = std::filesystem::path(options.folder) / (options.id + ".genesis");
+  options.file = written_genesis_file(options);
   if (const auto earlier = Genesis::load(options.file)) genesis->timestamp_ms = earlier->timestamp_ms;
   if (const auto taken = check_nodes_take(options, nodes, *genesis); !taken) return pass(taken);
   for (const LocalNode& other : load_nodes(options.folder).value_or(nodes))
@@ -291,6 +298,29 @@ Result<Answer> group_join(const Founding& options, std::vector<LocalNode>& nodes
   return agree_and_join(options, nodes, *genesis, asked->get(), false);
 }
 
+// After `new` or `join` gave `first`. The folder is not locked meanwhile: votes may take days, in which the node that
+// is asked may also restart.
+Result<Answer> join_once_decided(Founding options, Answer first) {
+  if (options.file.empty()) options.file = written_genesis_file(options);
+  const auto genesis = Genesis::load(options.file);
+  const auto nodes = load_nodes(options.folder);
+  if (!genesis || !nodes) return genesis ? pass(nodes) : pass(genesis);
+  const auto asked = founding_committee(options, nodes->front());
+  if (!asked) return pass(asked);
+  if (!*asked) return first;
+  GroupClient& client = *(*asked)->group.client;
+  auto found = find_founding(client, (*asked)->committee, *genesis);
+  if (!found) return pass(found);
+  std::optional<NumberedProposal>& proposal = *found;
+  if (!proposal) return first;
+  if (proposal->proposal.status == ProposalStatus::open) fmt::print(stderr, "{}", first.text);
+  while (proposal->proposal.status == ProposalStatus::open) {
+    std::this_thread::sleep_for(std::chrono::seconds(1));
+    if (auto later = ask_proposal(client, (*asked)->committee, proposal->id)) proposal = std::move(*later);
+  }
+  return change_groups(options, std::bind_front(group_join, options));
+}
+
 void add_founding_options(CLI::App& app, Founding& options) {
   app.add_option("GROUP", options.id, "the new group's id: 1 to 64 letters, digits, _ or -")->required();
   const auto add_list = [&app](const std::string& name, std::vector<std::string>& values, const std::string& help) {
@@ -313,9 +343,11 @@ void add_group_founding(Commands& commands, CLI::App& group) {
   const auto options = std::make_shared<Founding>();
   const auto add = [&](const std::string& verb, const std::string& description, const std::string& arguments,
                        auto run) {
-    CLI::App& app =
-        commands.add(group, verb, description, fmt::format("hanse group {} {}", verb, arguments),
-                     [options, run](Format) { return change_groups(*options, std::bind_front(run, *options)); });
+    CLI::App& app = commands.add(
+        group, verb, description, fmt::format("hanse group {} {}", verb, arguments), [options, run](Format) {
+          auto answer = change_groups(*options, std::bind_front(run, *options));
+          return answer && options->waits ? join_once_decided(*options, std::move(*answer)) : answer;
+        });
     add_target_options(app, *options);
     return &app;
   };
@@ -333,6 +365,7 @@ void add_group_founding(Commands& commands, CLI::App& group) {
     CLI::Option* in =
         app->add_option("--in", options->agreed_in, "the group whose committee decides; without it the first one");
     app->add_flag("--no-proposal", options->without_proposal, "ask no committee")->excludes(in);
+    app->add_flag("--wait", options->waits, "wait until the committee has decided, and start the group then");
     add_signer_options(*app, *options);
   }
 }

@@ -64,7 +64,7 @@ std::span<const Method> methods() {
       {"network", viewer, reads, {kGroup}, network, "connected processes, refusals, traffic and certificates", "Network"},
       {"site", viewer, reads, {}, site_processes, "what `hanse site status` says of this node's processes", "{processes:[Process]}"},
       {"groups", viewer, reads, {}, groups, "what `hanse group list` says of this node",
-       "{groups:[Group] errors?:[{node:text text:text}]}"},
+       "{groups:[Group] errors?:[{node:text text:text}] proposed?:[{group:text genesis:text in:text proposal:integer decided:flag}]}"},
       {"change-group", admin, changes, {kName, {"action", Kind::choice, true, "start stop remove recover"}, {"force", Kind::flag, false}}, change_group, "runs `hanse group ACTION` for this node; `force` stops or removes it also where it would stand still", "{groups:[Group]}"},
       {"logs", viewer, reads, {{"process", Kind::name, false}, {"level", Kind::choice, false, "trace debug info warn error"}, {"text", Kind::name, false}, kCount}, logs, "the newest lines of the node or one of its services",
        "{lines:[text] processes:[text]}"},

@@ -16,7 +16,7 @@ import { t } from '../text/language';
 import { word } from '../text/words';
 
 interface Group { group: string; status: string; suite: string; consensus?: string; digest?: string; note?: string }
-interface Listed { groups: Group[]; errors?: { text: string }[] }
+interface Listed { groups: Group[]; errors?: { text: string }[]; proposed?: { group: string; genesis: string; in: string; decided: boolean }[] }
 
 const ACTIONS: Record<string, string[]> = { running: ['stop', 'remove'], stopped: ['start', 'remove'], removed: ['recover'] };
 const isForced = ref(false);
@@ -45,6 +45,10 @@ watch(() => groups.value?.groups.map(one => one.status).join(), () => readSessio
           </td>
         </tr>
       </DataTable>
+      <p v-for="one in groups.value?.proposed" :key="one.genesis" class="note" :class="{ good: one.decided }">
+        {{ one.decided ? t(`${one.group} is agreed on. This starts it:`, `${one.group} 已获通过，启动命令：`) : t(`${one.group} waits for votes. This starts it once they are there:`, `${one.group} 正在等待投票，通过后即启动的命令：`) }}
+        <span class="mono">{{ command('group', 'join', folder(), one.genesis, '--in', one.in, '--wait') }}</span>
+      </p>
       <SameAs :command="command('group', 'list', folder())" :request="request('groups', {})" />
     </section>
     <section class="panel">
