@@ -174,6 +174,9 @@ async function mistakes() {
   for (const [i, words] of ['raft here, pbft there', 'pbft here, raft there'].entries())
     await eventually(`node${i} says how they differ`, async () => (await page(i, '/problems')).includes(words));
   await eventually('neither counts the other', async () => (await page(0, '/readyz')).includes('odd: no quorum') && (await page(1, '/readyz')).includes('odd: no quorum'));
+  chain.run('chain', 'status', chain.dir, '--group', 'odd');
+  chain.run('chain', 'status', chain.dir, '--check');
+  await refused(/no node here can[^]*node0: no other member is connected/, run(hanse, ['chain', 'status', chain.dir, '--group', 'odd', '--check']));
   await refused(/cannot decide.*no quorum/, group('leave', folder(1), 'odd'));
 
   // The two decide nothing, so their clients wait.
@@ -261,7 +264,9 @@ async function leftovers() {
   const budgetMb = async () => (await group('list', folder(2))).groups[0].memory_budget_mb, before = await budgetMb();
   await group('remove', folder(2), 'late');
   assert(await budgetMb() === before, 'the budget was lowered twice for one group');
+  await eventually('two of three sealers are no quorum', () => refused(/no node here can[^]*no quorum/, run(hanse, ['chain', 'status', chain.dir, '--check'])).then(() => true));
   chain.run('chain', 'start', folder(2));
+  await eventually('a removed node fails no check', () => run(hanse, ['chain', 'status', chain.dir, '--check']));
 }
 
 await accept('lifecycle', { funded: false }, async made => {

@@ -99,7 +99,32 @@ std::string as_line(const Row& row) {
                              status.leader, status.peers, kind, status.rules == "native" ? "  native rules" : "");
 }
 
-Result<Answer> chain_status(const std::string& folder, const std::string& group_id) {
+// Why the node could not have a transaction of the group decided; none: it could. A node reports a lost quorum only
+// after a while, and not without a metrics port, so its peers are counted too.
+std::optional<std::string> why_not_ready(const Row& row, const std::string& group_id) {
+  if (!row.config || !row.status) return row.problem;
+  const std::string& id = group_id.empty() ? first_running_group(*row.config).id : group_id;
+  for (const NodeProblem& one : row.problems)
+    if ((one.group.empty() || one.group == id) && (one.severity == "not_ready" || one.severity == "stopped"))
+      return one.text;
+  const auto members = ask_members(native_url(*row.config).value_or(""), id);
+  if (!members) return members.error().text;
+  const auto why = standstill(members->sealers, members->answering, members->voting);
+  return why ? std::optional("no quorum: " + *why) : std::nullopt;
+}
+
+void check_ready(const std::vector<Row>& rows, const std::string& group_id, Answer& answer) {
+  std::string causes;
+  for (const Row& row : rows) {
+    const auto why = why_not_ready(row, group_id);
+    if (!why) return;
+    causes += fmt::format("  {}: {}\n", folder_name(row.folder), *why);
+  }
+  answer.text += "error: no node here can have a transaction decided\n" + causes;
+  answer.exit_code = kFailed;
+}
+
+Result<Answer> chain_status(const std::string& folder, const std::string& group_id, bool checks) {
   const auto processes = processes_in(folder);
   if (!processes) return pass(processes);
   std::vector<std::future<Row>> asked;  // a node that hangs costs its own time only
@@ -113,8 +138,9 @@ Result<Answer> chain_status(const std::string& folder, const std::string& group_
   ProblemSummary summary;
   JsonWriter json;
   json.begin_object().key("nodes").begin_array();
+  std::vector<Row> rows;
   for (auto& one : asked) {
-    const Row row = one.get();
+    const Row& row = rows.emplace_back(one.get());
     write_row(json, row);
     answer.text += as_line(row);
     summary.add(folder_name(row.folder), row.problems);
@@ -129,6 +155,7 @@ Result<Answer> chain_status(const std::string& folder, const std::string& group_
     summary.add(label_of(one.process), one.problems);
   }
   answer.text += summary.text();
+  if (checks) check_ready(rows, group_id, answer);
   answer.json = json.end_array().end_object().take();
   return answer;
 }
@@ -138,13 +165,16 @@ Result<Answer> chain_status(const std::string& folder, const std::string& group_
 void add_chain_status(Commands& commands, CLI::App& chain) {
   struct Options {
     std::string folder, group;
+    bool checks = false;
   };
   auto options = std::make_shared<Options>();
-  CLI::App& app = commands.add(chain, "status", "where every node stands, and what it finds wrong",
-                               "hanse chain status /tmp/chain -o json",
-                               [options](Format) { return chain_status(options->folder, options->group); });
+  CLI::App& app = commands.add(
+      chain, "status", "where every node stands, and what it finds wrong", "hanse chain status /tmp/chain -o json",
+      [options](Format) { return chain_status(options->folder, options->group, options->checks); });
   app.add_option("DIR", options->folder, "a chain's or a node's folder")->required();
   app.add_option("--group", options->group, "the group to look at; without it the first one of the configuration");
+  app.add_flag("--check", options->checks,
+               "exit with 1 unless a node of DIR is ready and reaches a quorum of the group");
 }
 
 }  // namespace hanse::cli
