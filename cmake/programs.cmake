@@ -32,8 +32,12 @@ if(EXISTS ${CMAKE_SOURCE_DIR}/sim/hanse_sim_main.cpp)
 endif()
 add_executable(hanse-statetest tests/state/hanse_statetest_main.cpp tests/state/case.cpp tests/state/run_file.cpp
                tests/state/trace_lines.cpp)
-target_link_libraries(hanse-statetest PRIVATE room_computing_tracing room_computing_vm room_storage_state CLI11::CLI11 nlohmann_json::nlohmann_json)
+target_link_libraries(hanse-statetest PRIVATE room_computing_tracing room_computing_vm room_storage_commitment CLI11::CLI11 nlohmann_json::nlohmann_json)
 set_target_properties(hanse-statetest PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
+
+add_executable(hanse-random-blocks EXCLUDE_FROM_ALL tests/proofs/random_blocks_main.cpp)
+target_link_libraries(hanse-random-blocks PRIVATE room_storage_commitment)
+set_target_properties(hanse-random-blocks PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 
 # They read options and call: half of their compilation would be to optimise the templates of CLI11.
 set_source_files_properties(sim/hanse_sim_main.cpp tests/state/hanse_statetest_main.cpp
@@ -89,6 +93,8 @@ if(TARGET hanse)
   hanse_acceptance_test(raft)
   hanse_acceptance_test(groups)
   hanse_acceptance_test(usage)
+  hanse_acceptance_test(proofs)
+  hanse_acceptance_test(snapshot)
   hanse_acceptance_test(lifecycle --groups 3)
   hanse_acceptance_test(tracers)
   hanse_acceptance_test(intruders)

@@ -29,7 +29,7 @@ class ChainWatch {
   void read_slot(NodeNumber node, BlockNumber at, const Address& contract, const Hash& slot, const U256& value);
   bool was_told(const Hash& transaction) const { return told_.contains(transaction); }
   const port::TransactionView* told_of(const Hash& transaction) const;
-  const std::map<BlockNumber, Hash>& blocks() const { return shown_, shown_to_web3_; }
+  const std::map<BlockNumber, Hash>& blocks() const { return shown_; }
   CommitteeWatch& committee() { return committee_; }
 
   // All hold the same chain, and it is what a serial execution makes of it.
@@ -60,7 +60,7 @@ class ChainWatch {
   Violations& violations_;
   Probes& probes_;
   CommitteeWatch committee_;
-  std::map<BlockNumber, Hash> shown_;
+  std::map<BlockNumber, Hash> shown_, shown_to_web3_;
   std::unordered_map<Hash, port::TransactionView> told_;    // looked up only
   std::vector<Hash> told_in_order_;
   std::map<BlockNumber, std::vector<AccountRead>> accounts_;

@@ -3,6 +3,8 @@
 #include "tests/state/case.hpp"
 
 #include "base/hex.hpp"
+#include "codec/rlp.hpp"
+#include "codec/tars.hpp"
 #include "storage/commitment/state_trie.hpp"
 
 namespace hanse::official {

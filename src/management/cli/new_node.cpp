@@ -118,7 +118,7 @@ Result<void> write_all(FolderWriter& writer, const std::string& chain_folder, co
 
 }  // namespace
 
-Result<std::string> write_new_node(const std::string& chain_folder, SitePlan plan) {
+Result<std::string> write_new_node(const std::string& chain_folder, SitePlan plan, node::Joining joining) {
   const auto folders = chain_nodes(chain_folder);
   if (!folders) return pass(folders);
   if (folders->size() >= kNodeCountMax) return fail(Code::bad_config, "{} holds {} nodes already", chain_folder, folders->size());
@@ -133,8 +133,9 @@ Result<std::string> write_new_node(const std::string& chain_folder, SitePlan pla
   if (plan.first_port == 0) plan.first_port = default_site_port(nodes.front());
   if (const auto good = check_form(plan); !good) return pass(good);
   const fs::path folder = fs::path(folders->front()).parent_path() / node_name(index_of(folders->back()) + 1);
-  const auto own = config_for(nodes, folder.string());
+  auto own = config_for(nodes, folder.string());
   if (!own) return pass(own);
+  own->joining = joining;
   const auto written = write_folder(folder.string(), true, [&](FolderWriter& writer) {
     auto air = write_all(writer, chain_folder, nodes.front(), *own);
     if (!air || writer.error() || plan.form != Form::pro) return air;

@@ -33,7 +33,7 @@ struct Options {
   std::string folder, node, group, from;
   std::string accounts = default_account_folder();
   Weight weight = 1;
-  bool seals = false, force = false;
+  bool seals = false, force = false, by_snapshot = false;
   SitePlan site;
 };
 
@@ -222,7 +222,7 @@ Result<Answer> change_named(const Options& options, Step step) {
 Result<Answer> add_node(const Options& options) {
   auto nodes = load_nodes(options.folder);
   if (!nodes) return pass(nodes);
-  const auto folder = write_new_node(options.folder, options.site);
+  const auto folder = write_new_node(options.folder, options.site, options.by_snapshot ? node::Joining::snapshot : node::Joining::replay);
   if (!folder) return pass(folder);
   auto node = load_node(*folder);
   if (!node) return pass(node);
@@ -276,6 +276,7 @@ void add_node_members(Commands& commands, CLI::App& node) {
     auto [app, options] = add("add", "make one more node, let it observe the chain's groups, start it and wait until it has the blocks",
                               "hanse node add /tmp/chain --seal", add_node);
     app.add_flag("--seal", options->seals, "let it seal as soon as it has the blocks");
+    app.add_flag("--snapshot", options->by_snapshot, "let it take the state of a recent block instead of running all blocks");
     add_form_options(app, options->site, "that of the first node");
   }
   {

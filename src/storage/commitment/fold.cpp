@@ -78,6 +78,8 @@ NodePtr Fold::load(BytesView key, const std::uint8_t* hash, Children& children) 
   auto node = error_ ? NodePtr() : trie_.node(key, hash);
   if (!node) error_ = node.error();
   if (error_) return nullptr;
+  constexpr std::size_t kCacheLine = 64;  // reading goes from size to size, and would wait for each line in turn
+  for (std::size_t at = 0; at < (*node)->row().size(); at += kCacheLine) __builtin_prefetch(&(*node)->row()[at]);
   (*node)->read(children);
   return std::move(*node);
 }

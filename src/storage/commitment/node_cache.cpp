@@ -29,8 +29,17 @@ std::size_t NodeCache::bytes() const {
 }
 
 void NodeCache::add(TrieDiffPtr diff) {
+  constexpr int kAhead = 8;  // the nodes lie all over the memory, and waiting for them is most of the work
+  auto ahead = diff->nodes.begin();
+  const auto fetch_next = [&] {
+    if (ahead == diff->nodes.end()) return;
+    __builtin_prefetch(ahead->second.before.get()), __builtin_prefetch(ahead->second.after.get());
+    ++ahead;
+  };
+  for (int i = 0; i < kAhead; ++i) fetch_next();
   const std::lock_guard lock(mutex_);
   for (const auto& [key, change] : diff->nodes) {
+    fetch_next();
     const std::size_t bytes = change.after->memory_bytes();
     nodes_bytes_ += bytes, unsaved_bytes_ += bytes;
     const auto [at, is_new] = nodes_.try_emplace(key);

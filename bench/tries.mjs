@@ -1,0 +1,37 @@
+#!/usr/bin/env node
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What the tries cost: four nodes with them and without, in turn. Each chain first gets its accounts, and is measured while the same
+// ones are paid again; a token is new in each round, and goes to all of them. Medians of all rounds, with the interval in which they lie with 95 %.
+//   --rounds 20   --accounts 100000   --txs 30000   --seconds 3   --only transfer|erc20
+import { Chain, option } from '../tests/accept/chain.mjs';
+import { median, table, withInterval } from './figures.mjs';
+
+const [rounds, accounts, txs, seconds] = [option('rounds', 20), option('accounts', 100_000), option('txs', 30_000), option('seconds', 3)];
+const kinds = ['write-set', 'trie'], rows = [];
+
+async function compare(workload) {
+  const chains = [];
+  const bench = (chain, ...args) => chain.json('bench', workload, '--rpc', chain.pids().map((_, i) => chain.web3(i)).join(','),
+    '--pids', chain.pids().join(','), '--receivers', String(accounts), ...args);
+  try {
+    for (const kind of kinds) {
+      chains.push(await Chain.make({ args: ['--state-root', kind] }));
+      chains.at(-1).start();
+      bench(chains.at(-1), '--txs', String(accounts), '--batch', '100');
+    }
+    const loads = [[`${workload}, CPU µs/tx, ratio`, ['--txs', String(workload === 'erc20' ? accounts : txs)], report => report.cpu_us_per_tx, (a, b) => b / a],
+      [`${workload} at 100 tx/s, p50 ms, difference`, ['--rate', '100', '--txs', String(100 * seconds)], report => report.latency_ms.p50, (a, b) => b - a]];
+    for (const [title, args, figure, between] of loads.slice(0, workload === 'transfer' ? 2 : 1)) {
+      const pairs = Array.from({ length: rounds }, (_, round) => {
+        const pair = [];
+        for (const i of round % 2 ? [1, 0] : [0, 1]) pair[i] = figure(bench(chains[i], ...args));
+        return pair;
+      });
+      rows.push([title, ...[0, 1].map(i => median(pairs.map(pair => pair[i])).toFixed(1)), withInterval(pairs.map(pair => between(...pair)))]);
+    }
+  } finally { chains.forEach(chain => chain.end()); }
+}
+
+for (const workload of ['transfer', 'erc20']) if (option('only', workload) === workload) await compare(workload);
+console.log(table(['', ...kinds, 'in pairs'], rows));
