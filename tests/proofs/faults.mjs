@@ -90,6 +90,11 @@ function headerFaults({ good, bad, holds, keys }) {
   });
   block('a sealer out of range', 'block', b => (b.signatures[0].sealer = 1));
   block('a signature cut off', 'block', ({ signatures: [one] }) => (one.signature = one.signature.slice(0, -2)));
+  block('a signature with a high s', 'block', ({ signatures: [one] }) => {
+    const bytes = getBytes(one.signature);
+    one.signature = concat([bytes.subarray(0, 32), toBeHex(ethers.N - ethers.toBigInt(bytes.subarray(32, 64)), 32), Uint8Array.of(bytes[64] ^ 1)]);
+  });
+  block('sm signature that names another key', 'sm event', ({ signatures: [one] }) => (one.signature = flipped(one.signature)));
   block('wrong view', 'block', b => b.view++);
   block('state root changed', 'block', b => (b.header = flipped(b.header, 120)));
   block('header cut off', 'block', b => (b.header = b.header.slice(0, 302)));

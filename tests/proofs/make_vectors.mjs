@@ -128,6 +128,13 @@ async function claims(group) {
   prove('absent row', '--table', 'prices', '--key', 'salt');
 }
 
+async function rareTypes({ prove, web3 }) {
+  const delegation = await payee.authorize({ address: nobody, nonce: 0, chainId: 20200 });
+  const [unbound, delegating] = await web3({ type: 0, chainId: 0, to: nobody }, { type: 4, to: nobody, authorizationList: [delegation] });
+  prove('legacy transaction without a chain id', '--tx', unbound);
+  prove('type 4 receipt', '--receipt', delegating);
+}
+
 async function members(group) {
   const { chain, prove, web3 } = group, ids = [0, 1, 2, 3].map(group.keepKey), pay = () => web3({ to: payee.address, value: 1 });
   await pay();
@@ -218,6 +225,7 @@ try {
   await withGroup({ nodes: 4, room: 1 }, members);
   await withGroup({ nodes: 3, consensus: 'raft' }, raft);
   await withGroup({ nodes: 3, consensus: 'rpbft', args: ['--epoch-sealers', '2', '--epoch-blocks', '3'] }, rotation);
+  await withGroup({}, rareTypes);
   const made = Object.entries(good).map(([name, proof]) => ({ name, genesis: proof.genesis, proof, holds: true }));
   const keys = Object.fromEntries(Object.entries(secrets).map(([id, secret]) => [id, new ethers.SigningKey(secret)]));
   write([...made, ...plantFaults(good, keys)]);
