@@ -124,3 +124,5 @@ if(TARGET hanse)
   add_test(NAME system/demo COMMAND ${CMAKE_SOURCE_DIR}/tests/demo/run)
   set_tests_properties(system/demo PROPERTIES ENVIRONMENT HANSE=$<TARGET_FILE:hanse> RESOURCE_LOCK chains TIMEOUT 600)
 endif()
+
+include(${CMAKE_CURRENT_LIST_DIR}/verifiers.cmake)

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Who seals a group, followed from its genesis through each epoch (docs/PROOFS.md, rules 1 to 4). The state moves only by what a
+// quorum of the present sealers signed, and a call that throws leaves it as it was.
+import { concat, digitsOf, equal, fixed, fromHex, toHex, utf8 } from './bytes.js';
+import { checkClaim } from './claims.js';
+import { demand } from './errors.js';
+import type { BlockFacts, Facts } from './facts.js';
+import { readEpochEnd, readProof, readSignedHeader, type EpochEnd, type SignedHeader } from './file.js';
+import { areSealers, fingerprintOf, readGenesis, type Genesis, type Sealer } from './genesis.js';
+import { parseHeader, type Header } from './header.js';
+import { sm, standard, type Suite } from './suite.js';
+import * as tars from './tars.js';
+
+interface Epoch { number: number; firstBlock: number; sealers: Sealer[]; isRaft: boolean }
+
+const kRaftBit = 1n << 11n;
+
+export class Members {
+  readonly #genesis: Genesis;
+  readonly #suite: Suite;
+  #epoch: Epoch;
+
+  /** `genesis` is the text of the file that the caller trusts, however it was saved. */
+  constructor(genesis: string) {
+    this.#genesis = readGenesis(genesis);
+    this.#suite = this.#genesis.isSm ? sm : standard;
+    this.#epoch = { number: 0, firstBlock: 1, sealers: this.#genesis.sealers, isRaft: this.#genesis.isRaft };
+  }
+
+  /** The `firstEpoch` to ask a node for. */
+  get epoch(): number { return this.#epoch.number; }
+  get sealers(): Sealer[] { return this.#epoch.sealers.map(sealer => ({ ...sealer })); }
+  /** Under Raft a proof rests on no sealer lying. */
+  get isRaft(): boolean { return this.#epoch.isRaft; }
+  get fingerprint(): string { return fingerprintOf(this.#genesis.text); }
+
+  /** Checks the `block` of a proof against the present epoch. */
+  check(signedHeader: unknown): BlockFacts {
+    return this.#certified(this.#epoch, readSignedHeader(signedHeader, 'block')).block;
+  }
+
+  /** Checks one item of a proof's `epochs`, and goes on to the next epoch. */
+  follow(epochEnd: unknown): void {
+    this.#epoch = this.#after(this.#epoch, readEpochEnd(epochEnd, 'epoch'));
+  }
+
+  /** Checks a proof, as text or parsed, whose `epochs` begin with the present one, and goes on to the epoch of its block. */
+  verify(given: unknown): Facts {
+    const proof = readProof(given), { text, chain, group } = this.#genesis;
+    demand(proof.genesis === text, 'genesis', 'the proof is of a group with another genesis');
+    const epoch = proof.epochs.reduce((before, end) => this.#after(before, end), this.#epoch);
+    const { header, block } = this.#certified(epoch, proof.block), fact = checkClaim(this.#suite, header, proof.claim);
+    this.#epoch = epoch;
+    return { fingerprint: this.fingerprint, chain, group, epoch: epoch.number, block, fact };
+  }
+
+  // docs/WIRE.md §3.2
+  #boundHash(tag: string, body: Uint8Array): Uint8Array {
+    const texts = [tag, this.#genesis.chain, this.#genesis.group].map(utf8);
+    return this.#suite.hash(concat(...texts.flatMap(text => [fixed(text.length, 4), text]), body));
+  }
+
+  #certified(epoch: Epoch, signed: SignedHeader): { header: Header; block: BlockFacts } {
+    const header = parseHeader(signed.header, epoch.sealers), { number } = header, hash = this.#suite.hash(signed.header);
+    demand(header.epoch === epoch.number && number >= epoch.firstBlock, 'header',
+      `block ${number} is of epoch ${header.epoch}, and the changes before it lead to epoch ${epoch.number}, which begins with block ${epoch.firstBlock}`);
+    const digest = this.#boundHash('hanse.commit.v1', concat(tars.encodeNumber(1, epoch.number), tars.encodeNumber(2, signed.view),
+      tars.encodeNumber(3, number), tars.encodeHash(4, header.proposalHash), tars.encodeHash(5, hash)));
+    const signers = new Set<Sealer>();
+    for (const { sealer: place, signature } of signed.signatures) {
+      const sealer = epoch.sealers.at(place);
+      demand(sealer, 'signatures', `block ${number} is signed by sealer ${place}, who is none`);
+      demand(!signers.has(sealer), 'signatures', `sealer ${place} has signed block ${number} twice`);
+      demand(this.#suite.isSignature(signature, digest, fromHex(sealer.id)), 'signatures', `the signature of sealer ${place} is not one of block ${number}`);
+      signers.add(sealer);
+    }
+    const [weight, total] = [[...signers], epoch.sealers].map(sealers => sealers.reduce((sum, one) => sum + one.weight, 0));
+    const quorum = total - Math.floor((total - 1) / (epoch.isRaft ? 2 : 3));
+    demand(weight >= quorum, 'signatures', `block ${number} is signed by a weight of ${weight}, and the quorum is ${quorum}`);
+    return { header, block: { number, hash: toHex(hash), ethereum_hash: header.ethereumHash ? toHex(header.ethereumHash) : null,
+      time_ms: header.timeMs, state_root: toHex(header.stateRoot), signers: [...signers].map(({ id }) => id) } };
+  }
+
+  #after(epoch: Epoch, end: EpochEnd): Epoch {
+    const { number, nextConfigHash } = this.#certified(epoch, end).header;
+    demand(equal(this.#boundHash('hanse.config.v1', end.nextConfig), nextConfigHash), 'epoch', `block ${number} names another configuration than the proof gives`);
+    const config = tars.decode(end.nextConfig, 'epoch');
+    const sealers = config.structs(6).map(sealer => ({ id: digitsOf(sealer.bytes(1, 64)), weight: sealer.number(2) }));
+    demand(config.number(5) === epoch.number + 1 && areSealers(sealers), 'epoch', `block ${number} ends no epoch`);
+    return { number: epoch.number + 1, firstBlock: number + 1, sealers, isRaft: (config.struct(14).bits(1) & kRaftBit) !== 0n };
+  }
+}
