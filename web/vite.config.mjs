@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import vue from '@vitejs/plugin-vue';
 
 // licences.txt: those of every package of which something is in the page.
@@ -19,10 +20,13 @@ function licences() {
 }
 
 const node = { target: 'http://127.0.0.1:8600' };
+const verifier = fileURLToPath(new URL('../verifiers/typescript/src', import.meta.url));
 
 export default {
   plugins: [vue(), licences()],
+  // The verifier is built from its sources, with this folder's copies of its packages.
+  resolve: { alias: { '@hanse/verifier': `${verifier}/index.ts` }, dedupe: ['@noble/curves', '@noble/hashes'] },
   // The library of SM3 asks for Node's crypto only where a browser's is missing.
   build: { target: 'es2022', reportCompressedSize: false, chunkSizeWarningLimit: 800, rollupOptions: { external: ['crypto'] } },
-  server: { proxy: { '/api': node, '/solc': node } },
+  server: { proxy: { '/api': node, '/solc': node }, fs: { allow: ['.', verifier] } },
 };

@@ -22,6 +22,7 @@ export const pages: Page[] = [
   { path: 'contracts', title: ['Accounts and contracts', '账户与合约'], section: 'chain', component: () => import('./pages/ContractsPage.vue') },
   { path: 'address/:address', title: ['Address', '地址'], component: () => import('./pages/AddressPage.vue') },
   { path: 'files', title: ['Tables and files', '表与文件'], section: 'chain', component: () => import('./pages/FilesPage.vue') },
+  { path: 'proofs', title: ['Proofs', '证明'], section: 'chain', isOfNode: true, component: () => import('./pages/ProofsPage.vue') },
   { path: 'governance', title: ['Governance', '治理'], section: 'chain', component: () => import('./pages/GovernancePage.vue') },
   { path: 'settings', title: ['Settings', '系统配置'], section: 'chain', component: () => import('./pages/SettingsPage.vue') },
   { path: 'search', title: ['Search', '搜索'], component: () => import('./pages/SearchPage.vue') },

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The page Proofs: one of this group without a genesis, and those of the vectors against a given one.
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { accounts, root } from '../accept/chain.mjs';
+import { look, see, type, withBrowser } from './browser.mjs';
+import { saved, utf16, walletAt, withChain } from './nodes.mjs';
+
+const { geneses, good, bad } = JSON.parse(readFileSync(join(root, 'tests/proofs/vectors.json'), 'utf8'));
+const named = name => [...good, ...bad].find(vector => vector.name === name);
+
+async function drop(page, text) {
+  const dataTransfer = await page.evaluateHandle(content => {
+    const transfer = new DataTransfer();
+    transfer.items.add(new File([content], 'proof.json'));
+    return transfer;
+  }, text);
+  await page.getByText('Drop a file').dispatchEvent('drop', { dataTransfer });
+}
+
+export const run = () => withChain({ nodes: 1, args: ['--console', 'viewer'] }, chain => withBrowser(async newTab => {
+  chain.start();
+  const { hash } = await (await walletAt(chain.web3(0)).sendTransaction({ to: accounts[7].address, value: 5 })).wait();
+  const file = join(chain.dir, 'paid.json'), page = await newTab();
+  chain.run('proof', 'make', file, '--receipt', hash, '--rpc', chain.web3(0));
+  await page.goto(`${chain.console(0)}/#/group0/proofs`);
+  await page.getByLabel('Proof file').setInputFiles(file);
+  await see(page, `The transaction ${hash} is number 0`);
+
+  const row = named('sm row');
+  await drop(page, JSON.stringify(row.proof));
+  await see(page, 'the proof is of another group');
+  await page.getByLabel('Genesis file').setInputFiles(saved('genesis', utf16(geneses[row.genesis])));
+  await see(page, 'held "<b>12 元</b>"');
+  await look(page, 'proofs');
+
+  await type(page, 'Or its text, or the 40 digits of its fingerprint', named('event').facts.fingerprint);
+  for (const [name, words] of [['event', 'Its event 1 came from'], ['failed transaction', 'It failed'], ['absent row', 'had no row with the key "salt"'],
+    ['present and absent slot', 'which is 42 as a number'], ['wrong view', 'not those of a quorum']]) {
+    await type(page, 'Or its text', JSON.stringify(named(name).proof));
+    await see(page, words);
+  }
+}));

@@ -1,0 +1,81 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+import { genesisIn, Members, ProofError, type Facts } from '@hanse/verifier';
+import { computed, ref } from 'vue';
+import { call } from '../api/client';
+import { group } from '../api/node';
+import { useAction, useQuery } from '../api/query';
+import ErrorNote from '../components/ErrorNote.vue';
+import FileField from '../components/FileField.vue';
+import TextField from '../components/TextField.vue';
+import { refusalOf, sentencesOf } from '../proofs/words';
+import { readText } from '../text/files';
+import { time, visible } from '../text/format';
+import { t } from '../text/language';
+
+const proof = ref(''), given = ref(''), dropping = useAction();
+const groups = useQuery(() => call<{ groups: { group: string; digest?: string }[] }>('groups'));
+// What the user gave; without that, the fingerprint that this node knows its group by.
+const trusted = computed(() => given.value.trim() || groups.value?.groups.find(one => one.group === group.value)?.digest);
+
+const outcome = computed((): { facts?: Facts; members?: Members; refusal?: ProofError } => {
+  if (!proof.value.trim() || !trusted.value) return {};
+  try {
+    const members = new Members(/^[0-9a-f\s]+$/i.test(trusted.value) ? genesisIn(proof.value, trusted.value) : trusted.value);
+    return { facts: members.verify(proof.value), members };
+  } catch (error) {
+    if (error instanceof ProofError) return { refusal: error };
+    throw error;
+  }
+});
+
+// The old proof goes first, so that its result does not stand beside a file that cannot be read.
+function drop(event: DragEvent): void {
+  const [file] = event.dataTransfer?.files ?? [];
+  if (!file) return;
+  event.preventDefault();
+  proof.value = '';
+  void dropping.run(async () => { proof.value = await readText(file); });
+}
+</script>
+
+<template>
+  <div class="stack">
+    <section class="panel" @dragover.prevent @drop="drop">
+      <h2>{{ t('The proof', '证明') }}</h2>
+      <p class="faint">{{ t('Drop a file of “hanse proof make” here. It is checked in this browser, and sent nowhere.', '将 “hanse proof make” 生成的文件拖到此处。验证在本浏览器中进行，文件不会被发送。') }}</p>
+      <FileField :label="t('Proof file', '证明文件')" :take="text => (proof = text)" @change.capture="proof = dropping.error = ''" />
+      <TextField v-model="proof" type="textarea" :label="t('Or its text', '或粘贴其内容')" />
+      <ErrorNote :error="dropping.error" />
+    </section>
+    <section class="panel">
+      <h2>{{ t('The genesis that you trust', '您信任的创世配置') }}</h2>
+      <p class="faint">
+        {{ t(`Without one, this node is believed about the genesis of ${group}. Get another from its members, not from whoever brings the proof.`,
+             `若不提供，则采信本节点所报的 ${group} 创世配置。其他创世配置应向其成员索取，而非向证明的提供者索取。`) }}
+      </p>
+      <FileField :label="t('Genesis file', '创世配置文件')" :take="text => (given = text)" />
+      <TextField v-model="given" type="textarea" :label="t('Or its text, or the 40 digits of its fingerprint', '或粘贴其内容或 40 位指纹')" />
+      <ErrorNote v-if="!trusted" :error="groups.error || (groups.value ? t('This node does not know the genesis of the group: give it here.', '本节点没有该群组的创世配置，请在此提供。') : '')" />
+    </section>
+    <div aria-live="polite">
+      <ErrorNote v-if="outcome.refusal" :error="`${refusalOf(outcome.refusal.rule)} (${outcome.refusal.reason})`" />
+      <section v-if="outcome.facts && outcome.members" class="panel">
+        <h2>{{ t('The proof holds', '证明成立') }}</h2>
+        <div class="note good"><p v-for="(sentence, at) in sentencesOf(outcome.facts)" :key="at">{{ sentence }}</p></div>
+        <dl class="facts">
+          <dt>{{ t('Chain and group', '链与群组') }}</dt><dd>{{ visible(outcome.facts.chain) }} · {{ visible(outcome.facts.group) }}</dd>
+          <dt>{{ t('Fingerprint of the genesis', '创世配置指纹') }}</dt><dd class="mono">{{ outcome.facts.fingerprint }}</dd>
+          <dt>{{ t('Block', '区块') }}</dt><dd>{{ outcome.facts.block.number }} · <span class="mono">{{ outcome.facts.block.hash }}</span></dd>
+          <dt>{{ t("Time by its sealer's clock", '出块节点时钟的时间') }}</dt><dd>{{ time(outcome.facts.block.time_ms) }}</dd>
+          <dt>{{ t('Changes of members or settings before it', '此前的成员或配置变更次数') }}</dt><dd>{{ outcome.facts.epoch }}</dd>
+          <dt>{{ t('Sealers that signed', '已签名的共识节点') }} ({{ outcome.facts.block.signers.length }}/{{ outcome.members.sealers.length }})</dt>
+          <dd><p v-for="id in outcome.facts.block.signers" :key="id" class="mono">{{ id }}</p></dd>
+        </dl>
+        <p class="faint">{{ t('A proof speaks of one block. It does not say that this is the latest one.', '证明只针对一个区块，并不说明它是最新区块。') }}</p>
+        <p v-if="outcome.members.isRaft" class="note warning">{{ t('The group runs Raft, which assumes that none of its sealers lies.', '该群组使用 Raft，其前提是所有共识节点均不作恶。') }}</p>
+      </section>
+    </div>
+  </div>
+</template>
