@@ -29,7 +29,7 @@ async function deploy(url) {
 }
 
 const hashOf = b => keccak256(encodeRlp([b.parentHash, b.sha3Uncles, b.miner, b.stateRoot, b.transactionsRoot, b.receiptsRoot, b.logsBloom,
-  ...[b.difficulty, b.number, b.gasLimit, b.gasUsed, b.timestamp].map(toBeArray), b.extraData, b.mixHash, b.nonce, toBeArray(b.baseFeePerGas),
+  ...[b.difficulty, b.number, b.gasLimit, b.gasUsed, b.timestamp].map(number => toBeArray(number)), b.extraData, b.mixHash, b.nonce, toBeArray(b.baseFeePerGas),
   b.withdrawalsRoot, toBeArray(b.blobGasUsed), toBeArray(b.excessBlobGas), b.parentBeaconBlockRoot, b.requestsHash]));
 
 async function checkHeaders(chain, receipt) {
@@ -62,7 +62,7 @@ async function checkClients(url, address, block) {
     await new ethers.JsonRpcProvider(url, 20200, { staticNetwork: true }).send('eth_getProof', [address, storageKeys, block.hash])]) {
     checkPath(block.stateRoot, proof.accountProof, [toBeArray(proof.nonce), toBeArray(proof.balance), proof.storageHash, proof.codeHash]);
     same(proof.storageProof.map(slot => BigInt(slot.value)), [BigInt(block.parentHash), BigInt(block.number)]);
-    for (const slot of proof.storageProof) checkPath(proof.storageHash, slot.proof, encodeRlp(toBeArray(slot.value)));
+    for (const slot of proof.storageProof) checkPath(proof.storageHash, slot.proof, toBeArray(slot.value));
   }
 }
 
@@ -122,6 +122,7 @@ await accept('proofs, a group that votes for them', { funded: false, args: ['--s
   const make = (name, ...subject) => ['proof', 'make', join(chain.dir, name), '--rpc', chain.web3(0), '--genesis', genesis, ...subject];
   expectRefusal('feature_state_trie', ...make('none', '--account', before.contractAddress));
   chain.run('proposal', 'new', chain.dir, 'setting', 'feature_state_trie', '1');
+  chain.run('proposal', 'vote', chain.dir, '1');
   const after = await deploy(chain.web3(0));
   for (const life of ['first', 'second']) {
     const { epoch, fact } = chain.json(...make(life, '--account', before.contractAddress, '--slot', '1'));
