@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+package hanse.proof;
+
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.bouncycastle.util.encoders.Hex;
+import org.junit.jupiter.api.Test;
+
+/** Seeded mutations: {@code -Dseed=N -Drounds=N}. Any exception but ProofException fails a test. */
+class MutationTest {
+  private static final long SEED = Long.getLong("seed", 1);
+  private static final int ROUNDS = Integer.getInteger("rounds", 3000);
+
+  private final Random random = new Random(SEED);
+  private final List<JsonNode> good = Vectors.all("good").collect(Collectors.toList());
+
+  private interface Reading {
+    void read(byte[] bytes) throws ProofException;
+  }
+
+  @Test
+  void aMutatedProofIsRefusedOrProvesTheSame() throws Exception {
+    int refused = 0;
+    for (int round = 0; round < ROUNDS; round++) {
+      JsonNode vector = good.get(round % good.size()), expected = vector.get("facts").deepCopy(), found;
+      String mutated = mutate(vector.get("proof").toString());
+      try {
+        found = Vectors.toJson(Verifier.verify(Vectors.genesis(vector), mutated));
+      } catch (ProofException refusal) {
+        refused++;
+        continue;
+      }
+      for (JsonNode facts : List.of(expected, found)) {
+        ((ObjectNode) facts.get("block")).remove("signers"); // A signature beyond the quorum may go.
+        // The same nodes also show that a neighbouring key is absent, and what the receipt's other events are.
+        ObjectNode fact = (ObjectNode) facts.get("fact");
+        fact.remove("log");
+        if (!fact.path("exists").asBoolean(true)) fact.remove("address");
+        if (fact.path("value").isNull()) fact.remove(List.of("table", "row"));
+        for (var slots = fact.path("slots").iterator(); slots.hasNext(); )
+          if (slots.next().get("value").asText().matches("0x0+")) slots.remove();
+      }
+      assertEquals(expected, found, "seed " + SEED + ", round " + round);
+    }
+    assertTrue(refused > ROUNDS * 0.8, "only " + refused + " were refused");
+  }
+
+  @Test
+  void aMutatedGenesisIsReadOrRefused() {
+    for (int round = 0; round < ROUNDS; round++) {
+      String mutated = mutate(Vectors.genesis(good.get(round % good.size())));
+      try {
+        String canonical = new Genesis(mutated).canonicalText;
+        assertEquals(canonical, assertDoesNotThrow(() -> new Genesis(canonical)).canonicalText);
+      } catch (ProofException refusal) {
+        assertEquals(ProofException.Rule.GENESIS, refusal.rule());
+      }
+    }
+  }
+
+  // A mutated proof fails at a hash, so the readers behind the hashes get their mutations directly.
+  @Test
+  void whatAQuorumMightSignIsReadOrRefused() throws Exception {
+    feed(bytes(Vectors.good("a weight changed").at("/proof/epochs/0/nextConfig")), config -> Epoch.decode(config, 2));
+    feed(leaf("event", "receiptNodes"), Claims::receipt);
+    for (String name : List.of("legacy transaction", "type 1 transaction", "native creation"))
+      feed(leaf(name, "nodes"), leaf -> new TransactionLeaf(Suite.STANDARD, leaf));
+    for (JsonNode node : Vectors.good("short leaves inside a branch").at("/proof/claim/slots/0/nodes"))
+      feed(bytes(node), root -> Trie.value(Suite.STANDARD, Suite.STANDARD.hash(root), new byte[] {(byte) random.nextInt()}, List.of(root)));
+  }
+
+  private void feed(byte[] original, Reading reading) {
+    int refused = 0;
+    for (int round = 0; round < ROUNDS / 4; round++) {
+      byte[] bytes = random.nextInt(8) == 0 ? Arrays.copyOf(original, 1 + random.nextInt(original.length)) : original.clone();
+      bytes[random.nextInt(random.nextBoolean() ? bytes.length : Math.min(bytes.length, 8))] = (byte) random.nextInt();
+      try {
+        reading.read(bytes);
+      } catch (ProofException refusal) {
+        refused++;
+      }
+    }
+    assertTrue(refused > 0);
+  }
+
+  private static byte[] bytes(JsonNode hex) {
+    return Hex.decode(hex.asText().substring(2));
+  }
+
+  private static byte[] leaf(String name, String member) throws ProofException {
+    JsonNode nodes = Vectors.good(name).at("/proof/claim/" + member);
+    return Rlp.decode(bytes(nodes.get(nodes.size() - 1))).items(2).get(1).bytes();
+  }
+
+  private String mutate(String text) {
+    int at = random.nextInt(text.length()), end = Math.min(text.length(), at + 1 + random.nextInt(random.nextBoolean() ? 2 : 200));
+    switch (random.nextInt(5)) {
+      case 0: return text.substring(0, at) + text.substring(end);
+      case 1: return text.substring(0, end) + text.substring(at);
+      case 2: return text.substring(0, at) + anyOf("{}[]\",:=-.\\ \n\0x\ud800é") + text.substring(at);
+      default: return text.substring(0, at) + anyOf("0123456789abcdef") + text.substring(at + 1);
+    }
+  }
+
+  private char anyOf(String characters) {
+    return characters.charAt(random.nextInt(characters.length()));
+  }
+}
