@@ -190,12 +190,15 @@ async function checkMutations(seed, rounds) {
 const decoded = (name, data) => abi.decodeFunctionData(name, ethers.concat([data, new Uint8Array(64)])); // The padding may be cut off.
 const signedParts = data => [decoded('follow', data).last.header, decoded('follow', data).nextConfig];
 
-// Another answer is right only for other slots of the same account, or for another event of the same receipt.
+// The same nodes also show a receipt's other events, and that a neighbouring account or slot is absent.
 function assertOtherQuestion(name, data, mutated, answer, expected, where) {
-  const [asked, meant] = [mutated, data].map(one => decoded(name, one).toArray(true).at(-1));
-  const same = result => abi.decodeFunctionResult(name, result).toArray(true).slice(0, -1);
-  assert(['account', 'log'].includes(name) && String(asked) !== String(meant), `${where}: another answer to the same question`);
-  deepStrictEqual(same(answer), same(expected), where);
+  const [asked, meant] = [mutated, data].map(one => decoded(name, one));
+  const [found, before] = [answer, expected].map(result => abi.decodeFunctionResult(name, result));
+  const same = place => [...found[place]].join() === [...before[place]].join();
+  const wordOf = slot => [...before.words][[...meant.slots].findIndex(one => one.slot === slot)] ?? ethers.ZeroHash;
+  const holds = name === 'log' ? asked.place !== meant.place : name === 'account' &&
+    (asked.owner === meant.owner ? same(1) && asked.slots.every(({ slot }, i) => found.words[i] === wordOf(slot)) : !found[1].exists);
+  assert(same(0) && holds, `${where}: it proves something else`);
 }
 
 async function printCosts() {

@@ -8,10 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.bouncycastle.util.encoders.Hex;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +23,7 @@ import org.junit.jupiter.api.Test;
 class MutationTest {
   private static final long SEED = Long.getLong("seed", 1);
   private static final int ROUNDS = Integer.getInteger("rounds", 3000);
+  private static final JsonNode ZERO_WORD = TextNode.valueOf(Bytes.hex(new byte[32]));
 
   private final Random random = new Random(SEED);
   private final List<JsonNode> good = Vectors.all("good").collect(Collectors.toList());
@@ -39,19 +44,27 @@ class MutationTest {
         refused++;
         continue;
       }
-      for (JsonNode facts : List.of(expected, found)) {
-        ((ObjectNode) facts.get("block")).remove("signers"); // A signature beyond the quorum may go.
-        // The same nodes also show that a neighbouring key is absent, and what the receipt's other events are.
-        ObjectNode fact = (ObjectNode) facts.get("fact");
-        fact.remove("log");
-        if (!fact.path("exists").asBoolean(true)) fact.remove("address");
-        if (fact.path("value").isNull()) fact.remove(List.of("table", "row"));
-        for (var slots = fact.path("slots").iterator(); slots.hasNext(); )
-          if (slots.next().get("value").asText().matches("0x0+")) slots.remove();
-      }
+      dropWhatMayDiffer((ObjectNode) expected, (ObjectNode) found);
       assertEquals(expected, found, "seed " + SEED + ", round " + round);
     }
     assertTrue(refused > ROUNDS * 0.8, "only " + refused + " were refused");
+  }
+
+  // A signature beyond the quorum may go. The same nodes also show a receipt's other events, and that a neighbouring key
+  // is absent.
+  private static void dropWhatMayDiffer(ObjectNode expected, ObjectNode found) {
+    JsonNode meant = expected.get("fact"), fact = found.get("fact");
+    boolean isOtherKey = Stream.of("address", "table", "row").anyMatch(name -> !meant.path(name).equals(fact.path(name)));
+    boolean isAbsent = !fact.path("exists").asBoolean(true) || fact.path("value").isNull();
+    Map<JsonNode, JsonNode> words = new HashMap<>();
+    for (JsonNode slot : meant.path("slots")) words.put(slot.get("slot"), slot.get("value"));
+    boolean slotsAgree = true;
+    for (JsonNode slot : fact.path("slots")) slotsAgree &= slot.get("value").equals(words.getOrDefault(slot.get("slot"), ZERO_WORD));
+    for (ObjectNode facts : List.of(expected, found)) {
+      ((ObjectNode) facts.get("block")).remove("signers");
+      ((ObjectNode) facts.get("fact")).remove(slotsAgree ? List.of("log", "slots") : List.of("log"));
+      if (isOtherKey && isAbsent) facts.remove("fact");
+    }
   }
 
   @Test
