@@ -35,7 +35,8 @@ async function checkJoined(chain, old) {
     same(await rpc(url, ...call), await rpc(chain.web3(0), ...call));
   await rejects(rpc(url, 'eth_getBlockByNumber', '0x1', true), /not kept at this node/);
   await rejects(rpc(url, 'eth_getLogs', { fromBlock: '0x0' }), /not kept at this node/);
-  await rejects(rpc(url, 'eth_sendRawTransaction', old), /nonce too low/);
+  await rpc(url, 'eth_sendRawTransaction', old).catch(error => assert(/nonce too low/.test(error.message), error.message));
+  same(await rpc(url, 'txpool_status'), { pending: '0x0', queued: '0x0' });
   const file = join(chain.dir, `proof-${now()}.json`);
   assert(chain.json('proof', 'make', file, '--rpc', url, '--account', accounts[0].address).epoch > 0, 'it proves the changes of members');
 }

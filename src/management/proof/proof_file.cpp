@@ -59,7 +59,9 @@ class Reader {
     return problem.empty() ? value.get<Number>() : 0;
   }
   Bytes bytes(const Json& value) {
-    auto decoded = from_hex(text(value));
+    const std::string digits = text(value);
+    if (!digits.starts_with("0x")) refuse("hex digits after 0x are expected");
+    auto decoded = from_hex(digits);
     if (!decoded) refuse(decoded.error().text);
     return decoded ? std::move(*decoded) : Bytes();
   }
@@ -151,6 +153,7 @@ Result<Proof> parse_proof(std::string_view saved) {
   if (saved.size() > kFileBytesMax) return fail(Code::too_large, "a proof has at most {} MiB", kFileBytesMax >> 20);
   const auto text = decode_text(saved, "the proof");
   if (!text) return pass(text);
+  if (text->contains('\0')) return fail(Code::bad_encoding, "this is no proof: it holds a zero byte");  // the parser ends there
   if (Shape shape; !Json::sax_parse(*text, &shape)) return fail(Code::bad_encoding, "this is no proof: {}", shape.problem);
   Reader reader;
   Proof proof = reader.proof(Json::parse(*text, nullptr, false));

@@ -38,6 +38,13 @@ TEST_F(Vectors, EachPlantedFaultIsRefused) {
   for (const nlohmann::json& one : all["bad"]) EXPECT_FALSE(check(one, one["proof"].dump())) << one["name"];
 }
 
+TEST_F(Vectors, NothingMayFollowTheProofAndBytesBeginWith0x) {
+  const nlohmann::json& one = all["good"][0];
+  std::string text = one["proof"].dump();
+  EXPECT_FALSE(check(one, text + '\0' + R"({"paid": 1})"));
+  EXPECT_FALSE(check(one, text.erase(text.find("\"0x") + 1, 2)));
+}
+
 // The subject of an absence may change to another that is absent on the same path.
 TEST_F(Vectors, AChangedDigitNeverProvesSomethingElse) {
   Prng prng(1);
