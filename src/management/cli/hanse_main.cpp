@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "computing/trace_process/serve.hpp"
 #include "management/cli/command.hpp"
+#include "management/cli/light.hpp"
 
 int main(int argc, char** argv) {
   using namespace hanse::cli;
@@ -35,6 +36,7 @@ int main(int argc, char** argv) {
   add_contract(commands);
   add_query(commands);
   add_proof(commands);
+  add_light(commands);
   add_amop(commands);
   add_console(commands);
   add_signer(commands);

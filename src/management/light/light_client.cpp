@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/light/light_client.hpp"
+
+#include "access/net/http_server.hpp"
+#include "access/rpc/jsonrpc.hpp"
+#include "management/light/methods.hpp"
+#include "node/runtime/client_jobs.hpp"
+
+namespace hanse::light {
+namespace {
+
+constexpr std::size_t kThreadCount = 8, kBatchCountMax = 100;
+constexpr std::size_t kWaitingBytesMax = 64u << 20,
+                      kWaitingBytesEach = 64u << 10;  // so at most 1,024 requests; beyond: 503
+constexpr std::chrono::seconds kRequestTimeMax{30};
+
+// As a node's ports: there is no key and no login here that a page could misuse.
+const std::vector<net::HttpField> kAnyPage{{"Access-Control-Allow-Origin", "*"}, {"Access-Control-Allow-Headers", "*"}};
+
+rpc::Outcome dispatch(const Context& context, std::string_view name, rpc::Params& params) {
+  if (context.is_late)
+    return rpc::refuse(rpc::kBusy, fmt::format("a request or a batch has {} s", kRequestTimeMax.count()));
+  for (const auto methods : {web3_methods(), native_methods()})
+    if (const auto method = std::ranges::find(methods, name, &Method::name); method != methods.end())
+      return method->answer(context, params);
+  return rpc::refuse(rpc::kMethodNotFound,
+                     fmt::format("a light client cannot prove the answer to {:.80}: ask a node", name));
+}
+
+}  // namespace
+
+// Members end in the order that their users need: the server, the jobs, the upstreams, the pool.
+struct LightClient::Impl {
+  void handle(net::HttpRequest request, net::HttpReply reply);
+
+  net::IoPool io{1};
+  std::optional<ProvenChain> chain;
+  std::atomic<std::size_t> waiting_bytes = 0;
+  node::ClientJobs jobs{kThreadCount};
+  std::unique_ptr<net::HttpServer> server;
+};
+
+void LightClient::Impl::handle(net::HttpRequest request, net::HttpReply reply) {
+  if (request.method == "OPTIONS") return reply({.status = 204, .content_type = "", .fields = kAnyPage});
+  if (request.method != "POST")
+    return reply({.status = 405,
+                  .content_type = "text/plain",
+                  .fields = {{"Allow", "POST, OPTIONS"}},
+                  .body = "POST JSON-RPC here\n"});
+  const std::size_t weight = std::max(request.body.size(), kWaitingBytesEach);
+  if (waiting_bytes + weight > kWaitingBytesMax)
+    return reply({.status = 503,
+                  .fields = kAnyPage,
+                  .body = R"({"jsonrpc":"2.0","id":null,"error":{"code":-32000,"message":"too many requests wait"}})"});
+  waiting_bytes += weight;
+  const auto is_late = std::make_shared<std::atomic<bool>>(false);  // the timer watches it, and may outlive the request
+  io.at(0).after(kRequestTimeMax, [watched = std::weak_ptr(is_late)] {
+    if (const auto flag = watched.lock()) *flag = true;
+  });
+  jobs.post([this, weight, is_late, body = std::move(request.body), reply = std::move(reply)]() mutable {
+    const Context context{*chain, *is_late};
+    const rpc::JsonRpc rpc(
+        {.batch_count_max = kBatchCountMax},
+        [&](std::string_view name, rpc::Params& params, rpc::Reply done) { done(dispatch(context, name, params)); });
+    rpc.handle(body, [&](std::string answer) { reply({.fields = kAnyPage, .body = std::move(answer)}); });
+    waiting_bytes -= weight;
+  });
+}
+
+LightClient::LightClient(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
+LightClient::~LightClient() = default;
+
+Result<std::unique_ptr<LightClient>> LightClient::start(const LightConfig& config, const Log& log) {
+  auto impl = std::make_unique<Impl>();
+  auto upstreams = Upstreams::of(impl->io, config.upstreams, log);
+  if (!upstreams) return pass(upstreams);
+  impl->chain.emplace(config.genesis, std::move(*upstreams), config.is_native, log);
+  if (!config.folder.empty())
+    if (const auto opened = impl->chain->remember_in(config.folder); !opened) return pass(opened);
+  net::HttpServerConfig http{.host = config.host, .port = config.port, .refusal_fields = kAnyPage};
+  http.limits.body_bytes_max = 3 * kTransactionBytesMax;
+  auto server = net::HttpServer::start(impl->io, std::move(http), std::bind_front(&Impl::handle, impl.get()));
+  if (!server) return pass(server);
+  impl->server = std::move(*server);
+  return std::unique_ptr<LightClient>(new LightClient(std::move(impl)));
+}
+
+std::uint16_t LightClient::port() const { return impl_->server->port(); }
+
+}  // namespace hanse::light

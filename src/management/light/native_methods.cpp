@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The methods that users of FISCO BCOS's light node know, with those members of their answers that can be proved.
+#include "access/rpc/fisco/errors.hpp"
+#include "base/hex.hpp"
+#include "codec/json_writer.hpp"
+#include "management/light/methods.hpp"
+#include "management/light/run_call.hpp"
+
+namespace hanse::light {
+namespace {
+
+using rpc::Outcome;
+using rpc::Params;
+
+std::unexpected<rpc::RpcError> native_refusal(const Error& error) {
+  return std::unexpected(rpc::fisco::node_error(error));
+}
+
+// (group, node, …). The node is not read: whichever proves an answer is as good as another.
+void check_group(const Context& context, Params& params) {
+  const std::string& own = context.chain.first_config().group_id;
+  if (params.text(0, "group") != own)
+    params.refuse(fmt::format("this light client follows only the group {}", own), rpc::fisco::kGroupNotExist);
+}
+
+void write_transaction_members(JsonWriter& json, const Included& included) {
+  const Transaction& tx = included.transaction;
+  json.key("blockNumber").number(included.block->header.number).key("from").hex(tx.sender);
+  json.key("to").text(tx.to ? to_hex0x(*tx.to) : "").key("input").hex(tx.input);
+}
+
+Outcome native_receipt(const Context& context, const Hash& hash) {
+  const auto included = context.chain.transaction(hash);
+  if (!included) return native_refusal(included.error());
+  const Receipt& receipt = included->receipt;
+  JsonWriter json;
+  write_transaction_members(json.begin_object().key("transactionHash").hex(hash), *included);
+  json.key("status").number(std::int64_t{receipt.status}).key("gasUsed").text(std::to_string(receipt.gas_used));
+  json.key("contractAddress").text(contract_address_text(receipt)).key("logEntries").begin_array();
+  for (const LogEntry& log : receipt.logs) {
+    json.begin_object().key("address").bare_hex(log.address).key("topics").begin_array();
+    for (const Hash& topic : log.topics) json.hex(topic);
+    json.end_array().key("data").hex(log.data).end_object();
+  }
+  return json.end_array().end_object().take();
+}
+
+Outcome native_block_number(const Context& context, Params& params) {
+  check_group(context, params);
+  if (!params.ok()) return params.refusal();
+  const auto block = context.chain.latest();
+  if (!block) return native_refusal(block.error());
+  return std::to_string((*block)->header.number);
+}
+
+Outcome native_call(const Context& context, Params& params) {
+  check_group(context, params);
+  const std::string to = params.text(2, "to");
+  const auto system = system_contract(to);
+  port::CallContract call{
+      .to = system ? *system : params.address(2, "to"), .input = params.bytes(3, "data"), .is_native = true};
+  const Bytes signature = params.has(4) ? params.bytes(4, "sign") : Bytes();
+  if (!params.ok()) return params.refusal();
+  if (!signature.empty()) {  // over H(`to` as sent ‖ data)
+    const Suite suite = context.chain.first_config().suite;
+    const auto key = recover(suite, Hasher(suite).update(as_bytes(to)).update(call.input).finish(), signature);
+    if (!key) return native_refusal({Code::invalid_signature, key.error().text});
+    call.from = address_of(suite, *key);
+  }
+  const auto reply = run_call(context.chain, call, context.is_late);
+  if (!reply) return native_refusal(reply.error());
+  JsonWriter json;
+  json.begin_object().key("blockNumber").number(reply->block).key("status").number(std::int64_t{reply->status});
+  return json.key("output").hex(reply->output).end_object().take();
+}
+
+Outcome native_get_transaction(const Context& context, Params& params) {
+  check_group(context, params);
+  const Hash hash = params.hash(2, "hash");
+  if (!params.ok()) return params.refusal();
+  const auto included = context.chain.transaction(hash);
+  if (!included) return native_refusal(included.error());
+  JsonWriter json;
+  write_transaction_members(json.begin_object().key("hash").hex(hash), *included);
+  return json.key("value").quantity(included->transaction.value).end_object().take();
+}
+
+Outcome native_get_receipt(const Context& context, Params& params) {
+  check_group(context, params);
+  const Hash hash = params.hash(2, "hash");
+  if (!params.ok()) return params.refusal();
+  return native_receipt(context, hash);
+}
+
+Outcome native_send_transaction(const Context& context, Params& params) {
+  check_group(context, params);
+  const Bytes bytes = params.bytes(2, "transaction");
+  if (!params.ok()) return params.refusal();
+  if (!context.chain.is_native())
+    return native_refusal(
+        {Code::not_supported, "the upstreams are Web3 ports, which take only eth_sendRawTransaction"});
+  const GroupConfig& config = context.chain.first_config();
+  const auto tx = decode_transaction(config.suite, TransactionKind::native, bytes);
+  if (!tx) return native_refusal(tx.error());
+  const Outcome sent =
+      pass_on(context, {"sendTransaction",
+                        JsonWriter().begin_array().text(config.group_id).text("").hex(bytes).end_array().take(), true});
+  return sent ? native_receipt(context, tx->hash) : sent;
+}
+
+constexpr Method kNativeMethods[] = {
+    {"getBlockNumber", native_block_number},      {"call", native_call},
+    {"getTransaction", native_get_transaction},   {"getTransactionReceipt", native_get_receipt},
+    {"sendTransaction", native_send_transaction},
+};
+
+}  // namespace
+
+std::span<const Method> native_methods() { return kNativeMethods; }
+
+}  // namespace hanse::light

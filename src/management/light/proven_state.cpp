@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/light/proven_state.hpp"
+
+#include "base/check.hpp"
+#include "codec/tars.hpp"
+#include "protocol/ethereum_header.hpp"
+
+namespace hanse::light {
+
+using Row = std::optional<Bytes>;
+
+Result<void> ProvenState::count_read() const {
+  if (is_late_) return fail(Code::timeout, "the call takes too long");
+  if (++read_count_ <= kReadsMax && bytes_ <= kBytesMax) return {};
+  return fail(Code::too_large, "a light client proves at most {} reads and {} MiB for one call: ask a node", kReadsMax,
+              kBytesMax >> 20);
+}
+
+Result<Row> ProvenState::get(BytesView key) const {
+  if (block_->header.number == 0) {
+    const auto change = chain_.genesis_state().find(key);
+    return change ? change->value.transform([](BytesView value) { return to_bytes(value); }) : std::nullopt;
+  }
+  if (const auto found = known_.find(to_bytes(key)); found != known_.end()) return found->second;
+  if (const auto allowed = count_read(); !allowed) return pass(allowed);
+  auto value = read(key);
+  if (!value) return value;
+  if (*value) bytes_ += (*value)->size();
+  known_.emplace(to_bytes(key), *value);
+  return value;
+}
+
+// The forms of keys: docs/STORAGE.md §1.
+Result<Row> ProvenState::read(BytesView key) const {
+  const BytesView rest = key.subspan(1);
+  if (key[0] == 'a') return read_account(Address::of(rest));
+  if (key[0] == 'c') return read_code(Hash::of(rest));
+  if (key[0] == 't') return chain_.row(*block_, as_text(rest.subspan(1, rest[0])), rest.subspan(1u + rest[0]));
+  CHECK(key[0] == 's');
+  const auto word = slot(Address::of(rest.first(Address::kSize)), Hash::of(rest.subspan(Address::kSize)));
+  if (!word) return pass(word);
+  return word->is_zero() ? Row() : Row(to_bytes(*word));
+}
+
+Result<Row> ProvenState::read_account(const Address& address) const {
+  auto found = account(address);
+  if (!found) return pass(found);
+  const Hash mark_slot = Hasher(block_->config.suite).update(as_bytes("r")).update(address).finish();  // docs/PROOFS.md
+  const auto mark = slot(proof::kRowsAccount, mark_slot);
+  if (!mark) return pass(mark);
+  found->is_restricted = !mark->is_zero();
+  return *found == state::Account() ? Row() : Row(tars::encode(*found));
+}
+
+Result<Row> ProvenState::read_code(const Hash& code_hash) const {
+  const auto owner = code_owners_.find(code_hash);
+  if (owner == code_owners_.end()) return Row();
+  return chain_.code(*block_, owner->second, code_hash);
+}
+
+Result<state::Account> ProvenState::account(const Address& address) const {
+  if (block_->header.number == 0) {
+    const Row row = get(state::account_key(address)).value();
+    return row ? tars::decode<state::Account>(*row) : state::Account();
+  }
+  const auto shown = chain_.account(*block_, address);
+  if (!shown) return pass(shown);
+  const proof::Account& leaf = shown->proven.account;
+  if (leaf.code_hash == hash_of_nothing(block_->config.suite)) return state::Account{leaf.balance, leaf.nonce, {}};
+  code_owners_.emplace(leaf.code_hash, address);
+  return state::Account{leaf.balance, leaf.nonce, leaf.code_hash};
+}
+
+Result<Hash> ProvenState::slot(const Address& address, const Hash& key) const {
+  if (block_->header.number == 0) return Hash();  // a genesis has no contracts
+  const auto shown = chain_.account(*block_, address, {&key, 1});
+  if (!shown) return pass(shown);
+  return shown->proven.slots[0].second;
+}
+
+Result<Bytes> ProvenState::code(const Address& address) const {
+  const auto owner = account(address);
+  if (!owner) return pass(owner);
+  return owner->code_hash ? chain_.code(*block_, address, *owner->code_hash) : Bytes();
+}
+
+Result<Hash> ProvenState::block_hash(BlockNumber number) const {
+  if (number < 0 || number > block_->header.number) return Hash();
+  if (const auto allowed = count_read(); !allowed) return pass(allowed);
+  const auto block = chain_.block(number);
+  if (!block) return pass(block);
+  return web3_hash_of((*block)->header, (*block)->hash);
+}
+
+}  // namespace hanse::light

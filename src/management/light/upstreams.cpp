@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/light/upstreams.hpp"
+
+#include <algorithm>
+#include <condition_variable>
+#include <map>
+
+#include "access/sdk/jsonrpc_text.hpp"
+#include "base/text_encoding.hpp"
+#include "management/light/upstream_answer.hpp"
+
+namespace hanse::light {
+namespace {
+
+using Time = std::chrono::steady_clock::time_point;
+
+constexpr std::uint32_t kAnswerMsMax = 10'000;      // a node may take two seconds to rebuild the tries of an old block
+constexpr std::size_t kAnswerBytesMax = 64u << 20;  // of one answer, and of all answers of ask_many together
+constexpr std::size_t kWindow = 32;                 // requests of ask_many that are under way
+constexpr std::chrono::seconds kManyTimeMax{30}, kGrace{1}, kLastInLine{30}, kRepeatAfter{10};
+
+net::HttpClientConfig client_config(const net::HttpUrl& url) {
+  return {.host = url.host,
+          .port = url.port,
+          .connection_count = 4,
+          .queue_count_max = 1'024,
+          .timeout_ms = kAnswerMsMax,
+          .limits = {.body_bytes_max = kAnswerBytesMax}};
+}
+
+Result<rpc::Outcome> outcome_of(const Result<net::HttpResponse>& response) {
+  if (!response) return pass(response);
+  if (response->status != 200) return fail(Code::bad_encoding, "it answers with HTTP status {}", response->status);
+  return read_outcome(response->body);
+}
+
+// Responses by the place of their request. The callbacks are its second owners, and may outlive the caller's wait.
+class Mailbox {
+ public:
+  using Letter = std::pair<std::size_t, Result<net::HttpResponse>>;
+
+  explicit Mailbox(std::size_t bytes_max) : bytes_left_(bytes_max) {}
+
+  void put(std::size_t place, Result<net::HttpResponse> response) {
+    const std::lock_guard lock(mutex_);
+    if (response && response->body.size() > bytes_left_)
+      response = fail(Code::too_large, "its answers have more than {} MiB", kAnswerBytesMax >> 20);
+    if (response) bytes_left_ -= response->body.size();
+    letters_.emplace(place, std::move(response));
+    arrived_.notify_one();
+  }
+  // That of `place`, or without one any; none: it has not come by `end`.
+  std::optional<Letter> take(std::optional<std::size_t> place, Time end) {
+    std::unique_lock lock(mutex_);
+    const auto wanted = [&] { return place ? letters_.find(*place) : letters_.begin(); };
+    if (!arrived_.wait_until(lock, end, [&] { return wanted() != letters_.end(); })) return std::nullopt;
+    auto letter = letters_.extract(wanted());
+    return Letter(letter.key(), std::move(letter.mapped()));
+  }
+
+ private:
+  std::mutex mutex_;
+  std::condition_variable arrived_;
+  std::map<std::size_t, Result<net::HttpResponse>> letters_;
+  std::size_t bytes_left_;
+};
+
+}  // namespace
+
+Upstream::Upstream(net::IoPool& io, std::string name, const net::HttpUrl& url, Log log)
+    : name_(std::move(name)),
+      target_(url.target),
+      log_(std::move(log)),
+      http_(io, client_config(url)),
+      held_http_(io, client_config(url)) {}
+
+void Upstream::post(const Request& request, net::HttpClient::Callback callback) {
+  (request.is_held ? held_http_ : http_)
+      .post(target_, sdk::request_text(request.method, request.params),
+            [this, callback = std::move(callback)](Result<net::HttpResponse> response) mutable {
+              is_silent_ = !response;
+              callback(std::move(response));
+            });
+}
+
+Result<std::string> Upstream::ask(const Request& request) {
+  std::string result;
+  const auto asked = ask_many(
+      1, [&](std::size_t) { return request; }, [&](const std::string& text) { return result = text, Result<void>(); });
+  if (!asked) return pass(asked);
+  return result;
+}
+
+Result<void> Upstream::ask_many(std::size_t count, const std::function<Request(std::size_t)>& request,
+                                const std::function<Result<void>(const std::string&)>& take) {
+  const auto mailbox = std::make_shared<Mailbox>(kAnswerBytesMax);
+  const Time end = Clock::now() + kManyTimeMax;
+  for (std::size_t taken = 0, sent = 0; taken < count; ++taken) {
+    for (; sent < std::min(count, taken + kWindow); ++sent)
+      post(request(sent),
+           [mailbox, sent](Result<net::HttpResponse> response) { mailbox->put(sent, std::move(response)); });
+    const auto letter = Clock::now() < end ? mailbox->take(taken, end) : std::nullopt;
+    if (!letter)
+      return fail(Code::timeout, "it has answered {} of {} requests in {} s", taken, count, kManyTimeMax.count());
+    const auto outcome = outcome_of(letter->second);
+    if (!outcome) return pass(outcome);
+    if (!*outcome) return std::unexpected(error_of(outcome->error()));
+    if (auto good = take(**outcome); !good) return good;
+  }
+  return {};
+}
+
+void Upstream::report(const Error& error) {
+  if (error.code == Code::not_found || is_ending_) return;
+  const std::lock_guard lock(mutex_);
+  const Time now = Clock::now();
+  if (error.code != Code::refused) last_in_line_until_ = now + kLastInLine;
+  if (error.text == reported_ && now < quiet_until_) return;
+  reported_ = error.text, quiet_until_ = now + kRepeatAfter;
+  if (error.code == Code::refused) return log_.info("upstream {} refuses: {}", name_, error.text);
+  if (error.code == Code::older_data) return log_.warn("upstream {} is behind: {}", name_, error.text);
+  const bool is_down =
+      error.code == Code::timeout || error.code == Code::unreachable || error.code == Code::rate_limited;
+  log_.warn("upstream {} {}: {}", name_, is_down ? "does not answer" : "is not believed", error.text);
+}
+
+bool Upstream::has_failed_lately() const {
+  const std::lock_guard lock(mutex_);
+  return Clock::now() < last_in_line_until_;
+}
+
+Result<Upstreams> Upstreams::of(net::IoPool& io, std::span<const std::string> urls, const Log& log) {
+  if (urls.empty()) return fail(Code::bad_config, "a light client needs a node to ask");
+  Upstreams upstreams;
+  for (const std::string& text : urls) {
+    const auto url = net::parse_url(text);
+    if (!url) return pass(url);
+    upstreams.all_.push_back(std::make_unique<Upstream>(io, text, *url, log));
+  }
+  return upstreams;
+}
+
+Result<void> Upstreams::ask_all(const Request& request,
+                                const std::function<Result<void>(Upstream&, const rpc::Outcome&)>& take) const {
+  const auto mailbox = std::make_shared<Mailbox>(all_.size() * kAnswerBytesMax);
+  std::vector<bool> is_awaited;
+  for (const auto& upstream : all_) {
+    is_awaited.push_back(!upstream->is_silent_);
+    upstream->post(request,
+                   [mailbox, place = is_awaited.size() - 1, &upstream = *upstream](Result<net::HttpResponse> response) {
+                     if (!response) upstream.report(response.error());  // also when nobody waits any more
+                     mailbox->put(place, std::move(response));
+                   });
+  }
+  std::vector<Error> errors;
+  bool is_accepted = false;
+  Time end = Upstream::Clock::now() + kManyTimeMax;
+  for (std::size_t left = all_.size(); left > 0; --left) {
+    const bool is_done = is_accepted && std::ranges::count(is_awaited, true) == 0;
+    const auto letter = mailbox->take(std::nullopt, is_done ? Time() : end);
+    if (!letter) break;
+    Upstream& upstream = *all_[letter->first];
+    is_awaited[letter->first] = false;
+    const auto outcome = outcome_of(letter->second);
+    const Result<void> taken = outcome ? take(upstream, *outcome) : pass(outcome);
+    if (!taken) errors.push_back(reported(upstream, taken.error()));
+    else if (!std::exchange(is_accepted, true)) end = Upstream::Clock::now() + kGrace;
+  }
+  if (!is_accepted) return std::unexpected(summary_of(errors));
+  for (std::size_t place = 0; place < all_.size(); ++place)
+    if (is_awaited[place]) all_[place]->report({Code::timeout, "another has answered more than a second earlier"});
+  return {};
+}
+
+std::vector<Upstream*> Upstreams::in_line() const {
+  std::vector<Upstream*> line, failed;
+  for (const auto& upstream : all_) (upstream->has_failed_lately() ? failed : line).push_back(upstream.get());
+  line.insert(line.end(), failed.begin(), failed.end());
+  return line;
+}
+
+Error Upstreams::reported(Upstream& upstream, const Error& error) {
+  upstream.report(error);
+  return {error.code, fmt::format("{}: {}", upstream.name(), printable(error.text))};
+}
+
+Error Upstreams::summary_of(std::span<const Error> errors) {
+  Error summary{Code::unreachable, "no upstream gave an answer that holds"};
+  for (const Error& error : errors) {
+    if (error.code == Code::not_found) summary.code = error.code;
+    summary.text += "; " + error.text;
+  }
+  return summary;
+}
+
+}  // namespace hanse::light

@@ -1,0 +1,302 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Ethereum's methods. The node's own writers shape the answers, from proven values alone.
+#include "access/rpc/version.hpp"
+#include "access/rpc/web3/errors.hpp"
+#include "access/rpc/web3/handlers.hpp"
+#include "access/rpc/web3/shapes.hpp"
+#include "management/light/methods.hpp"
+#include "management/light/proven_state.hpp"
+#include "management/light/run_call.hpp"
+#include "management/light/upstream_answer.hpp"
+#include "protocol/ethereum_header.hpp"
+
+namespace hanse::light {
+namespace {
+
+using rpc::Outcome;
+using rpc::Params;
+namespace web3 = rpc::web3;
+
+Outcome null_or_refusal(const Error& error) {
+  return error.code == Code::not_found ? Outcome("null") : refusal_of(error);
+}
+
+Outcome client_version(const Context&, Params&) {
+  return JsonWriter().text(fmt::format("hanse-light/{}", kVersion)).take();
+}
+
+Outcome from_config(const Context& context, std::string (*write)(const GroupConfig&)) {
+  const auto block = context.chain.latest();
+  const auto config = block ? context.chain.config_after(**block) : pass(block);
+  return config ? Outcome(write(*config)) : refusal_of(config.error());
+}
+
+// The chain id is a setting, which may differ from the genesis.
+Outcome chain_id(const Context& context, Params&) {
+  return from_config(context,
+                     [](const GroupConfig& config) { return JsonWriter().quantity(config.web3_chain_id).take(); });
+}
+
+Outcome net_version(const Context& context, Params&) {
+  return from_config(context, [](const GroupConfig& config) { return fmt::format("\"{}\"", config.web3_chain_id); });
+}
+
+Outcome gas_price(const Context& context, Params&) {
+  return from_config(context, [](const GroupConfig& config) { return JsonWriter().quantity(config.gas_price).take(); });
+}
+
+Outcome block_number(const Context& context, Params&) {
+  const auto block = context.chain.latest();
+  if (!block) return refusal_of(block.error());
+  return JsonWriter().quantity(static_cast<std::uint64_t>((*block)->header.number)).take();
+}
+
+// cast reckons its fees from this. It has one block, as fewer than were asked for are allowed, and each reward is the
+// price that the group asks after it.
+Outcome fee_history(const Context& context, Params& params) {
+  const port::BlockRef newest = params.block_ref(1, "newest block");
+  const std::size_t reward_count = params.numbers(2, "percentiles").size();
+  if (!params.ok()) return params.refusal();
+  const auto block = context.chain.block(newest);
+  const auto config = block ? context.chain.config_after(**block) : pass(block);
+  if (!config) return refusal_of(config.error());
+  const BlockHeader& header = (*block)->header;
+  const double ratio = static_cast<double>(header.gas_used) / static_cast<double>((*block)->config.block_gas_limit);
+  JsonWriter json;
+  json.begin_object().key("oldestBlock").quantity(static_cast<std::uint64_t>(header.number));
+  json.key("baseFeePerGas").raw(R"(["0x0","0x0"])").key("gasUsedRatio").raw(fmt::format("[{}]", ratio));
+  json.key("reward").begin_array().begin_array();
+  for (std::size_t i = 0; i < reward_count; ++i) json.quantity(config->gas_price);
+  return json.end_array().end_array().end_object().take();
+}
+
+// (address, …, BLOCK at `place`) → what `read` makes of the state there.
+Outcome from_state(const Context& context, Params& params, std::size_t place,
+                   const std::function<Result<std::string>(const ProvenState&, const Address&)>& read) {
+  const Address address = params.address(0, "address");
+  const port::BlockRef at = params.block_ref(place, "block");
+  if (!params.ok()) return params.refusal();
+  const auto block = context.chain.block(at);
+  auto json = block ? read(ProvenState(context.chain, *block, context.is_late), address) : pass(block);
+  return json ? Outcome(std::move(*json)) : refusal_of(json.error());
+}
+
+std::string hex_json(BytesView bytes) { return JsonWriter().hex(bytes).take(); }
+
+Outcome get_balance(const Context& context, Params& params) {
+  return from_state(context, params, 1, [](const ProvenState& state, const Address& address) {
+    const auto account = state.account(address);
+    return account ? Result<std::string>(JsonWriter().quantity(account->balance).take()) : pass(account);
+  });
+}
+
+Outcome get_transaction_count(const Context& context, Params& params) {
+  return from_state(context, params, 1, [](const ProvenState& state, const Address& address) {
+    const auto account = state.account(address);
+    return account ? Result<std::string>(JsonWriter().quantity(account->nonce).take()) : pass(account);
+  });
+}
+
+Outcome get_code(const Context& context, Params& params) {
+  return from_state(context, params, 1, [](const ProvenState& state, const Address& address) {
+    const auto code = state.code(address);
+    return code ? Result<std::string>(hex_json(*code)) : pass(code);
+  });
+}
+
+Outcome get_storage_at(const Context& context, Params& params) {
+  const Hash slot = params.slot(1, "slot");
+  return from_state(context, params, 2, [&](const ProvenState& state, const Address& address) {
+    const auto word = state.slot(address, slot);
+    return word ? Result<std::string>(hex_json(*word)) : pass(word);
+  });
+}
+
+void write_nodes(JsonWriter& json, const proof::Nodes& nodes) {
+  json.begin_array();
+  for (const Bytes& node : nodes) json.hex(node);
+  json.end_array();
+}
+
+Outcome get_proof(const Context& context, Params& params) {
+  const Address address = params.address(0, "address");
+  std::vector<Hash> slots;
+  for (const proof::SlotClaim& one : params.slots(1)) slots.push_back(one.slot);
+  const port::BlockRef at = params.block_ref(2, "block");
+  if (!params.ok()) return params.refusal();
+  const auto block = context.chain.block(at);
+  if (block && (*block)->header.number == 0)
+    return rpc::refuse(web3::kServerError,
+                       "a light client has proofs from block 1 on: block 0 follows from the genesis");
+  const auto shown = block ? context.chain.account(**block, address, slots) : pass(block);
+  if (!shown) return refusal_of(shown.error());
+  const proof::Account& account = shown->proven.account;
+  JsonWriter json;
+  write_nodes(json.begin_object().key("address").hex(address).key("accountProof"), shown->claim.nodes);
+  json.key("balance").quantity(account.balance).key("nonce").quantity(account.nonce);
+  json.key("codeHash")
+      .hex(account.code_hash)
+      .key("storageHash")
+      .hex(account.storage_root)
+      .key("storageProof")
+      .begin_array();
+  for (std::size_t i = 0; i < slots.size(); ++i) {
+    json.begin_object().key("key").hex(slots[i]).key("value").quantity(U256::from_be(shown->proven.slots[i].second));
+    write_nodes(json.key("proof"), shown->claim.slots[i].nodes);
+    json.end_object();
+  }
+  return json.end_array().end_object().take();
+}
+
+// The rest of (CALL, BLOCK, state overrides, block overrides).
+void read_overrides(Params& params, port::CallContract& call) {
+  web3::add_overrides(params.state_override(2), call);
+  call.block = params.block_override(3);
+}
+
+Outcome eth_call(const Context& context, Params& params) {
+  port::CallContract call = web3::call_at(params);
+  read_overrides(params, call);
+  if (!params.ok()) return params.refusal();
+  const auto reply = run_call(context.chain, call, context.is_late);
+  if (!reply) return refusal_of(reply.error());
+  if (reply->status != 0) return std::unexpected(web3::call_error(*reply));
+  return hex_json(reply->output);
+}
+
+Outcome estimate_gas(const Context& context, Params& params) {
+  constexpr std::uint64_t kGasOfDelegation = 25'000;  // EIP-7702, before anything runs
+  port::CallContract call = web3::call_at(params);
+  const std::uint64_t delegation_gas = kGasOfDelegation * call.overrides.size();
+  read_overrides(params, call);
+  if (!params.ok()) return params.refusal();
+  web3::run_where_sent(call);
+  const auto reply = run_estimate(context.chain, std::move(call), context.is_late);
+  if (!reply) return refusal_of(reply.error());
+  if (reply->status != 0) return std::unexpected(web3::call_error(*reply));
+  return JsonWriter().quantity(reply->gas_used + delegation_gas).take();
+}
+
+web3::Place place_of(const Included& included) {
+  const BlockHeader& header = included.block->header;
+  return {web3_hash_of(header, included.block->hash), header.number, included.receipt.transaction_index,
+          header.timestamp_ms};
+}
+
+Outcome get_transaction_by_hash(const Context& context, Params& params) {
+  const Hash hash = params.hash(0, "transaction hash");
+  if (!params.ok()) return params.refusal();
+  const auto included = context.chain.transaction(hash);
+  if (!included) return null_or_refusal(included.error());
+  const web3::Place place = place_of(*included);
+  JsonWriter json;
+  web3::write_transaction(json, included->transaction, &included->receipt, &place);
+  return json.take();
+}
+
+// A client that sees null waits for the next block, and an idle group makes none after the transaction's own. A node
+// therefore holds this question while the transaction is in its pool; its answer is only a sign to look again.
+void wait_while_in_pool(const Context& context, const Hash& hash) {
+  const Request request{"eth_getTransactionReceipt", fmt::format("[{}]", hex_json(hash)), true};
+  std::ignore = context.chain.upstreams().first<std::string>([&](Upstream& upstream) { return upstream.ask(request); });
+}
+
+Outcome get_transaction_receipt(const Context& context, Params& params) {
+  const Hash hash = params.hash(0, "transaction hash");
+  if (!params.ok()) return params.refusal();
+  auto included = context.chain.transaction(hash);
+  if (!included && included.error().code == Code::not_found && !context.chain.is_native()) {
+    wait_while_in_pool(context, hash);
+    included = context.chain.transaction(hash);
+  }
+  if (!included) return null_or_refusal(included.error());
+  JsonWriter json;
+  web3::write_receipt(json, included->transaction, included->receipt, place_of(*included));
+  std::string text = json.take();
+  constexpr std::string_view kNoPrice = R"("effectiveGasPrice":"0x0")";
+  if (const std::size_t at = text.find(kNoPrice);
+      at != std::string::npos && !is_price_proven(*included->block, included->transaction))
+    text.replace(at, kNoPrice.size(), R"("effectiveGasPrice":null)");
+  return text;
+}
+
+Outcome block_json(const Context& context, const port::BlockRef& at, Params& params) {
+  const bool is_full = params.boolean_or(1, "full transactions", false);
+  if (!params.ok()) return params.refusal();
+  const auto block = context.chain.block(at);
+  if (!block) return null_or_refusal(block.error());
+  const auto body = context.chain.body(**block);
+  if (!body) return refusal_of(body.error());
+  web3::WholeBlock whole{{(*block)->header, (*block)->hash}, (*body)->receipts, (*block)->config.block_gas_limit};
+  whole.block.size = header_message(whole.block.header).size();
+  for (const Transaction& tx : (*body)->transactions) {
+    whole.block.transaction_hashes.push_back(tx.hash);
+    whole.block.size += std::max(tx.encoded.size(), tx.input.size());
+  }
+  if (is_full) whole.block.transactions = (*body)->transactions;
+  JsonWriter json;
+  web3::write_block(json, whole, is_full);
+  return json.take();
+}
+
+Outcome get_block_by_number(const Context& context, Params& params) {
+  return block_json(context, params.block_ref(0, "block"), params);
+}
+Outcome get_block_by_hash(const Context& context, Params& params) {
+  return block_json(context, params.hash(0, "block hash"), params);
+}
+
+Outcome send_raw_transaction(const Context& context, Params& params) {
+  const Bytes bytes = params.bytes(0, "signed transaction");
+  if (!params.ok()) return params.refusal();
+  if (context.chain.is_native())
+    return rpc::refuse(web3::kServerError, "the upstreams are native ports, which take only sendTransaction");
+  const Outcome sent = pass_on(context, {"eth_sendRawTransaction", fmt::format("[{}]", hex_json(bytes))});
+  return sent ? hex_json(keccak256(bytes)) : sent;
+}
+
+constexpr Method kWeb3Methods[] = {
+    {"web3_clientVersion", client_version},
+    {"eth_chainId", chain_id},
+    {"net_version", net_version},
+    {"eth_blockNumber", block_number},
+    {"eth_gasPrice", gas_price},
+    {"eth_maxPriorityFeePerGas", gas_price},
+    {"eth_feeHistory", fee_history},
+    {"eth_getBalance", get_balance},
+    {"eth_getTransactionCount", get_transaction_count},
+    {"eth_getCode", get_code},
+    {"eth_getStorageAt", get_storage_at},
+    {"eth_getProof", get_proof},
+    {"eth_call", eth_call},
+    {"eth_estimateGas", estimate_gas},
+    {"eth_getTransactionByHash", get_transaction_by_hash},
+    {"eth_getTransactionReceipt", get_transaction_receipt},
+    {"eth_getBlockByNumber", get_block_by_number},
+    {"eth_getBlockByHash", get_block_by_hash},
+    {"eth_sendRawTransaction", send_raw_transaction},
+};
+
+}  // namespace
+
+std::span<const Method> web3_methods() { return kWeb3Methods; }
+
+std::unexpected<rpc::RpcError> refusal_of(const Error& error) {
+  rpc::RpcError refusal = web3::node_error(error);
+  if (refusal.code == rpc::kInternalError) refusal.code = web3::kServerError;  // the upstreams failed, not this program
+  return std::unexpected(std::move(refusal));
+}
+
+Outcome pass_on(const Context& context, const Request& request) {
+  std::optional<rpc::RpcError> refusal;
+  const auto sent = context.chain.upstreams().ask_all(request, [&](Upstream&, const Outcome& outcome) -> Result<void> {
+    if (outcome) return {};
+    if (!refusal) refusal = outcome.error();
+    return std::unexpected(error_of(outcome.error()));
+  });
+  if (sent) return "null";
+  return refusal ? std::unexpected(*refusal) : refusal_of(sent.error());
+}
+
+}  // namespace hanse::light
