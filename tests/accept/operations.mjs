@@ -184,7 +184,7 @@ async function twoDisksLost(chain) {
   chain.run('chain', 'start', chain.dir);
   await ready(chain, 0, 1, 2, 3);
   await decide(chain, 2, 3);
-  const before = await rpc(chain.web3(3), 'eth_getBlockByNumber', `0x${last.toString(16)}`, false);
+  const before = await rpc(chain.native(3), 'getBlockByNumber', 'group0', '', last, true, true);
   assert(before.hash === hash, `block ${last} was ${hash}, and is ${before.hash}`);
   console.log(`two of four disks lost at block ${last}: the group goes on by what the others know`);
 

@@ -49,6 +49,7 @@ await accept('snapshot', { room: 1 }, async chain => {
   const old = await rpc(chain.web3(0), 'eth_getRawTransactionByBlockNumberAndIndex', '0x1', '0x0');
   await chain.jsonLater('node', 'add', chain.dir, '--snapshot');
   chain.count = 5;
+  await chain.jsonLater('bench', 'transfer', '--rpc', chain.web3(4), '--txs', '100');
   await checkJoined(chain, old);
 
   await stopNode(chain, 4), forget(chain, 4);
