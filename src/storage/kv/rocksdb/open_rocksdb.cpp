@@ -4,6 +4,7 @@
 // anywhere but in its torn last record is an error, never silently shortened (a shortened one would forget votes).
 #include <rocksdb/cache.h>
 #include <rocksdb/compaction_filter.h>
+#include <rocksdb/convenience.h>
 #include <rocksdb/db.h>
 #include <rocksdb/filter_policy.h>
 #include <rocksdb/slice_transform.h>
@@ -14,6 +15,7 @@
 #include <limits>
 
 #include "storage/kv/access_check.hpp"
+#include "storage/kv/erase_ranges.hpp"
 #include "storage/kv/format.hpp"
 #include "storage/kv/rocksdb/compaction_pace.hpp"
 #include "storage/kv/rocksdb/compaction_room.hpp"
@@ -224,7 +226,37 @@ class RocksStore final : public KvStore {
   std::uint64_t forgotten_below() const override { return *opened_->forgotten_below; }
   Result<void> copy_to(const std::string& folder) const override { return copy_live_files(db_, folder); }
 
+  Result<void> erase_range(const KeyRange& range) {
+    rocksdb::ColumnFamilyHandle* family = families_.of(range.first);
+    CHECK(family == families_.of(range.last));
+    const rocksdb::Slice first = slice(range.first), last = slice(range.last);
+    if (const auto removed = rocksdb::DeleteFilesInRange(&db_, family, &first, &last, false); !removed.ok())
+      return std::unexpected(diagnosis_->error_of(removed));
+    if (auto erased = erase_rows(range); !erased) return erased;
+    settle();  // so that no log keeps what was erased
+    rocksdb::CompactRangeOptions options;
+    options.bottommost_level_compaction = rocksdb::BottommostLevelCompaction::kForceOptimized;
+    options.allow_write_stall = true;
+    if (const auto compacted = db_.CompactRange(options, family, &first, &last); !compacted.ok())
+      return std::unexpected(diagnosis_->error_of(compacted));
+    return {};
+  }
+
  private:
+  Result<void> erase_rows(const KeyRange& range) {
+    constexpr std::size_t kErasedTogether = 10'000;
+    for (Bytes from = range.first;;) {
+      WriteBatch batch;
+      Bytes last_erased;
+      const auto scanned = snapshot()->scan(from, range.last, [&](BytesView key, BytesView) {
+        batch.erase(key), last_erased = to_bytes(key);
+        return batch.count() < kErasedTogether;
+      });
+      if (!scanned || batch.empty()) return scanned;
+      if (auto written = write(batch, false); !written) return written;
+      from = std::move(last_erased);
+    }
+  }
   // RocksDB knows the sizes of its tables, which may be thousands; the disk is asked only for the few other files.
   std::uint64_t used_bytes() const {
     std::uint64_t sum = 0;
@@ -439,6 +471,14 @@ Result<void> inspect_rocksdb(const std::string& folder) {
 
 Result<std::unique_ptr<KvStore>> open_rocksdb(const std::string& folder, const StoreMemory& most) {
   return open_rocksdb_on(*rocksdb::Env::Default(), folder, most);
+}
+
+Result<void> erase_ranges(const std::string& folder, std::span<const KeyRange> ranges) {
+  const auto store = open_rocksdb(folder);
+  if (!store) return pass(store);
+  for (const KeyRange& range : ranges)
+    if (auto erased = static_cast<RocksStore&>(**store).erase_range(range); !erased) return erased;
+  return {};
 }
 
 }  // namespace hanse::kv
