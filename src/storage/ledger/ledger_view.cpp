@@ -124,7 +124,15 @@ Result<std::string> LedgerView::genesis_text() const {
 Result<std::vector<Hash>> LedgerView::run_hashes(BlockNumber number) const {
   const auto value = snapshot_->get(key_of(Tag::native_hashes, number));
   if (!value) return pass(value);
-  return *value ? split_hashes(**value) : run_identities(number);
+  if (*value) return split_hashes(**value);
+  auto identities = run_identities(number);
+  const auto kept = keeps_whole(number);
+  if (kept || !identities || identities->empty()) return identities;
+  // A snapshot brings identities alone: no transaction is found by them, and those of native ones are not their hashes.
+  const auto place = place_of(identities->front());
+  if (!place) return pass(place);
+  if (!*place) return pass(kept);
+  return identities;
 }
 
 Result<std::vector<Hash>> LedgerView::run_identities(BlockNumber number) const {

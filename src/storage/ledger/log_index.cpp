@@ -91,6 +91,7 @@ Result<void> LogIndexer::count(const LedgerView& view) {
     const auto sections = log_sections(view.snapshot(), 0, kHighest);
     if (!sections) return pass(sections);
     counted_ = sections->empty() ? 0 : sections->back().last;
+    counted_ = std::max(*counted_, view.first_whole() - 1);  // earlier blocks may have filters, but have no receipts
   }
   const BlockNumber head = view.head().number;
   Result<void> good;

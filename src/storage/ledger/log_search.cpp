@@ -23,6 +23,8 @@ class LogSearch {
     const auto sections = log_sections(view_.snapshot(), first, last);
     if (!sections) return pass(sections);
     for (const LogSection& section : *sections) {
+      // Blocks that were in an archive when the section was made are in none.
+      if (const auto before = search_filters(first, section.first - 1); !before) return pass(before);
       const auto done = search_section(section, std::max(first, section.first), std::min(last, section.last));
       if (!done) return pass(done);
       first = section.last + 1;
