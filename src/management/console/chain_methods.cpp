@@ -75,9 +75,15 @@ std::optional<BlockNumber> block_number_in(std::string text) {
   return static_cast<BlockNumber>(number->limbs[0]);
 }
 
+// What the node does not keep is a hit too: its page says so.
+template <class T>
+bool is_in_chain(const Result<T>& found) {
+  return found || found.error().code == Code::not_supported;
+}
+
 void search_hash(const Call& call, const Hash& hash, Json& hits) {
   for (const Ledger& ledger : call.node.ledgers())
-    if (port::ask(ledger.endpoint.node, port::GetTransaction{hash}))
+    if (const auto tx = port::ask(ledger.endpoint.node, port::GetTransaction{hash}); is_in_chain(tx))
       add_hit(hits, "transaction", to_hex0x(hash), ledger.id());
     else if (const auto found = port::ask(ledger.endpoint.node, port::GetBlock{hash}))
       add_hit(hits, "block", found->header.number, ledger.id());
@@ -148,6 +154,8 @@ Result<Json> blocks(const Call& call) {
   Json found = Json::array();
   for (BlockNumber number = end - 1; number >= first; --number) {
     const auto one = call.ask(port::GetBlock{number});
+    if (!one && one.error().code == Code::not_supported && !found.empty())  // the next page says that it is not kept
+      return Json{{"items", std::move(found)}, {"older", number + 1}};
     if (!one) return pass(one);
     found.push_back(block_summary(*one, names));
   }
@@ -202,7 +210,7 @@ Result<Json> search(const Call& call) {
   if (const auto hash = fixed_from_hex<Hash::kSize>(lower)) search_hash(call, *hash, hits);
   else if (const auto address = fixed_from_hex<Address::kSize>(lower))
     add_hit(hits, "address", to_hex0x(*address), group);
-  else if (const auto number = block_number_in(lower); number && call.ask(port::GetBlock{*number}))
+  else if (const auto number = block_number_in(lower); number && is_in_chain(call.ask(port::GetBlock{*number})))
     add_hit(hits, "block", *number, group);
   if (text.starts_with('/')) add_hit(hits, "path", text, group);
   if (const auto info = call.ask(port::GetGroupInfo{})) search_members(call, *info, lower, hits);

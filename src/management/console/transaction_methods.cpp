@@ -61,6 +61,8 @@ Result<node::index::Found> newest_in_chain(const Call& call, Position before, st
   for (BlockNumber number = highest; number >= lowest; --number) {
     if (highest - number == kBlocksLookedAtMax) return found.older = position_of(number + 1), found;
     const auto block = call.ask(port::GetBlock{number});
+    if (!block && block.error().code == Code::not_supported && number < highest)
+      return found.older = position_of(number + 1) - 1, found;
     if (!block) return pass(block);
     for (auto place = static_cast<std::uint32_t>(block->transaction_hashes.size()); place-- > 0;) {
       const Position position = position_of(number, place);
@@ -80,7 +82,15 @@ Result<node::index::Found> newest_of_address(const Call& call, Position before, 
   const auto read = call.ledger.index->read([&](const kv::Snapshot& rows) {
     found = newest_before(rows, Address::of(call.arguments.bytes("address")), parts, before, count);
   });
-  return read ? found : pass(read);
+  if (!read) return pass(read);
+  if (!found || found->older) return found;
+  // The index begins at the first whole block. Its last page leads to one that says so.
+  const auto first = call.ask(port::GetBlockReceipts{BlockNumber{1}});
+  if (first || first.error().code != Code::not_supported) return found;
+  if (found->positions.empty())
+    return fail(Code::not_supported, "the index has nothing of earlier blocks: {}", first.error().text);
+  found->older = found->positions.back();
+  return found;
 }
 
 Position position_before(const Call& call) {
@@ -121,6 +131,10 @@ Result<Json> transactions(const Call& call) {
           item["events"] = events_about(*view.receipt, Address::of(arguments.bytes("address")));
         return {};
       });
+  if (!read && read.error().code == Code::not_supported && !items.empty()) {  // the next page says that it is not kept
+    const Position oldest = found->positions[items.size() - 1];
+    return Json{{"items", std::move(items)}, {"older", oldest}};
+  }
   if (!read) return pass(read);
   return Json{{"items", std::move(items)}, {"older", found->older ? Json(*found->older) : Json()}};
 }

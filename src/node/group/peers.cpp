@@ -85,7 +85,10 @@ void Peers::serve_blocks(const group::ServeBlocks& request) {
     for (std::uint32_t i = 0; i < request.count && i < kBlocksCountMax; ++i) {
       auto block = view->certified_block(request.first + i);
       if (!block) {
-        if (const Code code = block.error().code; code != Code::not_found && code != Code::not_supported) log_.error("blocks cannot be served: {}", block.error().text);
+        const Error& error = block.error();
+        if (error.code == Code::not_supported)  // the member tries another node, and this one ever more rarely
+          log_.info("a member that catches up must ask another node: {}", error.text);
+        else if (error.code != Code::not_found) log_.error("blocks cannot be served: {}", error.text);
         break;
       }
       for (const EncodedTransaction& tx : block->transactions) bytes += tx.bytes.size();

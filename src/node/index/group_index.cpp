@@ -51,6 +51,36 @@ Result<void> add_block(const Node& node, const port::BlockView& block, IndexDept
   return depth == IndexDepth::calls ? add_calls(node, block, log, batch) : Result<void>();
 }
 
+// The first block that the node keeps whole, where `missing` is none; `last` + 1 if there is none up to `last`.
+Result<BlockNumber> first_whole_above(const Node& node, BlockNumber missing, BlockNumber last) {
+  BlockNumber whole = last + 1;
+  while (whole - missing > 1) {
+    const BlockNumber middle = missing + (whole - missing) / 2;
+    const auto receipts = port::ask(node, port::GetBlockReceipts{middle});
+    if (!receipts && receipts.error().code != Code::not_supported) return pass(receipts);
+    (receipts ? whole : missing) = middle;
+  }
+  return whole;
+}
+
+// The head of an index that has passed over the blocks that the node does not keep.
+Result<index::Head> before_first_whole(const Node& node, const index::Head& head) {
+  const auto chain = port::ask(node, port::GetHead{});
+  const auto first = chain ? first_whole_above(node, head.number + 1, chain->number) : pass(chain);
+  if (!first) return pass(first);
+  if (*first > chain->number) return index::Head{head.depth, chain->number, chain->hash};
+  const auto block = port::ask(node, port::GetBlock{*first});
+  if (!block) return pass(block);
+  return index::Head{head.depth, *first - 1, block->header.parent_hash};
+}
+
+// That the index has nothing means that there is nothing only if it has read all blocks from `first` on.
+Result<void> check_indexed_from(const Node& node, BlockNumber first) {
+  const auto receipts = port::ask(node, port::GetBlockReceipts{first});
+  if (receipts || receipts.error().code != Code::not_supported) return {};
+  return fail(Code::not_supported, "the index has nothing of earlier blocks: {}", receipts.error().text);
+}
+
 // The positions that a search answers, and whether there are more.
 Result<std::pair<std::vector<index::Position>, bool>> search(const kv::Snapshot& rows,
                                                              const port::SearchTransactions& request,
@@ -239,7 +269,7 @@ Result<bool> GroupIndex::follow() {
   if (!chain) return pass(chain);
   if (head_ && head_->depth == config_.depth && head_->hash == chain->hash) return true;
   const auto known = head_ ? port::ask(node_, port::GetBlock{head_->number}) : port::BlockView();
-  if (!known && known.error().code != Code::not_found) return pass(known);
+  if (!known && known.error().code != Code::not_found && known.error().code != Code::not_supported) return pass(known);
   if (!known || head_ != index::Head{config_.depth, known->header.number, known->hash})
     if (const auto begun = begin_anew(); !begun) return pass(begun);
   if (const auto added = add_blocks(chain->number); !added) return pass(added);
@@ -251,7 +281,15 @@ Result<void> GroupIndex::add_blocks(BlockNumber last) {
   index::Batch batch(config_.suite);
   index::Head head = *head_;
   while (head.number < last && batch.size() < kBatchSizeMax && std::chrono::steady_clock::now() < until) {
-    const auto block = port::ask(node_, port::GetBlock{head.number + 1, true});
+    auto block = port::ask(node_, port::GetBlock{head.number + 1, true});
+    if (!block && block.error().code == Code::not_supported) {
+      const auto before = before_first_whole(node_, head);
+      if (!before) return pass(before);
+      head = *before;
+      log_.info("the index begins at block {}: this node does not keep earlier ones", head.number + 1);
+      if (head.number >= last) break;
+      block = port::ask(node_, port::GetBlock{head.number + 1, true});
+    }
     if (!block) return pass(block);
     if (block->header.parent_hash != head.hash) break;  // the next look begins anew
     if (auto added = add_block(node_, *block, config_.depth, log_, batch); !added) return added;
@@ -286,9 +324,14 @@ void GroupIndex::handle(port::SearchTransactions request, port::ReplyTo<port::Se
   answer<port::SearchTransactions>(std::move(reply), [this, request](const kv::Snapshot& rows) -> Result<Page> {
     const auto found = search(rows, request, head_->number);
     if (!found) return pass(found);
+    // Going back, the last page says that there is more, and the one after it why that is not answered.
+    const auto is_whole = request.is_after ? check_indexed_from(node_, std::min(request.block, head_->number) + 1)
+                          : found->second  ? Result<void>()
+                                           : check_indexed_from(node_, 1);
+    if (!is_whole && (request.is_after || found->first.empty())) return pass(is_whole);
     auto transactions = transactions_at(node_, found->first);
     if (!transactions) return pass(transactions);
-    return Page{std::move(*transactions), found->second};
+    return Page{std::move(*transactions), found->second || !is_whole};
   });
 }
 
@@ -296,7 +339,13 @@ void GroupIndex::handle(port::FindByNonce request, port::ReplyTo<port::FindByNon
   answer<port::FindByNonce>(std::move(reply), [this, request](const kv::Snapshot& rows) -> Result<std::optional<Hash>> {
     const auto position = index::find_nonce(rows, request.sender, request.nonce);
     if (!position) return pass(position);
-    if (!*position) return std::nullopt;
+    if (!*position) {
+      const auto is_whole = check_indexed_from(node_, 1);
+      if (is_whole) return std::nullopt;
+      const auto account = port::ask(node_, port::GetAccount{request.sender});
+      if (account && request.nonce >= account->nonce) return std::nullopt;
+      return pass(is_whole);
+    }
     const auto hash = hash_at(node_, **position);
     if (!hash) return pass(hash);
     return *hash;
@@ -310,7 +359,12 @@ void GroupIndex::handle(port::FindCreator request, port::ReplyTo<port::FindCreat
                               if (!creation) return pass(creation);
                               const auto account = port::ask(node_, port::GetAccount{request.contract});
                               if (!account) return pass(account);
-                              if (!*creation || account->code.empty()) return std::nullopt;
+                              if (account->code.empty()) return std::nullopt;
+                              if (!*creation) {
+                                const auto is_whole = check_indexed_from(node_, 1);
+                                if (!is_whole) return pass(is_whole);
+                                return std::nullopt;
+                              }
                               const auto hash = hash_at(node_, (*creation)->position);
                               if (!hash) return pass(hash);
                               return port::FindCreator::Creation{*hash, (*creation)->creator};

@@ -169,6 +169,11 @@ void NodeService::handle(port::WaitReceipt request, port::ReplyTo<port::WaitRece
 Result<port::TransactionView> NodeService::decided(const Hash& hash, const LedgerView& view) const {
   const auto place = view.place_of(hash);
   if (!place) return pass(place);
+  if (!*place && view.first_whole() > 1)
+    return fail(Code::not_found,
+                "no transaction has this hash; if this node joined by snapshot, it knows only those "
+                "from block {} on",
+                view.first_whole());
   if (!*place) return fail(Code::not_found, "no transaction has this hash");
   port::TransactionView out;
   // By identity: of two native transactions with one hash only one ran, and it need not be the one that is at hand.

@@ -13,6 +13,11 @@ namespace {
 Result<BlockNumber> prove_transaction(const ledger::LedgerView& view, const Hash& hash, proof::TransactionClaim& claim) {
   const auto place = view.place_of(hash);
   if (!place) return pass(place);
+  if (!*place && view.first_whole() > 1)
+    return fail(Code::not_found,
+                "no decided transaction has this hash; if this node joined by snapshot, it knows only "
+                "those from block {} on",
+                view.first_whole());
   if (!*place) return fail(Code::not_found, "no decided transaction has this hash");
   const BlockNumber number = (*place)->number;
   const auto header = view.header(number);

@@ -89,23 +89,35 @@ void go_on(FeeHistory history, Reply reply) {
   add_block(std::move(history), below, std::move(reply));
 }
 
+// The history ends above a block that the node does not keep: fewer blocks than were asked for are allowed.
+void end_with(const Error& error, const FeeHistory& history, Reply reply) {
+  if (error.code == Code::not_supported && !history.blocks.empty()) return reply(history_json(history));
+  reply(std::unexpected(node_error(error)));
+}
+
+void add_fees(FeeHistory history, const BlockHeader& header, std::vector<U256> rewards, Reply reply) {
+  const auto limit = static_cast<double>(std::max<std::uint64_t>(history.config.block_gas_limit, 1));
+  history.blocks.push_back({static_cast<double>(header.gas_used) / limit, std::move(rewards)});
+  history.oldest = header.number;
+  go_on(std::move(history), std::move(reply));
+}
+
 void add_block(FeeHistory history, port::BlockRef block, Reply reply) {
   const auto node = history.node;
   node->send(port::GetBlock{block, false},
-             then(std::move(reply), node_error, [history = std::move(history)](port::BlockView& view, Reply reply) mutable {
-               const auto limit = static_cast<double>(std::max<std::uint64_t>(history.config.block_gas_limit, 1));
-               history.blocks.push_back({static_cast<double>(view.header.gas_used) / limit, {}});
-               history.oldest = view.header.number;
-               if (history.percentiles.empty() || view.transaction_hashes.empty())
-                 return go_on(std::move(history), std::move(reply));
+             [history = std::move(history), reply = std::move(reply)](Result<port::BlockView> view) mutable {
+               if (!view) return end_with(view.error(), history, std::move(reply));
+               if (history.percentiles.empty() || view->transaction_hashes.empty())
+                 return add_fees(std::move(history), view->header, {}, std::move(reply));
                const auto node = history.node;
-               node->send(port::GetBlockReceipts{view.hash},
-                          then(std::move(reply), node_error,
-                               [history = std::move(history)](std::vector<Receipt>& receipts, Reply reply) mutable {
-                                 history.blocks.back().rewards = rewards_of(std::move(receipts), history.percentiles);
-                                 go_on(std::move(history), std::move(reply));
-                               }));
-             }));
+               node->send(port::GetBlockReceipts{view->hash},
+                          [history = std::move(history), header = std::move(view->header),
+                           reply = std::move(reply)](Result<std::vector<Receipt>> receipts) mutable {
+                            if (!receipts) return end_with(receipts.error(), history, std::move(reply));
+                            auto rewards = rewards_of(std::move(*receipts), history.percentiles);
+                            add_fees(std::move(history), header, std::move(rewards), std::move(reply));
+                          });
+             });
 }
 
 // The node reads whole blocks in a job of clients, and what is asked from its answer is answered there too. So a question for
