@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include "computing/trace_process/serve.hpp"
+#include "management/cli/archive.hpp"
 #include "management/cli/command.hpp"
 #include "management/cli/light.hpp"
 
@@ -43,6 +44,7 @@ int main(int argc, char** argv) {
   add_bench(commands);
   add_doctor(commands);
   add_backup(commands);
+  add_archive(commands);
   add_recover(commands);
   add_manual(commands);
   return commands.run(argc, argv);

@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// hanse archive make, check, restore, prove (docs/ARCHIVE.md).
+#pragma once
+
+#include "management/cli/command.hpp"
+
+namespace hanse::cli {
+
+void add_archive(Commands& commands);
+
+}  // namespace hanse::cli

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/archive/check.hpp"
+
+#include "protocol/bloom.hpp"
+#include "storage/commitment/list_trie.hpp"
+#include "storage/ledger/genesis_block.hpp"
+
+namespace hanse::node::archive {
+namespace {
+
+std::unexpected<Error> wrong(const Block& block, std::string_view what) {
+  return fail(Code::corrupt, "block {} has {}", block.number(), what);
+}
+
+// Senders are recovered from the signatures: a file names none.
+Result<std::vector<Transaction>> transactions_of(Suite suite, const Block& block) {
+  const BytesView payload = block.proposal.payload;
+  if (payload.size() != block.transactions.size() * Hash::kSize)
+    return wrong(block, "another number of transactions than its proposal");
+  std::vector<UnverifiedTransaction> parsed;
+  for (const EncodedTransaction& encoded : block.transactions) {
+    auto one = parse_transaction(suite, {encoded.kind, encoded.bytes});
+    if (!one) return wrong(block, fmt::format("a malformed transaction at place {}", parsed.size()));
+    parsed.push_back(std::move(*one));
+  }
+  put_hashes(suite, parsed);
+  std::vector<Transaction> transactions;
+  for (Result<Transaction>& tx : with_signers(suite, parsed)) {
+    if (!tx || tx->identity != Hash::of(payload.subspan(transactions.size() * Hash::kSize)))
+      return wrong(block, fmt::format("another transaction at place {} than its proposal", transactions.size()));
+    transactions.push_back(std::move(*tx));
+  }
+  return transactions;
+}
+
+std::vector<std::uint32_t> places_that_ran(std::size_t count, std::span<const std::uint32_t> not_run) {
+  std::vector<bool> left_out(count);
+  for (const std::uint32_t place : not_run)
+    if (place < count) left_out[place] = true;
+  std::vector<std::uint32_t> run;
+  for (std::uint32_t place = 0; place < count; ++place)
+    if (!left_out[place]) run.push_back(place);
+  return run;
+}
+
+// No native root covers these fields, but they follow from those that one does.
+bool are_in_place(std::span<const Receipt> receipts) {
+  std::uint64_t index = 0, gas_used = 0, log_count = 0;
+  for (const Receipt& receipt : receipts) {
+    gas_used += receipt.gas_used;
+    if (receipt.transaction_index != index++ || receipt.cumulative_gas_used != gas_used ||
+        receipt.first_log_index != log_count)
+      return false;
+    log_count += receipt.logs.size();
+  }
+  return true;
+}
+
+Result<void> check_roots(Suite suite, const CheckedBlock& checked, const Block& block) {
+  const BlockHeader& header = checked.proven.header;
+  const HeaderExtra& extra = checked.proven.extra;
+  const std::vector<const Transaction*> ran = checked.ran();
+  std::vector<Hash> hashes;
+  for (const Transaction* tx : ran) hashes.push_back(tx->hash);
+  if (merkle_root(suite, hashes) != header.transactions_root ||
+      (extra.transactions_trie &&
+       commitment::list_root(suite, commitment::transaction_leaves(ran)) != *extra.transactions_trie))
+    return wrong(block, "other transactions than its header commits to");
+  if (block.receipts.size() != ran.size()) return wrong(block, "another number of receipts than transactions that ran");
+  receipt_hashes(suite, block.receipts, hashes);
+  Bloom bloom;
+  if (merkle_root(suite, std::move(hashes)) != header.receipts_root || !are_in_place(block.receipts) ||
+      (extra.receipts_trie &&
+       commitment::list_root(suite, commitment::receipt_leaves(ran, block.receipts, bloom)) != *extra.receipts_trie))
+    return wrong(block, "other receipts than its header commits to");
+  return {};
+}
+
+}  // namespace
+
+Origin::Origin(const Genesis& genesis)
+    : text(genesis.to_text()), config(genesis.config), hash(ledger::make_genesis_block(genesis).hash) {}
+
+Result<void> check_origin(const Origin& origin, const FileHead& head) {
+  if (head.genesis == origin.text) return {};
+  return fail(Code::wrong_genesis, "the file is of another group, whose genesis differs: {:.400}",
+              genesis_difference(origin.text, head.genesis));
+}
+
+std::vector<const Transaction*> CheckedBlock::ran() const {
+  std::vector<const Transaction*> out;
+  out.reserve(run.size());
+  for (const std::uint32_t place : run) out.push_back(&transactions[place]);
+  return out;
+}
+
+Result<CheckedBlock> check_contents(const GroupConfig& config, proof::ProvenHeader proven, const Block& block) {
+  const Proposal& proposal = block.proposal;
+  if (proposal_hash(config.suite, config.chain_id, config.group_id, proposal.head) != proven.extra.proposal ||
+      payload_hash_of(config.suite, proposal.payload) != proposal.head.payload_hash)
+    return wrong(block, "another proposal than its header names");
+  auto transactions = transactions_of(config.suite, block);
+  if (!transactions) return pass(transactions);
+  std::vector<std::uint32_t> run = places_that_ran(transactions->size(), proven.extra.not_run);
+  CheckedBlock checked{std::move(proven), std::move(*transactions), std::move(run)};
+  if (const auto good = check_roots(config.suite, checked, block); !good) return pass(good);
+  return checked;
+}
+
+Result<void> BlockChecker::follow(const proof::EpochEnd& end) {
+  const auto last = members_.follow(end);
+  if (!last) return fail(Code::corrupt, "a change of members does not hold: {}", last.error().text);
+  return {};
+}
+
+Result<proof::ProvenHeader> BlockChecker::check_header(const Block& block) {
+  const bool ends_epoch = !block.next_config.empty();
+  auto proven =
+      ends_epoch ? members_.follow({block.signed_header, block.next_config}) : members_.check(block.signed_header);
+  if (!proven)
+    return fail(Code::corrupt, "the certificate of block {} does not hold: {}", block.number(), proven.error().text);
+  if (proven->header.number != block.number()) return wrong(block, "the header of another block");
+  if (!ends_epoch && proven->extra.next_config != config_hash(members_.config()))
+    return wrong(block, "ended its epoch, and the next configuration is missing");
+  if (block.number() == 1) parent_ = genesis_hash_;
+  if (parent_ && proven->header.parent_hash != *parent_) return wrong(block, "another parent than the block before it");
+  parent_ = proven->hash;
+  return proven;
+}
+
+Result<CheckedBlock> BlockChecker::check(const Block& block) {
+  auto proven = check_header(block);
+  if (!proven) return pass(proven);
+  if (depth_ == Depth::headers) return CheckedBlock{std::move(*proven), {}, {}};
+  return check_contents(members_.config(), std::move(*proven), block);  // no epoch changes suite, chain or group
+}
+
+}  // namespace hanse::node::archive

@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/archive/files.hpp"
+
+#include <algorithm>
+#include <cerrno>
+#include <charconv>
+#include <cstring>
+#include <filesystem>
+#include <fstream>
+
+namespace hanse::node::archive {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::string_view kNamePrefix = "blocks-", kExtension = ".hanse-archive";
+
+Result<ListedFile> listed(const fs::path& path) {
+  const std::string name = path.filename().string();
+  ListedFile file{path.string()};
+  const char* const end = name.data() + name.size();
+  const char* const dash = std::from_chars(name.data() + kNamePrefix.size(), end, file.first).ptr;
+  if (dash != end) std::from_chars(dash + 1, end, file.last);
+  if (file.first < 1 || file.last < file.first || name != file_name(file.first, file.last))
+    return fail(Code::corrupt,
+                "{} is not named after its blocks, like {}: `hanse archive check` of this file alone "
+                "says which it has",
+                file.path, file_name(1, 500));
+  return file;
+}
+
+Result<Summary> check_records(const Origin& origin, const std::string& path, Depth depth, const BlockVisitor& visit) {
+  BlockChecker checker(origin, depth);
+  Summary summary{.file_count = 1};
+  const auto take_block = [&](const Block& block) -> Result<void> {
+    const auto checked = checker.check(block);
+    if (!checked) return pass(checked);
+    if (summary.first == 0) summary.first = block.number(), summary.parent_hash = checked->proven.header.parent_hash;
+    summary.last = block.number(), summary.last_hash = checked->proven.hash;
+    summary.transaction_count += block.receipts.size();
+    return visit ? visit(block, *checked) : Result<void>();
+  };
+  const auto read = read_file(path, [&](const Record& record) -> Result<bool> {
+    Result<void> good;
+    if (const auto* head = std::get_if<FileHead>(&record)) good = check_origin(origin, *head);
+    if (const auto* end = std::get_if<proof::EpochEnd>(&record)) good = checker.follow(*end);
+    if (const auto* block = std::get_if<Block>(&record)) good = take_block(*block);
+    if (!good) return pass(good);
+    return true;
+  });
+  if (!read) return pass(read);
+  std::error_code ignored;
+  summary.bytes = fs::file_size(path, ignored);
+  return summary;
+}
+
+}  // namespace
+
+std::string file_name(BlockNumber first, BlockNumber last) {
+  return fmt::format("{}{:012}-{:012}{}", kNamePrefix, first, last, kExtension);
+}
+
+Result<std::vector<ListedFile>> list_files(const std::string& folder) {
+  static_assert(kExtension.size() > kNamePrefix.size());  // so a name with the extension is long enough for listed()
+  std::vector<ListedFile> files;
+  std::error_code error;
+  for (fs::directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
+    if (at->path().extension() != kExtension) continue;
+    auto file = listed(at->path());
+    if (!file) return pass(file);
+    files.push_back(std::move(*file));
+  }
+  if (error) return fail(Code::io, "{} cannot be read: {}", folder, error.message());
+  std::ranges::sort(files, {}, &ListedFile::first);
+  for (std::size_t i = 1; i < files.size(); ++i)
+    if (files[i].first <= files[i - 1].last)
+      return fail(Code::corrupt, "{} and {} both have block {}: keep each node's files in a folder of their own",
+                  files[i - 1].path, files[i].path, files[i].first);
+  return files;
+}
+
+Result<std::vector<ListedFile>> list_some_files(const std::string& folder) {
+  auto files = list_files(folder);
+  if (files && files->empty()) return fail(Code::not_found, "{} holds no file *{}", folder, kExtension);
+  return files;
+}
+
+Result<void> read_file(const std::string& path, const std::function<Result<bool>(Record&)>& visit) {
+  std::error_code error;
+  const std::uintmax_t size = fs::file_size(path, error);  // of regular files only: a pipe would never open
+  if (error) return fail(Code::io, "{} cannot be read: {}", path, error.message());
+  std::ifstream input(path, std::ios::binary);
+  if (!input) return fail(Code::io, "{} cannot be read: {}", path, std::strerror(errno));
+  for (RecordReader reader(input, size);;) {
+    auto record = reader.next();
+    const Result<bool> more = record ? visit(*record) : pass(record);
+    if (!more) return fail(more.error().code, "{}: {}", path, more.error().text);
+    if (!*more || std::holds_alternative<FileEnd>(*record)) return {};
+  }
+}
+
+Result<Summary> check_file(const Origin& origin, const ListedFile& file, Depth depth, const BlockVisitor& visit) {
+  auto summary = check_records(origin, file.path, depth, visit);
+  if (summary && (summary->first != file.first || summary->last != file.last))
+    return fail(Code::corrupt, "{} has the blocks {} to {}, not those of its name", file.path, summary->first,
+                summary->last);
+  return summary;
+}
+
+Result<Summary> check_archive(const Origin& origin, const std::string& file_or_folder) {
+  if (std::error_code ignored; !fs::is_directory(file_or_folder, ignored))
+    return check_records(origin, file_or_folder, Depth::contents, {});
+  const auto files = list_some_files(file_or_folder);
+  if (!files) return pass(files);
+  for (std::size_t i = 1; i < files->size(); ++i)  // from the names, before hours of reading
+    if (const BlockNumber last = (*files)[i - 1].last; (*files)[i].first != last + 1)
+      return fail(Code::corrupt, "{} has a gap: no file has the blocks {} to {}", file_or_folder, last + 1,
+                  (*files)[i].first - 1);
+  Summary all;
+  for (const ListedFile& file : *files) {
+    const auto one = check_file(origin, file, Depth::contents);
+    if (!one) return one;
+    if (all.file_count == 0) all.first = one->first, all.parent_hash = one->parent_hash;
+    else if (one->parent_hash != all.last_hash)
+      return fail(Code::corrupt, "{}: block {} has another parent than the block before it", file.path, one->first);
+    all.last = one->last, all.last_hash = one->last_hash;
+    ++all.file_count, all.transaction_count += one->transaction_count, all.bytes += one->bytes;
+  }
+  return all;
+}
+
+}  // namespace hanse::node::archive

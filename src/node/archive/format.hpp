@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The records of an archive file (docs/ARCHIVE.md, "The file"). This is the form alone: order, sizes and checksums,
+// which find accidents. That the blocks are a group's is for check.hpp to say.
+#pragma once
+
+#include <iosfwd>
+#include <variant>
+
+#include "protocol/block.hpp"
+#include "protocol/proof/proof.hpp"
+
+namespace hanse::node::archive {
+
+constexpr std::string_view kMagic = "hanse-archive-1\n";
+constexpr std::size_t kRecordBytesMax = 1u << 30;  // of a body, and of the lists that are decoded from it
+
+struct FileHead {
+  std::string genesis;  // canonical
+  BlockNumber first = 0;
+  static void fields(auto& self, auto&& field) { field(1, self.genesis), field(2, self.first); }
+};
+
+struct Block {
+  proof::SignedHeader signed_header;
+  Proposal proposal;
+  std::vector<EncodedTransaction> transactions;  // of the payload, in order
+  std::vector<Receipt> receipts;                 // of those that ran
+  Bytes next_config;                             // tars of GroupConfig; empty unless the block ends an epoch
+  BlockNumber number() const { return proposal.head.number; }
+  static void fields(auto& self, auto&& field) {
+    field(1, self.signed_header), field(2, self.proposal), field(3, self.transactions), field(4, self.receipts);
+    field(5, self.next_config);
+  }
+};
+
+struct FileEnd {
+  BlockNumber last = 0;
+  static void fields(auto& self, auto&& field) { field(1, self.last); }
+};
+
+// In the order in which they stand in a file. A record's kind is its index here.
+using Record = std::variant<FileHead, proof::EpochEnd, Block, FileEnd>;
+
+class RecordEncoder {
+ public:
+  // The next bytes of the file; those of the first record begin with kMagic. Errors: too_large.
+  Result<Bytes> encode(const Record& record);
+
+ private:
+  std::optional<Hash> checksum_;  // of the last record
+};
+
+// Holds one record at a time, and takes memory for it only if the input has that many bytes.
+class RecordReader {
+ public:
+  // `input` outlives it, and has `size` bytes.
+  RecordReader(std::istream& input, std::uint64_t size) : input_(input), size_(size) {}
+
+  // A FileHead, epoch ends, at least one block with no number left out, and a FileEnd. Not to be called after that, or
+  // after an error. Errors: corrupt, io.
+  Result<Record> next();
+
+ private:
+  Result<Bytes> read(std::size_t count);
+  Result<Record> read_record();
+  Result<void> check_order(const Record& record);
+  std::string position() const;
+
+  std::istream& input_;
+  const std::uint64_t size_;
+  std::uint64_t offset_ = 0;
+  Hash checksum_;
+  std::optional<std::size_t> last_kind_;
+  BlockNumber first_ = 0, next_number_ = 0;
+};
+
+}  // namespace hanse::node::archive

@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/archive/make.hpp"
+
+#include <fcntl.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstdio>
+#include <cstring>
+#include <filesystem>
+
+#include "node/archive/files.hpp"
+#include "node/folder/open_store.hpp"
+#include "node/snapshot/recent_block.hpp"
+#include "storage/kv/erase_ranges.hpp"
+#include "storage/ledger/make_proof.hpp"
+
+namespace hanse::node::archive {
+namespace {
+
+namespace fs = std::filesystem;
+using ledger::key_of;
+using ledger::LedgerView;
+using ledger::Tag;
+
+constexpr char kUnfinished[] = "unfinished", kLock[] = "lock";
+
+struct CloseFile {
+  void operator()(std::FILE* file) const { std::fclose(file); }  // what matters was synced before
+};
+using File = std::unique_ptr<std::FILE, CloseFile>;
+
+std::unexpected<Error> not_written(const std::string& path) {
+  return fail(Code::io, "{} cannot be written: {}", path, std::strerror(errno));
+}
+
+// The system forgets its copy too, so that reading back reads the disk.
+Result<void> sync_file(const std::string& path) {
+  const File file(std::fopen(path.c_str(), "rbe"));
+  if (!file || ::fsync(::fileno(file.get())) != 0) return not_written(path);
+  ::posix_fadvise(::fileno(file.get()), 0, 0, POSIX_FADV_DONTNEED);
+  return {};
+}
+
+// Each folder is durable in its parent before a file in it counts, also one that an interrupted run made.
+Result<File> make_and_lock(const std::string& folder) {
+  std::error_code error;
+  fs::create_directories(folder, error);
+  const fs::path whole = error ? fs::path() : fs::canonical(folder, error);
+  if (error) return fail(Code::io, "{} cannot be made: {}", folder, error.message());
+  for (fs::path at = whole; at != at.root_path() && ::access(at.parent_path().c_str(), R_OK | W_OK) == 0;
+       at = at.parent_path())
+    if (const auto synced = sync_folder(at.parent_path().string()); !synced) return pass(synced);
+  const std::string path = (whole / kLock).string();
+  File lock(std::fopen(path.c_str(), "abe"));
+  if (!lock) return not_written(path);
+  if (::flock(::fileno(lock.get()), LOCK_EX | LOCK_NB) == 0) return lock;
+  if (errno == EWOULDBLOCK) return fail(Code::in_use, "another `hanse archive make` writes to {}", folder);
+  return fail(Code::io, "{} cannot be locked: {}", path, std::strerror(errno));
+}
+
+Result<Block> read_block(const LedgerView& view, BlockNumber number) {
+  auto signed_header = ledger::signed_header(view, number);
+  if (!signed_header) return pass(signed_header);
+  auto certified = view.certified_block(number);
+  if (!certified) return pass(certified);
+  auto receipts = view.receipts(number);
+  if (!receipts) return pass(receipts);
+  const auto next_config = view.snapshot().get(key_of(Tag::config, number + 1));
+  if (!next_config) return pass(next_config);
+  for (EncodedTransaction& tx : certified->transactions) tx.named_sender.reset();
+  return Block{std::move(*signed_header), std::move(certified->proposal), std::move(certified->transactions),
+               std::move(*receipts), next_config->value_or(Bytes())};
+}
+
+// One at a time: ledger::epoch_ends() holds them all, and only as many as fit an answer.
+template <class Visit>
+Result<void> each_epoch_end_before(const LedgerView& view, BlockNumber number, const Visit& visit) {
+  Result<void> good;
+  const auto scanned = view.snapshot().scan(
+      key_of(Tag::config, 2), key_of(Tag::config, number + 1), [&](BytesView key, BytesView config) {
+        auto last = ledger::signed_header(view, ledger::number_in(key) - 1);
+        good = last ? visit(proof::EpochEnd{std::move(*last), to_bytes(config)}) : pass(last);
+        return good.has_value();
+      });
+  return scanned ? good : scanned;
+}
+
+// Answers the last block that it wrote, which is at most `file.last`.
+Result<BlockNumber> write_file(const LedgerView& view, const Origin& origin, const ListedFile& file,
+                               std::uint64_t bytes_max) {
+  const File out(std::fopen(file.path.c_str(), "wbe"));
+  if (!out) return not_written(file.path);
+  RecordEncoder encoder;
+  std::uint64_t bytes = 0;
+  const auto add = [&](const Record& record) -> Result<void> {
+    const auto encoded = encoder.encode(record);
+    if (!encoded) return pass(encoded);
+    if (std::fwrite(encoded->data(), encoded->size(), 1, out.get()) != 1) return not_written(file.path);
+    if (std::holds_alternative<Block>(record)) bytes += encoded->size();
+    return {};
+  };
+  Result<void> good = add(FileHead{origin.text, file.first});
+  if (good) good = each_epoch_end_before(view, file.first, add);
+  BlockNumber last = file.first - 1;
+  while (good && last < file.last && bytes < bytes_max) {
+    auto block = read_block(view, ++last);
+    good = block ? add(std::move(*block)) : pass(block);
+  }
+  if (good) good = add(FileEnd{last});
+  if (!good) return pass(good);
+  if (std::fflush(out.get()) != 0 || ::fsync(::fileno(out.get())) != 0) return not_written(file.path);
+  return last;
+}
+
+// That the disk has the file, and that it holds this ledger's blocks up to `last`. Counts those from `first` on.
+Result<Summary> read_back(const LedgerView& view, const Origin& origin, const ListedFile& file, BlockNumber first,
+                          BlockNumber last) {
+  if (const auto synced = sync_file(file.path); !synced) return pass(synced);
+  std::uint64_t transaction_count = 0;
+  const auto compare = [&](const Block& block, const CheckedBlock& checked) -> Result<void> {
+    if (block.number() < first || block.number() > last) return {};
+    const auto own = view.header_hash(block.number());
+    if (!own) return pass(own);
+    if (*own != checked.proven.hash)
+      return fail(Code::corrupt, "its block {} is not this node's: it is of another history", block.number());
+    transaction_count += block.receipts.size();
+    return {};
+  };
+  auto summary = check_file(origin, file, Depth::contents, compare);
+  if (summary) summary->last = last, summary->transaction_count = transaction_count;
+  return summary;
+}
+
+Result<Summary> add_file(const LedgerView& view, const Origin& origin, const MakeRequest& request, BlockNumber first,
+                         BlockNumber last_max) {
+  const fs::path folder = request.folder;
+  const std::string unfinished = (folder / kUnfinished).string();
+  const auto last = write_file(view, origin, {unfinished, first, last_max}, request.file_bytes);
+  auto summary = last ? read_back(view, origin, {unfinished, first, *last}, first, *last) : pass(last);
+  std::error_code error, ignored;
+  if (summary) fs::rename(unfinished, folder / file_name(first, *last), error);
+  if (!summary || error) fs::remove(unfinished, ignored);
+  if (error) return fail(Code::io, "{} cannot be renamed: {}", unfinished, error.message());
+  return summary;
+}
+
+// The blocks from `first` to below `below` must join those that the folder has.
+Result<void> check_folder(const Origin& origin, std::span<const ListedFile> files, BlockNumber first,
+                          BlockNumber below) {
+  for (const ListedFile& file : files) {
+    const auto read = read_file(file.path, [&](const Record& head) -> Result<bool> {
+      if (const auto same = check_origin(origin, std::get<FileHead>(head)); !same) return pass(same);
+      return false;
+    });
+    if (!read) return read;
+  }
+  if (files.empty() || (files.back().last >= first - 1 && files.front().first <= below)) return {};
+  return fail(Code::bad_request,
+              "the folder has the blocks {} to {}, and the blocks {} to {} would leave a gap: name "
+              "another folder",
+              files.front().first, files.back().last, first, below - 1);
+}
+
+}  // namespace
+
+// A snapshot is offered of the block before the last one.
+BlockNumber kept_count_min(const GroupConfig& config) { return snapshot::recent_block_count(config) + 1; }
+
+Result<Moved> write_archive(ledger::Ledger& ledger, const Origin& origin, const MakeRequest& request,
+                            const BeforeMove& before_move) {
+  const auto view = ledger.view();
+  const BlockNumber head = view->head().number, kept = kept_count_min(view->config());
+  Moved moved{.first_whole = first_whole_of(*view)};
+  if (request.below <= moved.first_whole) return moved;
+  if (const BlockNumber below_max = std::max<BlockNumber>(head - kept + 1, 1); request.below > below_max)
+    return fail(Code::bad_request,
+                "a restart and a node that joins need the last {} blocks, and the last one is {}: "
+                "say --keep {} or more, or --below {} or less",
+                kept, head, kept, below_max);
+  const auto lock = make_and_lock(request.folder);
+  if (!lock) return pass(lock);
+  const auto files = list_files(request.folder);
+  if (!files) return pass(files);
+  if (const auto fits = check_folder(origin, *files, moved.first_whole, request.below); !fits) return pass(fits);
+  while (moved.first_whole < request.below) {
+    const BlockNumber first = moved.first_whole, last = request.below - 1;
+    const auto next = std::ranges::lower_bound(*files, first, {}, &ListedFile::last);
+    const auto file = next == files->end()  ? add_file(*view, origin, request, first, last)
+                      : next->first > first ? add_file(*view, origin, request, first, std::min(last, next->first - 1))
+                                            : read_back(*view, origin, *next, first, std::min(last, next->last));
+    if (!file) return pass(file);
+    if (const auto synced = sync_folder(request.folder); !synced) return pass(synced);
+    if (const auto raised = write_first_whole(ledger, file->last + 1, before_move); !raised) return pass(raised);
+    moved.first_whole = file->last + 1, moved.block_count += file->last + 1 - first;
+    ++moved.file_count, moved.transaction_count += file->transaction_count, moved.bytes += file->bytes;
+  }
+  return moved;
+}
+
+Result<void> erase_archived(const std::string& data_folder, BlockNumber first_whole) {
+  if (first_whole <= 1) return {};
+  const kv::KeyRange ranges[] = {{key_of(Tag::body), key_of(Tag::body, first_whole)},
+                                 {key_of(Tag::receipt), key_of(Tag::receipt, first_whole)}};
+  return kv::erase_ranges(data_folder, ranges);
+}
+
+}  // namespace hanse::node::archive

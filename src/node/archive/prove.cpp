@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/archive/prove.hpp"
+
+#include "base/hex.hpp"
+#include "node/archive/files.hpp"
+#include "storage/ledger/make_proof.hpp"
+
+namespace hanse::node::archive {
+namespace {
+
+constexpr std::size_t kEpochBytesMax = 48u << 20;  // as JSON they are twice as long, and a proof file has a bound
+constexpr std::size_t kSignatureBytes = 100;       // of what stands around one
+
+// Without recovering senders, which takes most of the time of a check.
+bool has_transaction(Suite suite, const Block& block, const Hash& hash) {
+  return std::ranges::any_of(block.transactions, [&](const EncodedTransaction& encoded) {
+    auto parsed = parse_transaction(suite, encoded);
+    if (parsed) put_hashes(suite, {&*parsed, 1});
+    return parsed && parsed->tx.hash == hash;
+  });
+}
+
+// Of one file. Only a block that has the transaction is checked, with the changes of members that lead to it.
+class Search {
+ public:
+  explicit Search(const ProofRequest& request) : request_(request) {}
+
+  // False: the rest of the file is not needed.
+  Result<bool> operator()(FileHead& head) {
+    auto genesis = Genesis::parse(head.genesis, "its genesis");
+    if (!genesis) return pass(genesis);
+    genesis_ = std::move(*genesis);
+    proof_.genesis = genesis_.to_text();
+    return true;
+  }
+
+  Result<bool> operator()(proof::EpochEnd& end) {
+    epoch_bytes_ += sizeof end + end.last.header.size() + end.next_config.size();
+    for (const IndexedSignature& one : end.last.signatures) epoch_bytes_ += kSignatureBytes + one.signature.size();
+    if (epoch_bytes_ > kEpochBytesMax)
+      return fail(Code::too_large, "the changes of members are too many for one proof");
+    proof_.epochs.push_back(std::move(end));
+    return true;
+  }
+
+  Result<bool> operator()(Block& block) {
+    if (request_.block.value_or(block.number()) == block.number() &&
+        has_transaction(genesis_.config.suite, block, request_.transaction))
+      if (const auto claimed = claim(block); !claimed) return pass(claimed);
+    if (is_found() || request_.block == block.number()) return false;
+    if (block.next_config.empty()) return true;
+    proof::EpochEnd end{std::move(block.signed_header), std::move(block.next_config)};
+    return (*this)(end);
+  }
+
+  Result<bool> operator()(FileEnd&) const { return false; }
+
+  bool is_found() const { return proof_.claim.index() != 0; }
+  proof::Proof take() { return std::move(proof_); }
+
+ private:
+  // A transaction that the block's limits left out is no find: it may have run in a later block.
+  Result<void> claim(const Block& block) {
+    BlockChecker checker(Origin(genesis_), Depth::contents);
+    for (const proof::EpochEnd& end : proof_.epochs)
+      if (auto followed = checker.follow(end); !followed) return followed;
+    auto checked = checker.check(block);
+    if (!checked) return pass(checked);
+    std::vector<Transaction> ran;
+    for (const std::uint32_t place : checked->run) ran.push_back(std::move(checked->transactions[place]));
+    const auto found = std::ranges::find(ran, request_.transaction, &Transaction::hash);
+    if (found == ran.end()) return {};
+    if (!checked->proven.extra.transactions_trie)
+      return fail(Code::not_supported,
+                  "block {} was made before its group had the setting feature_state_trie, and "
+                  "commits to no trie of transactions",
+                  block.number());
+    proof::TransactionClaim claim{.index = static_cast<std::uint32_t>(found - ran.begin()), .log = request_.event};
+    if (request_.with_receipt || request_.event) claim.receipt_nodes.emplace();
+    if (auto proved = ledger::prove_transaction(genesis_.config.suite, ran, block.receipts, claim); !proved)
+      return proved;
+    proof_.block = block.signed_header, proof_.claim = std::move(claim);
+    return {};
+  }
+
+  const ProofRequest& request_;
+  Genesis genesis_;
+  proof::Proof proof_;
+  std::size_t epoch_bytes_ = 0;
+};
+
+}  // namespace
+
+Result<proof::Proof> prove(const std::string& folder, const ProofRequest& request) {
+  const auto files = list_some_files(folder);
+  if (!files) return pass(files);
+  bool has_searched = false;
+  std::optional<Error> unread;  // a damaged file does not hide the others
+  for (auto file = files->rbegin(); file != files->rend(); ++file) {
+    if (request.block && (*request.block < file->first || *request.block > file->last)) continue;
+    has_searched = true;
+    Search search(request);
+    const auto read = read_file(file->path, [&](Record& record) { return std::visit(search, record); });
+    if (search.is_found()) return search.take();
+    if (!read && read.error().code != Code::corrupt && read.error().code != Code::io) return pass(read);
+    if (!read && !unread) unread = read.error();
+  }
+  if (unread) return std::unexpected(*unread);
+  if (!has_searched) return fail(Code::not_found, "no file of {} has block {}", folder, request.block.value_or(0));
+  if (request.block)
+    return fail(Code::not_found, "transaction {} did not run in block {}", to_hex0x(request.transaction),
+                *request.block);
+  return fail(Code::not_found, "no file of {} has transaction {}; they go from block {} to {}", folder,
+              to_hex0x(request.transaction), files->front().first, files->back().last);
+}
+
+}  // namespace hanse::node::archive

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/archive/restore.hpp"
+
+#include <limits>
+
+#include "codec/tars.hpp"
+#include "node/archive/files.hpp"
+#include "storage/ledger/log_index.hpp"
+
+namespace hanse::node::archive {
+namespace {
+
+using ledger::key_of;
+using ledger::Tag;
+
+// All rows that appending the block wrote, but for its state.
+kv::WriteBatch rows_of_block(Suite suite, const Block& block, const CheckedBlock& checked) {
+  const proof::ProvenHeader& proven = checked.proven;
+  const BlockNumber number = block.number();
+  kv::WriteBatch rows;
+  ledger::add_header(rows, proven.hash, proven.header);
+  rows.put(key_of(Tag::proposal, number), tars::encode(block.proposal.head));
+  rows.put(key_of(Tag::certificate, number),
+           tars::encode(Certificate{proven.extra.epoch, block.signed_header.view, number, proven.extra.proposal,
+                                    proven.hash, block.signed_header.signatures}));
+  std::vector<const Transaction*> transactions;
+  for (const Transaction& tx : checked.transactions) transactions.push_back(&tx);
+  ledger::ProposedRows().add(rows, block.proposal, transactions);
+  rows.append(ledger::rows_of({number, suite, transactions, checked.run, block.receipts, state::StateDiff()}).rows);
+  return rows;
+}
+
+// An erasure that was interrupted may have left bodies, also of a payload that was not decided. They go first.
+Result<void> write_block(ledger::Ledger& ledger, const kv::WriteBatch& rows, BlockNumber number) {
+  const auto stored = ledger.written();
+  kv::WriteBatch batch;
+  Result<void> good = stored->scan(key_of(Tag::body, number), key_of(Tag::body, number + 1),
+                                   [&](BytesView key, BytesView) { return batch.erase(key), true; });
+  rows.for_each([&](BytesView key, const std::optional<BytesView>& value) {
+    const Tag tag = static_cast<Tag>(key[0]);
+    if (tag == Tag::body || tag == Tag::receipt) return batch.put(key, *value);
+    const auto own = stored->get(key);
+    if (!own) good = pass(own);
+    else if (!*own) batch.put(key, *value);
+  });
+  return good ? ledger.write(batch, false) : good;
+}
+
+// The log index grows at its end only. Where it has passed over `number`, its later sections go, the last one first,
+// and the node makes them again.
+Result<void> reopen_log_index(ledger::Ledger& ledger, BlockNumber number) {
+  const auto stored = ledger.written();
+  const auto sections = ledger::log_sections(*stored, number, std::numeric_limits<BlockNumber>::max());
+  if (!sections) return pass(sections);
+  for (auto section = sections->rbegin(); section != sections->rend(); ++section) {
+    kv::WriteBatch batch;
+    batch.erase(key_of(Tag::log_section, section->last));
+    auto done = stored->scan(key_of(Tag::log_page, section->last), key_of(Tag::log_page, section->last + 1),
+                             [&](BytesView key, BytesView) { return batch.erase(key), true; });
+    if (done) done = ledger.write(batch, false);
+    if (!done) return done;
+  }
+  return {};
+}
+
+Result<void> mind_log_index(ledger::Ledger& ledger, const Block& block) {
+  if (std::ranges::all_of(block.receipts, [](const Receipt& receipt) { return receipt.logs.empty(); })) return {};
+  bool is_passed_over = false;
+  const auto scanned = ledger.written()->scan(
+      key_of(Tag::log_section, block.number()), key_of(Tag::log_page), [&](BytesView, BytesView first) {
+        is_passed_over = first.size() == sizeof(BlockNumber) && read_be<BlockNumber>(first.data()) > block.number();
+        return false;
+      });
+  return scanned && is_passed_over ? reopen_log_index(ledger, block.number()) : scanned;
+}
+
+// A ledger that began with a snapshot may have no whole block yet, or no header below its first whole one.
+Result<Hash> hash_before_first_whole(const ledger::LedgerView& view) {
+  if (view.first_whole() > view.head().number) return view.head().header;
+  const auto first = view.header(view.first_whole());
+  if (!first) return pass(first);
+  return first->header.parent_hash;
+}
+
+// Of the blocks up to `last`, whose hash must be `last_hash`. Certified blocks of another history must not leave a row,
+// so the headers are followed to that hash before anything is written.
+Result<Summary> restore_file(ledger::Ledger& ledger, const Origin& origin, const ListedFile& file, BlockNumber last,
+                             const Hash& last_hash) {
+  const auto compare = [&](const Block& block, const CheckedBlock& checked) -> Result<void> {
+    if (block.number() != last || checked.proven.hash == last_hash) return {};
+    return fail(Code::corrupt, "its block {} is not this node's: it is of another history", last);
+  };
+  if (const auto linked = check_file(origin, file, Depth::headers, compare); !linked) return linked;
+  std::uint64_t transaction_count = 0;
+  auto summary = check_file(origin, file, Depth::contents, [&](const Block& block, const CheckedBlock& checked) {
+    Result<void> good = compare(block, checked);
+    if (!good || block.number() > last) return good;
+    transaction_count += block.receipts.size();
+    good = mind_log_index(ledger, block);
+    return good ? write_block(ledger, rows_of_block(origin.config.suite, block, checked), block.number()) : good;
+  });
+  if (summary) summary->transaction_count = transaction_count;
+  return summary;
+}
+
+}  // namespace
+
+Result<Moved> restore_archive(ledger::Ledger& ledger, const Origin& origin, const std::string& folder,
+                              const BeforeMove& before_move) {
+  const auto files = list_some_files(folder);
+  if (!files) return pass(files);
+  Moved moved{.first_whole = first_whole_of(*ledger.view())};
+  if (moved.first_whole == 1) return moved;
+  auto last_hash = hash_before_first_whole(*ledger.view());
+  if (!last_hash) return pass(last_hash);
+  const auto stopped_by = [&](const Error& error) {
+    return fail(error.code, "{}; the node has the blocks from {} on", error.text, moved.first_whole);
+  };
+  for (auto file = files->rbegin(); file != files->rend(); ++file) {
+    const BlockNumber last = moved.first_whole - 1;
+    if (file->first > last) continue;
+    if (file->last < last)
+      return stopped_by({Code::not_found,
+                         fmt::format("{} has a gap: no file has the blocks {} to {}", folder, file->last + 1, last)});
+    const auto restored = restore_file(ledger, origin, *file, last, *last_hash);
+    if (!restored) return stopped_by(restored.error());
+    if (const auto lowered = write_first_whole(ledger, file->first, before_move); !lowered)
+      return stopped_by(lowered.error());
+    *last_hash = restored->parent_hash;
+    moved.first_whole = file->first, moved.block_count += last + 1 - file->first;
+    ++moved.file_count, moved.transaction_count += restored->transaction_count, moved.bytes += restored->bytes;
+  }
+  return moved;
+}
+
+}  // namespace hanse::node::archive

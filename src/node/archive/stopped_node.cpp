@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/archive/stopped_node.hpp"
+
+#include <filesystem>
+
+#include "node/archive/make.hpp"
+#include "node/archive/restore.hpp"
+#include "node/folder/closed_group.hpp"
+#include "node/folder/group_status.hpp"
+#include "node/folder/open_store.hpp"
+#include "storage/kv/access_check.hpp"
+
+namespace hanse::node::archive {
+namespace {
+
+namespace fs = std::filesystem;
+
+Result<GroupFolder> chosen_group(const NodeConfig& config, const std::string& id) {
+  if (config.storage == StorageEngine::memory)
+    return fail(Code::not_supported, "{} keeps its blocks in memory: it has no store to work on", config.folder);
+  if (id.empty() && config.groups.size() == 1) return config.groups.front();
+  std::string ids;
+  for (const GroupFolder& group : config.groups) {
+    if (group.id == id) return group;
+    ids += (ids.empty() ? "" : ", ") + group.id;
+  }
+  return fail(Code::bad_request, "--group must name a group of {}: {}", config.folder, ids);
+}
+
+std::uint64_t bytes_in(const std::string& folder) {
+  std::uint64_t sum = 0;
+  std::error_code error;
+  for (fs::directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
+    std::error_code gone;
+    if (const std::uintmax_t size = at->file_size(gone); !gone) sum += size;
+  }
+  return sum;
+}
+
+// By way of another name, so that no part of an index is ever taken for a whole one.
+Result<void> remove_index(const GroupFolder& group) {
+  const fs::path parent = folder_of(group);
+  const fs::path index = parent / "index", removed = parent / "index.removed";
+  std::error_code error;
+  fs::remove_all(removed, error);
+  if (!error && fs::exists(index, error)) {
+    fs::rename(index, removed, error);
+    if (auto synced = sync_folder(parent.string()); !synced) return synced;
+    if (!error) fs::remove_all(removed, error);
+  }
+  if (error) return fail(Code::io, "{} cannot be removed: {}", index.string(), error.message());
+  return {};
+}
+
+// The store is closed again when it returns.
+template <class Move>
+Result<Outcome> with_ledger(const NodeConfig& config, const GroupFolder& group, const Move& move) {
+  if (const auto readable = kv::check_access(group.data_folder); !readable) return pass(readable);
+  if (is_given_up(group.data_folder))
+    return fail(Code::not_found, "{} holds no store in use: start the node, and let it catch up first",
+                group.data_folder);
+  const auto genesis = Genesis::load(group.genesis_file);
+  if (!genesis) return pass(genesis);
+  const std::uint64_t bytes_before = bytes_in(group.data_folder);
+  const auto ledger = open_ledger(group.data_folder, *genesis, config.history_blocks);
+  if (!ledger) return pass(ledger);
+  const Result<Moved> moved = move(**ledger, Origin(*genesis), [&] { return remove_index(group); });
+  (*ledger)->settle();
+  if (!moved) return pass(moved);
+  return Outcome{group.id, *moved, bytes_before};
+}
+
+}  // namespace
+
+Result<Outcome> archive_group(const NodeConfig& config, const std::string& group, const std::string& to,
+                              Extent extent) {
+  const auto folder = chosen_group(config, group);
+  if (!folder) return pass(folder);
+  auto outcome =
+      with_ledger(config, *folder, [&](ledger::Ledger& ledger, const Origin& origin, const BeforeMove& before) {
+        return write_archive(ledger, origin,
+                             {to, extent.below.value_or(ledger.view()->head().number - extent.keep + 1)}, before);
+      });
+  if (!outcome) return outcome;
+  if (const auto erased = erase_archived(folder->data_folder, outcome->moved.first_whole); !erased)
+    return fail(erased.error().code,
+                "the blocks below {} are archived, and their space is not free yet: {}; then run "
+                "this command again",
+                outcome->moved.first_whole, erased.error().text);
+  outcome->store_bytes_after = bytes_in(folder->data_folder);
+  return outcome;
+}
+
+Result<Outcome> restore_group(const NodeConfig& config, const std::string& group, const std::string& from) {
+  const auto folder = chosen_group(config, group);
+  if (!folder) return pass(folder);
+  auto outcome =
+      with_ledger(config, *folder, [&](ledger::Ledger& ledger, const Origin& origin, const BeforeMove& before) {
+        return restore_archive(ledger, origin, from, before);
+      });
+  if (outcome) outcome->store_bytes_after = bytes_in(folder->data_folder);
+  return outcome;
+}
+
+}  // namespace hanse::node::archive

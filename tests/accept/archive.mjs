@@ -1,0 +1,191 @@
+#!/usr/bin/env node
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Old blocks move into files and come back, also into a node that joined by snapshot; meanwhile nodes say what they do not keep.
+//   --heavy 12    transactions of 100 KB, whose space must come back
+//   --kills 6     of `hanse archive make`, ever later
+import { deepStrictEqual as same } from 'node:assert';
+import { spawn, spawnSync } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { cpSync, readFileSync, readdirSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+const { accept, accounts, assert, hanse, option, rpc, setKey, sleep, until } = await import('./chain.mjs');
+
+const logs = '0x600760286000a1';  // init code that logs one topic and 40 bytes
+const heavyBytes = 100_000, heavyCount = option('heavy', 12);
+const kept = 501;  // the fewest blocks that stay: under Raft one more than block_limit, of which `node add` needs 500
+const [early, late, receiver] = accounts;
+const edit = (path, change) => writeFileSync(path, change(readFileSync(path, 'utf8')));
+const withConsole = text => text.includes('[console]') ? text : `${text}\n[console]\nenabled = yes\nindex = transactions\n`;
+const bytesIn = folder => readdirSync(folder).reduce((sum, name) => sum + statSync(join(folder, name)).size, 0);
+
+async function send(url, account, fields = { to: receiver.address }) {
+  const nonce = Number(await rpc(url, 'eth_getTransactionCount', account.address, 'latest'));
+  return rpc(url, 'eth_sendRawTransactionSync', await account.signTransaction({ type: 0, chainId: 20200, nonce, gasLimit: 5_000_000, ...fields }));
+}
+
+function refuses(cause, ...args) {
+  const { status, stderr } = spawnSync(hanse, ['archive', ...args], { encoding: 'utf8' });
+  assert(status === 1 && stderr.includes(cause), `archive ${args.join(' ')}: ${status} ${stderr}`);
+}
+
+async function api(chain, node, path) {
+  const answer = await (await fetch(`${chain.console(node)}/api/v1/${path}`)).json();
+  if (answer.error) throw new Error(answer.error.text);
+  return answer;
+}
+
+// Questions that need the transactions or receipts of the block with this receipt.
+function questions(chain, node, { transactionHash: hash, blockNumber: block, from }) {
+  const web3 = (...call) => () => rpc(chain.web3(node), ...call);
+  const native = (method, ...params) => () => rpc(chain.native(node), method, 'group0', '', ...params);
+  return {
+    byHash: [web3('eth_getTransactionByHash', hash), web3('eth_getTransactionReceipt', hash), web3('debug_traceTransaction', hash, { tracer: 'callTracer' }),
+      native('getTransaction', hash, false), native('getTransactionReceipt', hash, false), () => api(chain, node, `transaction?hash=${hash}`)],
+    byBlock: [web3('eth_getBlockByNumber', block, true), web3('eth_getBlockReceipts', block), web3('eth_getLogs', { fromBlock: '0x0', toBlock: block }),
+      web3('eth_getTransactionByBlockNumberAndIndex', block, '0x0'), web3('eth_feeHistory', '0x1', block, [50]),
+      web3('ots_searchTransactionsBefore', from, 0, 100), web3('ots_getTransactionBySenderAndNonce', from, 0),
+      async () => (await native('getBlockByNumber', Number(block), false, false)()).transactions,
+      async () => (await native('getGroupUsage', 0, Number(block))()).total,
+      () => api(chain, node, `transactions?address=${from}`), () => api(chain, node, `transactions?block=${Number(block)}`)],
+  };
+}
+const ask = list => Promise.all(list.map(question => question()));
+async function expectNotKept(list) {
+  for (const [i, question] of list.entries()) {
+    const answer = await question().then(JSON.stringify, error => error.message);
+    assert(answer.includes('is not kept'), `question ${i}: ${answer.slice(0, 300)}`);
+  }
+}
+
+// A transaction after the old ones is indexed, fees are told as far back as they are kept, and nothing went wrong.
+async function expectWorking(chain, node) {
+  const { transactionHash, blockNumber } = await send(chain.web3(node), late);
+  await until('the index has a new transaction', 20_000, async () =>
+    (await api(chain, node, `transactions?address=${late.address}`)).items[0].hash === transactionHash);
+  const fees = await rpc(chain.web3(node), 'eth_feeHistory', '0x80', blockNumber, [50]);
+  same(Number(fees.oldestBlock) + fees.reward.length - 1, Number(blockNumber));
+  const trouble = readFileSync(join(chain.dir, `node${node}/log/node.log`), 'utf8').match(/.*(index does not|index of logs|cannot be served).*/);
+  assert(!trouble, trouble?.[0]);
+}
+
+// Connections to the processes that were stopped may still look open.
+async function start(chain) {
+  chain.start();
+  await until('the nodes answer', 20_000, () => chain.all(i => rpc(chain.web3(i), 'eth_blockNumber')));
+}
+
+// The observer of a stopped chain begins again without blocks.
+async function joinBySnapshot(chain) {
+  for (const name of ['data', 'data.initialised', 'data.config', 'index']) rmSync(join(chain.dir, 'node1/groups/group0', name), { recursive: true, force: true });
+  edit(join(chain.dir, 'node1/config.ini'), text => setKey('join', 'snapshot')(withConsole(text)));
+  await start(chain);
+  await chain.agree(60_000);
+  await expectNotKept([() => rpc(chain.web3(1), 'eth_getBlockReceipts', '0x1')]);
+}
+
+async function makeWithKills(...args) {
+  for (let kill = 1; kill <= option('kills', 6); kill++) {
+    const making = spawn(hanse, ['archive', 'make', ...args], { stdio: 'ignore' }), ended = once(making, 'exit');
+    await Promise.race([sleep(25 * kill), ended]);
+    making.kill('SIGKILL');
+    await ended;
+  }
+}
+
+function checkFiles(chain, archive, genesis, below) {
+  const checked = chain.json('archive', 'check', archive, '--genesis', genesis);
+  same([checked.first, checked.last, checked.files], [1, below - 1, 3]);
+  const copy = join(chain.dir, 'damaged');
+  cpSync(archive, copy, { recursive: true });
+  const files = readdirSync(copy).filter(name => name.endsWith('.hanse-archive')).sort().map(name => join(copy, name));
+  same(chain.json('archive', 'check', files[2], '--genesis', genesis).last_hash, checked.last_hash);
+  cpSync(genesis, join(copy, 'genesis'));
+  edit(join(copy, 'genesis'), setKey('block_limit', 501));
+  refuses('of another group', 'check', copy, '--genesis', join(copy, 'genesis'));
+  const bytes = readFileSync(files[2]);
+  bytes[bytes.length >> 1] ^= 1;
+  writeFileSync(files[2], bytes);
+  refuses('a byte was changed', 'check', copy, '--genesis', genesis);
+  refuses(`the node has the blocks from ${below} on`, 'restore', join(chain.dir, 'node0'), '--from', copy);
+  truncateSync(files[0], statSync(files[0]).size - 50);
+  refuses('cut off', 'check', copy, '--genesis', genesis);
+  rmSync(files[1]);
+  refuses('has a gap', 'check', copy, '--genesis', genesis);
+}
+
+function checkProofs(chain, archive, genesis, receipts) {
+  for (const [i, { transactionHash, blockNumber }] of receipts.entries()) {
+    const file = join(chain.dir, `proof${i}.json`);
+    const subject = i % 2 ? ['--tx', transactionHash, '--block', `${Number(blockNumber)}`] : ['--receipt', transactionHash, '--event', '0'];
+    const facts = chain.json('archive', 'prove', archive, file, ...subject);
+    same(chain.json('proof', 'check', file, '--genesis', genesis), facts);
+    assert(JSON.stringify(facts).includes(transactionHash), 'the proof is of another transaction');
+    refuses('exists', 'prove', archive, file, ...subject);
+  }
+}
+
+await accept('archive', { nodes: 1, room: 1, consensus: 'raft' }, async chain => {
+  const [node0, node1, archive] = ['node0', 'node1', 'archive'].map(name => join(chain.dir, name));
+  const genesis = join(node0, 'groups/group0/genesis'), data = join(node0, 'groups/group0/data'), url = chain.web3(0);
+  edit(genesis, setKey('block_limit', 500));
+  edit(join(node0, 'config.ini'), withConsole);
+  await start(chain);
+
+  // Old blocks of two epochs: an observer is added between them.
+  const first = await send(url, early, { data: logs });
+  for (let i = 0; i < heavyCount; i++) await send(url, accounts[3], { to: receiver.address, data: `0x${randomBytes(heavyBytes).toString('hex')}` });
+  chain.json('node', 'add', chain.dir);
+  chain.count = 2;
+  const later = [];
+  for (let i = 0; i < 4; i++) later.push(await send(url, early, { data: logs }));
+  const last = later.at(-1), below = Number(last.blockNumber) + 1;
+  const old = questions(chain, 0, last);
+  const answers = { byHash: await ask(old.byHash), byBlock: await ask(old.byBlock) };
+  const hashesOfLast = () => rpc(chain.native(0), 'getBlockByNumber', 'group0', '', below - 1, false, true).then(block => [block.hash, block.transactions]);
+  const hashes = await hashesOfLast();
+  refuses('stop it first', 'make', node0, '--to', archive, '--below', '2');
+  await send(url, late);
+  chain.stop();
+  await joinBySnapshot(chain);
+  const joined = questions(chain, 1, last);
+  await expectWorking(chain, 1);
+  await expectNotKept(joined.byBlock);
+  while (Number((await send(url, late)).blockNumber) < below + kept);
+  chain.stop();
+
+  refuses('a restart and a node that joins need', 'make', node0, '--to', archive, '--keep', `${kept - 1}`);
+  const before = bytesIn(data);
+  same(chain.json('archive', 'make', node0, '--to', archive, '--below', '2').blocks, 1);
+  await makeWithKills(node0, '--to', archive, '--below', `${below - 2}`);
+  chain.run('archive', 'make', node0, '--to', archive, '--below', `${below - 2}`);
+  refuses('has a gap', 'restore', node1, '--from', archive);
+  assert(chain.run('archive', 'make', node0, '--to', archive, '--below', `${below}`).includes('replays from the genesis'), 'no warning');
+  const freed = before - bytesIn(data);
+  console.log(`the store had ${before} bytes and has ${freed} less; the archive has ${bytesIn(archive)}`);
+  assert(freed > 0.9 * heavyCount * heavyBytes, 'the space did not come back');
+  checkFiles(chain, archive, genesis, below);
+  checkProofs(chain, archive, genesis, [first, later[1], last]);
+  chain.run('backup', node0, join(chain.dir, 'backup'));
+
+  await start(chain);
+  await expectWorking(chain, 0);
+  await expectNotKept([...old.byHash, ...old.byBlock, () => rpc(url, 'hanse_getProof', { kind: 'transaction', hash: last.transactionHash }, 'latest')]);
+  same(await hashesOfLast(), hashes);
+  assert(JSON.stringify(await api(chain, 0, `search?text=${last.transactionHash}`)).includes('transaction'), 'the console does not find it');
+  chain.stop();
+
+  for (const node of [node0, node1]) same(chain.json('archive', 'restore', node, '--from', archive).first_whole, 1);
+  await start(chain);
+  for (const node of [0, 1]) await expectWorking(chain, node);
+  same({ byHash: await ask(old.byHash), byBlock: await ask(old.byBlock) }, answers);
+  const [trace] = joined.byHash.splice(2, 1);  // it needs the state of that block, which no archive has
+  assert((await trace().catch(error => error.message)).includes('no longer kept'), 'a trace without its state');
+  same({ byHash: await ask(joined.byHash), byBlock: await ask(joined.byBlock) }, { ...answers, byHash: answers.byHash.filter((_, i) => i !== 2) });
+  chain.stop();
+
+  // The fewest blocks that may stay are enough for a restart, and for a snapshot.
+  chain.run('archive', 'make', node0, '--to', archive, '--keep', `${kept}`);
+  await joinBySnapshot(chain);
+});
