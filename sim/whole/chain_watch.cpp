@@ -14,10 +14,12 @@ namespace {
 
 std::string short_of(const Hash& hash) { return to_hex(hash).substr(0, 8); }
 
-void check_same(std::map<BlockNumber, Hash>& shown, NodeNumber node, BlockNumber number, const Hash& hash, Violations& violations) {
+void check_same(std::map<BlockNumber, Hash>& shown, NodeNumber node, BlockNumber number, const Hash& hash,
+                Violations& violations) {
   const auto [at, is_new] = shown.try_emplace(number, hash);
   if (!is_new && at->second != hash)
-    violations.add("one chain", "node {} shows block {} as {}, it was {} before", node, number, short_of(hash), short_of(at->second));
+    violations.add("one chain", "node {} shows block {} as {}, it was {} before", node, number, short_of(hash),
+                   short_of(at->second));
 }
 
 }  // namespace
@@ -116,9 +118,8 @@ void ChainWatch::compare(const kv::KvStore& one, const kv::KvStore& other, const
   const auto differs = [decided](BytesView key) {
     using enum ledger::Tag;
     const auto tag = static_cast<ledger::Tag>(key[0]);
-    return tag == certificate || tag == header_signatures || tag == log_record || tag == begun ||
- tag == trie_node || tag == saved_tries ||
-           ((tag == payload || tag == body) && ledger::number_in(key) > decided);
+    return tag == certificate || tag == header_signatures || tag == log_record || tag == begun || tag == trie_node ||
+           tag == saved_tries || ((tag == payload || tag == body) && ledger::number_in(key) > decided);
   };
   const auto rows_of = [&](const kv::KvStore& store) {
     std::vector<std::pair<Bytes, Bytes>> rows;

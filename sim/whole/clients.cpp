@@ -343,13 +343,16 @@ Clients::Sent Clients::sign(const Client& client, const Transaction& tx) const {
   return sent;
 }
 
-void Clients::check_proof(NodeNumber node, const ledger::LedgerView& view, const Address& address, const state::Account& account) {
+void Clients::check_proof(NodeNumber node, const ledger::LedgerView& view, const Address& address,
+                          const state::Account& account) {
   const auto header = view.header(view.head().number);
   const auto nodes = header ? commitment::account_proof(*view.tries(), address) : pass(header);
   if (!nodes && nodes.error().code == Code::io) return;
-  const auto proved = nodes ? proof::account_in(view.config().suite, header->header.state_root, address, *nodes) : pass(nodes);
+  const auto proved =
+      nodes ? proof::account_in(view.config().suite, header->header.state_root, address, *nodes) : pass(nodes);
   if (!proved || proved->nonce != account.nonce || proved->balance != account.balance)
-    world_.violations().add("proof", "node {}, block {}: {}", node, view.head().number, proved ? "another account" : proved.error().text);
+    world_.violations().add("proof", "node {}, block {}: {}", node, view.head().number,
+                            proved ? "another account" : proved.error().text);
 }
 
 void Clients::read(Client& client) {

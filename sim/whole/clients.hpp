@@ -59,7 +59,8 @@ class Clients {
   void submitted(std::size_t client, const Hash& hash, const Result<Hash>& reply);
   void told(std::size_t client, const Hash& hash);
   std::shared_ptr<const ledger::LedgerView> newest_view() const;
-  void check_proof(NodeNumber node, const ledger::LedgerView& view, const Address& address, const state::Account& account);
+  void check_proof(NodeNumber node, const ledger::LedgerView& view, const Address& address,
+                   const state::Account& account);
   void read(Client& client);
   Transaction next_transaction(Client& client);
   Transaction next_change(Client& client);

@@ -23,8 +23,7 @@ void Node::boot() {
   if (world_.healed()) life_->machine.heal();
   node::GroupHostConfig config{world_.keys()[number_], world_.genesis(), world_.plan().limits};
   config.trie_bytes_max = world_.plan().nodes[number_].trie_bytes;
-  auto host = node::GroupHost::open(std::move(config), disk_.open(),
-                                    life_->machine, world_.metrics(), Log());
+  auto host = node::GroupHost::open(std::move(config), disk_.open(), life_->machine, world_.metrics(), Log());
   if (!life_->machine.on()) return;          // the power failed: somebody buries it
   if (!host) {
     if (host.error().code != Code::io) world_.violations().add("restart", "node {}: {}", number_, host.error().text);

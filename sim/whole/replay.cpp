@@ -60,8 +60,8 @@ void Replay::run(const ledger::LedgerView& chain, BlockNumber number) {
   if (executed->next_config) look_at_change(config, *executed->next_config);
 
   kv::WriteBatch batch;
-  ledger_->add(batch, {executed->header, executed->header_hash, *proposal, hash, certificate, transactions, executed->run,
-                       executed->receipts, *executed->diff, executed->next_config, executed->tries});
+  ledger_->add(batch, {executed->header, executed->header_hash, *proposal, hash, certificate, transactions,
+                       executed->run, executed->receipts, *executed->diff, executed->next_config, executed->tries});
   CHECK(ledger_->write(batch, false).has_value());
   ledger_->publish();
   view_ = ledger_->view();
@@ -70,9 +70,9 @@ void Replay::run(const ledger::LedgerView& chain, BlockNumber number) {
 
 void Replay::check_root(const BlockHeader& header) {
   std::map<Bytes, Bytes> rows;
-  const auto scanned = view_->snapshot().scan(Bytes{0}, Bytes{ledger::kFirstLedgerTag}, [&](BytesView key, BytesView value) {
-    return rows.emplace(to_bytes(key), to_bytes(value)).second;
-  });
+  const auto scanned = view_->snapshot().scan(
+      Bytes{0}, Bytes{ledger::kFirstLedgerTag},
+      [&](BytesView key, BytesView value) { return rows.emplace(to_bytes(key), to_bytes(value)).second; });
   if (!scanned || commitment::reference::state_root(view_->config().suite, rows) != header.state_root)
     violations_.add("state root", "block {} has another root than its whole state gives", header.number);
 }

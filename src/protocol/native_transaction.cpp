@@ -201,14 +201,16 @@ Bytes sign_native_transaction(const KeyPair& key, const Transaction& tx, std::st
 
 Result<void> check_is_uncut(const Transaction& tx) {
   if (tx.kind != TransactionKind::native) return {};
-  if (!std::ranges::all_of(tx.nonce_text, is_printable) && (holds_recipient(tx.nonce_text) || holds_digits(tx.nonce_text)))
+  if (!std::ranges::all_of(tx.nonce_text, is_printable) &&
+      (holds_recipient(tx.nonce_text) || holds_digits(tx.nonce_text)))
     return fail(Code::malformed, "the nonce holds an address and binary data");
   if (tx.to && tx.value.is_zero()) return {};
   const std::string_view input = as_text(tx.input).substr(0, kNonceSizeMax + kRecipientSize);
   const std::string_view text(input.begin(), std::ranges::find_if_not(input, is_printable));
   if (!tx.to)
-    return holds_recipient(text) ? fail(Code::malformed, "the code of a deployment begins with a text that holds an address")
-                                 : Result<void>();
+    return holds_recipient(text)
+               ? fail(Code::malformed, "the code of a deployment begins with a text that holds an address")
+               : Result<void>();
   const auto wire = tars::decode<native::Transaction>(tx.encoded);
   if (wire && wire->data.to.size() == 2 * Address::kSize && !tx.nonce_text.ends_with("0x") &&
       holds_0x_address(fmt::format("{}{}{}", std::string_view(tx.nonce_text).substr(1), wire->data.to, text)))

@@ -15,7 +15,8 @@ Hash native_transaction_hash(Suite suite, const native::TransactionData& data);
 Result<UnverifiedTransaction> parse_native_transaction(BytesView encoded);   // without tx.encoded
 
 // Refuses a call that somebody gave another recipient, or none, by cutting it inside its nonce or its input
-// (docs/WIRE.md, "Cuts"). This is a rule of admission and not of parsing, because stored blocks may hold such a transaction.
+// (docs/WIRE.md, "Cuts"). This is a rule of admission and not of parsing, because stored blocks may hold such a
+// transaction.
 Result<void> check_is_uncut(const Transaction& tx);
 
 }  // namespace hanse

@@ -288,7 +288,8 @@ Result<void> apply(GroupConfig& config, std::string_view key, std::string_view v
 
 bool is_known(const GroupConfig& config, std::string_view key) {
   if (key == kAllowRotation) return consensus_of(config) != ConsensusKind::raft;
-  return key == kStateTrie || number_key(config, key) || find(kFlags, key) || std::ranges::find(kTexts, key) != std::end(kTexts);
+  return key == kStateTrie || number_key(config, key) || find(kFlags, key) ||
+         std::ranges::find(kTexts, key) != std::end(kTexts);
 }
 
 }  // namespace

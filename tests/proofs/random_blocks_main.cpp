@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// hanse-random-blocks COUNT: random changes of a state as lines, and after each block the root that a node computes, for
-// another implementation to compare (ethereum/roots.go). It fails where the plain trie of the tests has another root.
+// hanse-random-blocks COUNT: random changes of a state as lines, and after each block the root that a node computes,
+// for another implementation to compare (ethereum/roots.go). It fails where the plain trie of the tests has another
+// root.
 #include "base/hex.hpp"
 #include "storage/commitment/node_cache.hpp"
 #include "storage/commitment/state_trie.hpp"
@@ -13,7 +14,8 @@ namespace {
 void print_change(BytesView key, const std::optional<BytesView>& value) {
   const BytesView bytes = value.value_or(BytesView());
   if (key[0] == 's')
-    fmt::print("slot {} {} {}\n", to_hex0x(key.subspan(1, Address::kSize)), to_hex0x(key.last(Hash::kSize)), to_hex0x(bytes));
+    fmt::print("slot {} {} {}\n", to_hex0x(key.subspan(1, Address::kSize)), to_hex0x(key.last(Hash::kSize)),
+               to_hex0x(bytes));
   if (key[0] == 't') fmt::print("row {} {} {}\n", to_hex0x(key), to_hex0x(bytes), value.has_value());
   if (key[0] != 'a') return;
   const auto account = tars::decode<state::Account>(bytes).value();

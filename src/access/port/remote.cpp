@@ -13,7 +13,7 @@ constexpr std::string_view kNodeRequests[] = {
     "SubmitTransaction", "WaitReceipt",      "GetTransaction", "GetBlock",        "GetBlockReceipts", "GetHead",
     "CallContract",      "EstimateGas",      "GetAccount",     "GetStorage",      "GetLogs",          "GetGroupInfo",
     "GetStatus",         "TraceTransaction", "TraceBlock",     "TraceCall",       "CreateAccessList", "WaitBlocks",
-    "WaitTransactions",  "GetPool",          "Simulate",       "GetPendingBlock", "GetUsage", "GetProof"};
+    "WaitTransactions",  "GetPool",          "Simulate",       "GetPendingBlock", "GetUsage",         "GetProof"};
 static_assert(std::size(kNodeRequests) == std::tuple_size_v<NodePort>);
 
 template <class PortWire>
@@ -43,7 +43,8 @@ bool is_well_formed(const Request& request) {
   if constexpr (std::same_as<Request, GetProof>) {
     const auto* row = std::get_if<proof::RowClaim>(&request.claim);
     const auto* account = std::get_if<proof::AccountClaim>(&request.claim);
-    return (!row || row->table.size() <= proof::kTableBytesMax) && (!account || account->slots.size() <= proof::kSlotsMax);
+    return (!row || row->table.size() <= proof::kTableBytesMax) &&
+           (!account || account->slots.size() <= proof::kSlotsMax);
   }
   if constexpr (requires { request.options; }) return is_well_formed(request.options);
   return true;

@@ -34,7 +34,8 @@ port::GetProof Params::proof_subject(std::size_t place) {
   };
   const std::string_view kind = text_of(member("kind"), "kind");
   if (kind == "account") {
-    request.claim = proof::AccountClaim{address_of(member("address"), "address"), {},
+    request.claim = proof::AccountClaim{address_of(member("address"), "address"),
+                                        {},
                                         has("slots") ? slot_list_of(member("slots")) : std::vector<proof::SlotClaim>()};
   } else if (kind == "row") {
     proof::RowClaim claim{std::string(text_of(member("table"), "table")), bytes_of(member("row"), "row")};

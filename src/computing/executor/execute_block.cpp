@@ -101,7 +101,7 @@ void complete_block(const BlockContext& context, std::span<const Transaction* co
 }
 
 Result<ExecutedBlock> join_parts(const BlockContext& context, std::span<const Transaction* const> transactions,
-                         std::vector<PartResult> results, ParallelExecution* parallel) {
+                                 std::vector<PartResult> results, ParallelExecution* parallel) {
   ExecutedBlock block{.parts = 0};
   std::size_t count = 0;
   for (const PartResult& result : results) {

@@ -29,7 +29,8 @@ struct BlockContext {
   ProposalHead head;
   Hash proposal;                                // proposal hash
   Hash parent_header;                           // header hash of number − 1
-  std::function<Hash(BlockNumber)> block_hash;  // any thread: web3_hash_of one of the last 256 blocks; zero when unknown
+  std::function<Hash(BlockNumber)>
+      block_hash;  // any thread: web3_hash_of one of the last 256 blocks; zero when unknown
   const std::atomic<bool>* discarded = nullptr; // true: nobody waits any more, and the run soon ends in an Error
   bool is_over = false;                         // the state is the one after this block: where clients call
   vm::Tracer* tracer = nullptr;                 // told what the block's transactions do, one after the other
@@ -77,7 +78,7 @@ Result<ExecutedBlock> execute_block(const BlockContext& context, std::span<const
 // transactions that the block keeps.
 struct PartResult;
 Result<ExecutedBlock> join_parts(const BlockContext& context, std::span<const Transaction* const> transactions,
-                         std::vector<PartResult> results, ParallelExecution* parallel = nullptr);
+                                 std::vector<PartResult> results, ParallelExecution* parallel = nullptr);
 
 struct CallRequest {
   Address from;

@@ -95,7 +95,8 @@ Result<void> make_header(const BlockContext& context, std::span<const Transactio
   place_receipts(context.head.number, block);
   HeaderExtra extra{.epoch = context.head.epoch, .first_view = context.head.first_view, .proposal = context.proposal};
   Bloom bloom;
-  if (auto added = add_roots(context, transactions.first(block.run.size()), take_diff, parallel, block, extra, bloom); !added)
+  if (auto added = add_roots(context, transactions.first(block.run.size()), take_diff, parallel, block, extra, bloom);
+      !added)
     return added;
   block.next_config = precompiled::next_config(config, *block.diff);
   extra.next_config = config_hash(block.next_config ? *block.next_config : config);

@@ -44,7 +44,8 @@ void add_consensus_options(CLI::App& app, ConsensusPlan& plan) {
 void add_state_root_option(CLI::App& app, ChainPlan& plan) {
   app.add_option_function<std::string>(
          "--state-root", [&plan](const std::string& name) { plan.has_tries = name == "trie"; },
-         "trie: headers commit to the whole state, which gives proofs and snapshots; write-set: only to what their block "
+         "trie: headers commit to the whole state, which gives proofs and snapshots; write-set: only to what their "
+         "block "
          "changed, which releases without tries can run")
       ->transform(CLI::IsMember({"trie", "write-set"}, CLI::ignore_case))
       ->default_str("trie");

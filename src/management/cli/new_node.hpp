@@ -13,6 +13,6 @@ namespace hanse::cli {
 // Answers the node's folder, which appears whole or not at all. Errors: bad_config (no room for another), io (the chain's
 // authority is not here: who holds it issues the certificate).
 Result<std::string> write_new_node(const std::string& chain_folder, SitePlan plan = {},
- node::Joining joining = node::Joining::replay);
+                                   node::Joining joining = node::Joining::replay);
 
 }  // namespace hanse::cli

@@ -222,7 +222,8 @@ Result<Answer> change_named(const Options& options, Step step) {
 Result<Answer> add_node(const Options& options) {
   auto nodes = load_nodes(options.folder);
   if (!nodes) return pass(nodes);
-  const auto folder = write_new_node(options.folder, options.site, options.by_snapshot ? node::Joining::snapshot : node::Joining::replay);
+  const auto folder = write_new_node(options.folder, options.site,
+                                     options.by_snapshot ? node::Joining::snapshot : node::Joining::replay);
   if (!folder) return pass(folder);
   auto node = load_node(*folder);
   if (!node) return pass(node);
@@ -276,7 +277,8 @@ void add_node_members(Commands& commands, CLI::App& node) {
     auto [app, options] = add("add", "make one more node, let it observe the chain's groups, start it and wait until it has the blocks",
                               "hanse node add /tmp/chain --seal", add_node);
     app.add_flag("--seal", options->seals, "let it seal as soon as it has the blocks");
-    app.add_flag("--snapshot", options->by_snapshot, "let it take the state of a recent block instead of running all blocks");
+    app.add_flag("--snapshot", options->by_snapshot,
+                 "let it take the state of a recent block instead of running all blocks");
     add_form_options(app, options->site, "that of the first node");
   }
   {

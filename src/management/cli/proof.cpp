@@ -49,7 +49,8 @@ Result<nlohmann::json> row_subject(const ProofOptions& options) {
   if (options.is_numeric) {
     std::int64_t number = 0;
     const std::string_view digits = options.key;
-    if (const auto [end, error] = std::from_chars(digits.begin(), digits.end(), number); error != std::errc() || end != digits.end())
+    if (const auto [end, error] = std::from_chars(digits.begin(), digits.end(), number);
+        error != std::errc() || end != digits.end())
       return fail(Code::bad_request, "--key {} is no number of 64 bits", printable(digits));
     row.clear(), append_be(row, number), row[0] ^= 0x80;
   }
@@ -64,7 +65,8 @@ Result<nlohmann::json> subject_of(const ProofOptions& options) {
   const std::string typed = options.transaction + options.receipt;
   if (typed.empty()) return nlohmann::json{{"kind", "block"}};
   const auto hash = fixed_from_hex<Hash::kSize>(typed);
-  if (!hash) return fail(Code::bad_request, "\"{}\" is not the hash of a transaction: {}", printable(typed), hash.error().text);
+  if (!hash)
+    return fail(Code::bad_request, "\"{}\" is not the hash of a transaction: {}", printable(typed), hash.error().text);
   const char* kind = options.event ? "event" : options.receipt.empty() ? "transaction" : "receipt";
   return nlohmann::json{{"kind", kind}, {"hash", to_hex0x(*hash)}, {"log", options.event.value_or(0)}};
 }
@@ -119,8 +121,10 @@ Result<Answer> make_proof_file(ProofOptions options) {
   if (!answer) return answer;
   const std::string indented = nlohmann::ordered_json::parse(*text, nullptr, false).dump(1) + "\n";
   if (const auto written = write_small_file(options.file, indented, kPublicMode); !written) return pass(written);
-  answer->text += fmt::format("\n\nThe proof is in {}. Whoever has the group's genesis checks it without a node:\n"
-                              "  hanse proof check FILE --genesis GENESIS", options.file);
+  answer->text += fmt::format(
+      "\n\nThe proof is in {}. Whoever has the group's genesis checks it without a node:\n"
+      "  hanse proof check FILE --genesis GENESIS",
+      options.file);
   return answer;
 }
 
@@ -128,7 +132,8 @@ Result<std::string> read_proof_file(const std::string& path) {
   std::error_code error;
   const std::uintmax_t size = std::filesystem::file_size(path, error);
   if (error) return fail(Code::io, "{} cannot be read: {}", path, error.message());
-  if (size > proof::kFileBytesMax) return fail(Code::too_large, "{}: a proof has at most {} MiB", path, proof::kFileBytesMax >> 20);
+  if (size > proof::kFileBytesMax)
+    return fail(Code::too_large, "{}: a proof has at most {} MiB", path, proof::kFileBytesMax >> 20);
   std::string saved(size, '\0');
   if (!std::ifstream(path, std::ios::binary).read(saved.data(), static_cast<std::streamsize>(size)))
     return fail(Code::io, "{} cannot be read", path);
@@ -140,21 +145,29 @@ Result<Answer> check_proof_file(const ProofOptions& options) {
   const auto proof = saved ? proof::parse_proof(*saved) : pass(saved);
   if (!proof) return pass(proof);
   if (options.genesis_file.empty() && options.fingerprint.empty())
-    return fail(Code::bad_request, "anybody can make up a group and prove anything in it, so name the group that you "
-                "mean: --genesis FILE, or --fingerprint DIGITS, from its members and not from whoever gave you the proof");
+    return fail(
+        Code::bad_request,
+        "anybody can make up a group and prove anything in it, so name the group that you "
+        "mean: --genesis FILE, or --fingerprint DIGITS, from its members and not from whoever gave you the proof");
   return told(options, *proof);
 }
 
 void add_subject_options(CLI::App& app, ProofOptions& options) {
-  CLI::Option* account = app.add_option("--account", options.account, "its balance, nonce and code, or that it does not exist");
-  app.add_option("--slot", options.slots, "and a word of its storage; may be given several times")->needs(account)->allow_extra_args(false);
-  CLI::Option* table = app.add_option("--table", options.table, "a row of this table, or that there is none")->excludes(account);
+  CLI::Option* account =
+      app.add_option("--account", options.account, "its balance, nonce and code, or that it does not exist");
+  app.add_option("--slot", options.slots, "and a word of its storage; may be given several times")
+      ->needs(account)
+      ->allow_extra_args(false);
+  CLI::Option* table =
+      app.add_option("--table", options.table, "a row of this table, or that there is none")->excludes(account);
   CLI::Option* key = app.add_option("--key", options.key, "the row's key")->needs(table);
   table->needs(key);
   app.add_flag("--numeric", options.is_numeric, "the table's keys are numbers")->needs(table);
-  CLI::Option* block = app.add_option("--block", options.block, "after this block, by number or hash")->capture_default_str();
-  CLI::Option* transaction = app.add_option("--tx", options.transaction, "that the transaction with this hash is in a block")
-                                 ->excludes(account, table, block);
+  CLI::Option* block =
+      app.add_option("--block", options.block, "after this block, by number or hash")->capture_default_str();
+  CLI::Option* transaction =
+      app.add_option("--tx", options.transaction, "that the transaction with this hash is in a block")
+          ->excludes(account, table, block);
   CLI::Option* receipt = app.add_option("--receipt", options.receipt, "that too, whether it succeeded, and its events")
                              ->excludes(account, table, block, transaction);
   app.add_option("--event", options.event, "only this one of them, counted from 0")->needs(receipt);
@@ -165,13 +178,16 @@ void add_subject_options(CLI::App& app, ProofOptions& options) {
 void add_proof(Commands& commands) {
   CLI::App& noun = commands.noun("proof", "a file that proves a fact of the chain to somebody who runs no node");
   const auto options = std::make_shared<ProofOptions>();
-  CLI::App& make = commands.add(noun, "make", "asks a node for a proof; without a subject, of the block itself",
-                                "hanse proof make paid.json --receipt 0x88df…\nhanse proof make balance.json --account 0xf39F… --block 120",
-                                [=](Format) { return make_proof_file(*options); });
+  CLI::App& make = commands.add(
+      noun, "make", "asks a node for a proof; without a subject, of the block itself",
+      "hanse proof make paid.json --receipt 0x88df…\nhanse proof make balance.json --account 0xf39F… --block 120",
+      [=](Format) { return make_proof_file(*options); });
   make.add_option("FILE", options->file)->required();
   add_subject_options(make, *options);
-  make.add_option("--genesis", options->genesis_file, "the group's genesis; without it the node is believed about that");
-  make.add_option("--rpc", options->endpoint.url, "a node's address; without it http://127.0.0.1:8545, with --group :20200");
+  make.add_option("--genesis", options->genesis_file,
+                  "the group's genesis; without it the node is believed about that");
+  make.add_option("--rpc", options->endpoint.url,
+                  "a node's address; without it http://127.0.0.1:8545, with --group :20200");
   make.add_option("--group", options->endpoint.group, "use the FISCO BCOS port and this group");
 
   CLI::App& check = commands.add(noun, "check", "checks a proof without a node, and says what it proves",
@@ -179,7 +195,8 @@ void add_proof(Commands& commands) {
                                  [=](Format) { return check_proof_file(*options); });
   check.add_option("FILE", options->file)->required();
   CLI::Option* genesis = check.add_option("--genesis", options->genesis_file, "the group's genesis file");
-  check.add_option("--fingerprint", options->fingerprint, "or the 40 digits by which its members know it")->excludes(genesis);
+  check.add_option("--fingerprint", options->fingerprint, "or the 40 digits by which its members know it")
+      ->excludes(genesis);
 }
 
 }  // namespace hanse::cli

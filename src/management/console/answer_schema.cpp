@@ -28,7 +28,7 @@ constexpr NamedShape kNamedShapes[] = {
                "rate:number latency_ms:number|null quorum:integer members:[Member] settings:[{key:text value:text since:integer}] "
                "alerts:[Alert] indexed:integer|null}"},
     {"BlockSummary", "{number:integer hash:hash time_ms:integer transaction_count:integer gas_used:integer proposer:text}"},
-    {"Block", "{...BlockSummary parent_hash:hash state_root:hash transactions_root:hash receipts_root:hash epoch:integer view:integer "
+    {"Block", "{...BlockSummary web3_hash:hash parent_hash:hash state_root:hash transactions_root:hash receipts_root:hash epoch:integer view:integer "
               "sealers:[{id:text name:text weight:integer has_signed:flag}]}"},
     {"Event", "{place:integer address:address topics:[hash] data:data data_size:integer}"},
     {"TransactionSummary", "{hash:hash from:address to:address|null value:wei input:data block:integer|null place?:integer "

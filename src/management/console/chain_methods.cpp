@@ -5,6 +5,7 @@
 #include "access/rpc/facades.hpp"
 #include "base/lower_case.hpp"
 #include "management/console/methods.hpp"
+#include "protocol/ethereum_header.hpp"
 #include "protocol/settings.hpp"
 
 namespace hanse::console {
@@ -178,7 +179,8 @@ Result<Json> block(const Call& call) {
                        {"weight", header.weights[i]},
                        {"has_signed", has(found->certificate.signatures, i) || has(found->header_signatures, i)}});
   Json answer = block_summary(*found, names);
-  answer.update({{"parent_hash", to_hex0x(header.parent_hash)},
+  answer.update({{"web3_hash", to_hex0x(web3_hash_of(header, found->hash))},
+                 {"parent_hash", to_hex0x(header.parent_hash)},
                  {"state_root", to_hex0x(header.state_root)},
                  {"transactions_root", to_hex0x(header.transactions_root)},
                  {"receipts_root", to_hex0x(header.receipts_root)},

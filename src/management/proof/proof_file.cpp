@@ -141,7 +141,9 @@ class Shape final : public nlohmann::json_sax<Json> {
  private:
   bool holds(bool good, std::string_view otherwise) { return good || (problem = otherwise, false); }
   bool count() { return holds(++values_ <= kValuesMax, "it has more than two million values"); }
-  bool enter() { return names_.emplace_back(), count() && holds(names_.size() <= kDepthMax, "it is nested too deeply"); }
+  bool enter() {
+    return names_.emplace_back(), count() && holds(names_.size() <= kDepthMax, "it is nested too deeply");
+  }
 
   std::vector<std::set<std::string>> names_;  // of the objects and lists that are open
   std::size_t values_ = 0;
@@ -153,8 +155,10 @@ Result<Proof> parse_proof(std::string_view saved) {
   if (saved.size() > kFileBytesMax) return fail(Code::too_large, "a proof has at most {} MiB", kFileBytesMax >> 20);
   const auto text = decode_text(saved, "the proof");
   if (!text) return pass(text);
-  if (text->contains('\0')) return fail(Code::bad_encoding, "this is no proof: it holds a zero byte");  // the parser ends there
-  if (Shape shape; !Json::sax_parse(*text, &shape)) return fail(Code::bad_encoding, "this is no proof: {}", shape.problem);
+  if (text->contains('\0'))
+    return fail(Code::bad_encoding, "this is no proof: it holds a zero byte");  // the parser ends there
+  if (Shape shape; !Json::sax_parse(*text, &shape))
+    return fail(Code::bad_encoding, "this is no proof: {}", shape.problem);
   Reader reader;
   Proof proof = reader.proof(Json::parse(*text, nullptr, false));
   if (!reader.problem.empty()) return fail(Code::bad_encoding, "this is no proof: {}", reader.problem);

@@ -26,8 +26,9 @@ FUZZ_TARGET(proof_nodes, .per_byte = 128, .fixed = 8u << 20) {
     nodes.push_back(to_bytes(input.subspan(2, read_be<std::uint16_t>(input.data()))));
   if (nodes.empty()) return;
   const Hash root = keccak256(nodes.front());
-  const ProvenHeader block{.header = {.state_root = root},
-                           .extra = {.state_root_scheme = kTrieScheme, .transactions_trie = root, .receipts_trie = root}};
+  const ProvenHeader block{
+      .header = {.state_root = root},
+      .extra = {.state_root_scheme = kTrieScheme, .transactions_trie = root, .receipts_trie = root}};
   for (const Claim& claim : {Claim(AccountClaim{{}, nodes, {{}}}), Claim(TransactionClaim{0, nodes, nodes, 0})})
     static_cast<void>(check_claim(Suite::standard, block, claim));
 }

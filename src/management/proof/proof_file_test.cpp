@@ -20,7 +20,8 @@ struct Vectors : testing::Test {
     if (!proof) return pass(proof);
     return verify(Genesis::parse(all["geneses"][one["genesis"].get<std::size_t>()].get<std::string>()).value(), *proof);
   }
-  const nlohmann::json all = nlohmann::json::parse(std::ifstream(std::string(kSourceDir) + "/tests/proofs/vectors.json"));
+  const nlohmann::json all =
+      nlohmann::json::parse(std::ifstream(std::string(kSourceDir) + "/tests/proofs/vectors.json"));
 };
 
 TEST_F(Vectors, GoodOnesGiveTheirFacts) {
@@ -58,14 +59,17 @@ TEST_F(Vectors, AChangedDigitNeverProvesSomethingElse) {
       if (!proven || facts_json(*proven) == facts) continue;
       const auto fact = nlohmann::json::parse(facts_json(*proven))["fact"];
       const auto is_empty = [](const nlohmann::json& slot) { return slot["value"] == "0x" + std::string(64, '0'); };
-      EXPECT_TRUE(fact["kind"] == "row" ? fact["value"].is_null() : !fact.at("exists") || std::ranges::any_of(fact["slots"], is_empty)) << changed;
+      EXPECT_TRUE(fact["kind"] == "row" ? fact["value"].is_null()
+                                        : !fact.at("exists") || std::ranges::any_of(fact["slots"], is_empty))
+          << changed;
     }
   }
 }
 
 TEST(ProofWords, ShowATextOfTheChainAsText) {
   const std::string words = in_words({.fact = ProvenRow{"t\n\x1b[2J", to_bytes("a\" had no row"), to_bytes("\x1b")}});
-  EXPECT_TRUE(words.starts_with(R"(After block 0 the table "t\x0a\x1b[2J" had a row with the key "a\" had no row".)")) << words;
+  EXPECT_TRUE(words.starts_with(R"(After block 0 the table "t\x0a\x1b[2J" had a row with the key "a\" had no row".)"))
+      << words;
   EXPECT_TRUE(words.contains("The row held 0x1b.")) << words;
 }
 

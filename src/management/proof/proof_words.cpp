@@ -19,7 +19,9 @@ std::string quoted(BytesView bytes) {
 }
 
 // As text where all of it can be read as such.
-std::string shown(BytesView bytes) { return printable(as_text(bytes)) == as_text(bytes) ? quoted(bytes) : to_hex0x(bytes); }
+std::string shown(BytesView bytes) {
+  return printable(as_text(bytes)) == as_text(bytes) ? quoted(bytes) : to_hex0x(bytes);
+}
 
 struct TableRow {  // docs/STORAGE.md §1
   std::vector<std::string> values;
@@ -45,11 +47,13 @@ std::string words_of(const ProvenAccount& fact, const Proven& proven) {
 }
 
 std::string words_of(const ProvenRow& fact, const Proven& proven) {
-  std::string words = fmt::format("After block {} the table {} had {} row with the key {}.\n", proven.block.header.number,
-                                  quoted(as_bytes(fact.table)), fact.value ? "a" : "no", shown(fact.row));
+  std::string words =
+      fmt::format("After block {} the table {} had {} row with the key {}.\n", proven.block.header.number,
+                  quoted(as_bytes(fact.table)), fact.value ? "a" : "no", shown(fact.row));
   if (!fact.value) return words;
   words += fmt::format("The row held {}.\n", shown(*fact.value));
-  if (const auto row = tars::decode<TableRow>(*fact.value); row && !row->values.empty() && tars::encode(*row) == *fact.value) {
+  if (const auto row = tars::decode<TableRow>(*fact.value);
+      row && !row->values.empty() && tars::encode(*row) == *fact.value) {
     std::vector<std::string> values;
     for (const std::string& value : row->values) values.push_back(shown(as_bytes(value)));
     words += fmt::format("In a table with fields those bytes are the values {}.\n", fmt::join(values, ", "));
@@ -65,10 +69,11 @@ std::string words_of(const LogEntry& log, std::size_t place) {
 
 std::string words_of(const ProvenTransaction& fact, const Proven& proven) {
   const Transaction& tx = fact.transaction;
-  std::string words = fmt::format("The transaction {} is number {} of block {}.\n{} sent it {}, with a value of {} wei and {}.\n",
-                                  to_hex0x(tx.hash), fact.index, proven.block.header.number, to_hex0x(tx.sender),
-                                  tx.to ? "to " + to_hex0x(*tx.to) : "to create a contract", tx.value.to_decimal(),
-                                  tx.input.empty() ? "no input" : "the input " + to_hex0x(tx.input));
+  std::string words =
+      fmt::format("The transaction {} is number {} of block {}.\n{} sent it {}, with a value of {} wei and {}.\n",
+                  to_hex0x(tx.hash), fact.index, proven.block.header.number, to_hex0x(tx.sender),
+                  tx.to ? "to " + to_hex0x(*tx.to) : "to create a contract", tx.value.to_decimal(),
+                  tx.input.empty() ? "no input" : "the input " + to_hex0x(tx.input));
   if (!fact.receipt) return words + "Whether it succeeded, this proof does not say; that of its receipt does.\n";
   const auto& logs = fact.receipt->logs;
   words += fact.receipt->succeeded ? fmt::format("It succeeded, and has {} event(s).\n", logs.size())
@@ -85,7 +90,8 @@ void write_fact(JsonWriter& json, const ProvenAccount& fact) {
   json.key("kind").text("account").key("address").hex(fact.address).key("exists").boolean(exists);
   json.key("balance").text(balance.to_decimal()).key("nonce").number(nonce);
   json.key("code_hash").hex(code_hash).key("storage_root").hex(storage_root).key("slots").begin_array();
-  for (const auto& [slot, value] : fact.slots) json.begin_object().key("slot").hex(slot).key("value").hex(value).end_object();
+  for (const auto& [slot, value] : fact.slots)
+    json.begin_object().key("slot").hex(slot).key("value").hex(value).end_object();
   json.end_array();
 }
 
@@ -118,15 +124,20 @@ std::string in_words(const Proven& proven) {
   const auto& [config, block, fact] = proven;
   std::string words = std::visit([&](const auto& one) { return words_of(one, proven); }, fact);
   constexpr TimeMs kYear10000 = 253'402'300'800'000;
-  words += fmt::format("\nThat is block {} of group {} on chain {}, made on {:%F at %T} UTC by its sealer's clock.\n",
-                       block.header.number, printable(config.group_id), printable(config.chain_id),
-                       fmt::gmtime(static_cast<std::time_t>(std::min(block.header.timestamp_ms, kYear10000 - 1) / 1000)));
-  words += fmt::format("{} of its {} sealer(s) signed it, which is a quorum:\n", block.signers.size(), config.sealers.size());
+  words +=
+      fmt::format("\nThat is block {} of group {} on chain {}, made on {:%F at %T} UTC by its sealer's clock.\n",
+                  block.header.number, printable(config.group_id), printable(config.chain_id),
+                  fmt::gmtime(static_cast<std::time_t>(std::min(block.header.timestamp_ms, kYear10000 - 1) / 1000)));
+  words += fmt::format("{} of its {} sealer(s) signed it, which is a quorum:\n", block.signers.size(),
+                       config.sealers.size());
   for (const NodeIndex signer : block.signers) words += fmt::format("  {}\n", to_hex(config.sealers[signer].node));
   words += config.epoch == 0 ? "They are sealers by the genesis."
-                             : fmt::format("They are sealers by {} change(s) since the genesis, each signed by a quorum "
-                                           "of the sealers before it.", config.epoch);
-  if (consensus_of(config) == ConsensusKind::raft) words += "\nThe group runs Raft, which assumes that none of its sealers lies.";
+                             : fmt::format(
+                                   "They are sealers by {} change(s) since the genesis, each signed by a quorum "
+                                   "of the sealers before it.",
+                                   config.epoch);
+  if (consensus_of(config) == ConsensusKind::raft)
+    words += "\nThe group runs Raft, which assumes that none of its sealers lies.";
   return words;
 }
 

@@ -8,7 +8,6 @@
 
 #include <atomic>
 #include <boost/unordered/unordered_flat_map.hpp>
-
 #include <deque>
 #include <memory>
 #include <mutex>

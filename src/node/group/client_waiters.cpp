@@ -119,7 +119,8 @@ void ClientWaiters::expire(TimeMs now_ms) {
 
 port::TransactionView transaction_view(const ExecutedProposal& executed, std::uint32_t index) {
   const executor::ExecutedBlock& block = executed.block;
-  return {*executed.bodies[block.run[index]], block.receipts[index], block.header_hash, block.header.timestamp_ms, block.ethereum_hash};
+  return {*executed.bodies[block.run[index]], block.receipts[index], block.header_hash, block.header.timestamp_ms,
+          block.ethereum_hash};
 }
 
 }  // namespace hanse::node

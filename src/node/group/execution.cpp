@@ -53,7 +53,8 @@ executor::BlockContext context_of(const ExecutionJob& job, Unread& unread) {
   if (!job.config->features.has(Feature::state_trie)) return context;
   context.commit = [&job](const state::StateDiff& diff) {
     std::vector<ledger::Undecided> ancestors;
-    for (const ExecutedPtr& one : job.ancestors | std::views::reverse) ancestors.push_back({one->block.diff.get(), one->block.tries});
+    for (const ExecutedPtr& one : job.ancestors | std::views::reverse)
+      ancestors.push_back({one->block.diff.get(), one->block.tries});
     return ledger::commit_after(*job.view, ancestors, diff);
   };
   return context;

@@ -59,7 +59,8 @@ GroupHost::Impl::Impl(GroupHostConfig given, std::unique_ptr<ledger::Ledger> ope
 
 void GroupHost::Impl::share_memory(const GroupConfig& of_group) {
   const std::size_t all = config.spare_bodies_bytes_max;
-  if (of_group.features.has(Feature::state_trie)) bodies.bound_spare(all - std::min(config.trie_bytes_max, all - all / 4));
+  if (of_group.features.has(Feature::state_trie))
+    bodies.bound_spare(all - std::min(config.trie_bytes_max, all - all / 4));
 }
 
 void GroupHost::Impl::start(Network given) {
@@ -338,7 +339,8 @@ Result<void> GroupHost::append(const ExecutedPtr& block) {
   const BlockNumber number = block->block.header.number;
   kv::WriteBatch batch;
   const ordering::Commit vote{block->proposal.head.epoch, 0, number, block->hash, block->block.header_hash};
-  const IndexedSignature signature{block->proposal.head.proposer, sign(impl_->config.key, ordering::commit_digest(impl_->name, vote))};
+  const IndexedSignature signature{block->proposal.head.proposer,
+                                   sign(impl_->config.key, ordering::commit_digest(impl_->name, vote))};
   add_block(*impl_->ledger, batch, *block, {vote.epoch, vote.view, number, vote.proposal, vote.header, {signature}});
   const std::vector<IndexedSignature> own{
       {block->proposal.head.proposer, sign(impl_->config.key, block->block.header_hash)}};

@@ -79,7 +79,8 @@ struct GroupMetrics {
   Gauge &block_number, &view, &epoch, &sealers, &is_sealer, &pending, &peers, &halted, &votes_lost, &disk_failing;
   Gauge &disk_free_bytes, &disk_needed_bytes;
   Gauge &inbox_size, &writer_size, &execution_size, &admission_size;
-  Gauge &store_cache_bytes, &write_buffer_bytes, &pool_bytes, &spare_body_bytes, &latest_row_bytes, &trie_bytes, &code_bytes;
+  Gauge &store_cache_bytes, &write_buffer_bytes, &pool_bytes, &spare_body_bytes, &latest_row_bytes, &trie_bytes,
+      &code_bytes;
   Counter &transactions, &failed_transactions, &blocks_in_parts, &refused_transactions, &dropped_messages, &view_changes;
   Histogram& block_seconds;
   Gauge &ready, &sealers_voting, &quorum_margin, &undecided_seconds, &last_block_time, &clock_ahead;

@@ -21,11 +21,11 @@ constexpr std::size_t kLargeBytes = 4u << 10;                 // of rows: some t
 void add_block(ledger::Ledger& ledger, kv::WriteBatch& batch, const ExecutedProposal& executed,
                const Certificate& certificate) {
   const auto transactions = plain(executed.bodies);
-  ledger.add(
-      batch,
-      {executed.block.header, executed.block.header_hash, executed.proposal, executed.hash, certificate, transactions,
-       executed.block.run, executed.block.receipts, *executed.block.diff, executed.block.next_config, executed.block.tries},
-      executed.rows->take(executed));
+  ledger.add(batch,
+             {executed.block.header, executed.block.header_hash, executed.proposal, executed.hash, certificate,
+              transactions, executed.block.run, executed.block.receipts, *executed.block.diff,
+              executed.block.next_config, executed.block.tries},
+             executed.rows->take(executed));
 }
 
 Writer::Writer(ledger::Ledger& ledger, Runtime& runtime, WriterCallbacks callbacks, Log log)

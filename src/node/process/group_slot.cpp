@@ -52,7 +52,7 @@ Result<GroupHostConfig> read_host_config(const NodeConfig& config, const GroupFo
                          .history_blocks = config.history_blocks,
                          .spare_bodies_bytes_max = memory.spare_bodies,
                          .latest_rows_bytes_max = memory.latest_rows,
- .trie_bytes_max = memory.spare_bodies / 3 * 2};
+                         .trie_bytes_max = memory.spare_bodies / 3 * 2};
 }
 
 struct GroupSlot::Running {
@@ -61,10 +61,11 @@ struct GroupSlot::Running {
       : data_folder(std::move(data_folder)),
         host(std::move(opened)),
         snapshots(*host, network.send, runtime, std::move(join), log),
-        genesis(host->config().genesis, network.send, [this](const NodeId& peer, bool is_connected) {
-          snapshots.on_peer(peer, is_connected);
-          host->on_peer(peer, is_connected);
-        }),
+        genesis(host->config().genesis, network.send,
+                [this](const NodeId& peer, bool is_connected) {
+                  snapshots.on_peer(peer, is_connected);
+                  host->on_peer(peer, is_connected);
+                }),
         service(*host, node_name) {}
   StorePlace place() const { return {data_folder, host->config().genesis, host->config().key.public_key}; }
 
@@ -117,7 +118,8 @@ Result<void> GroupSlot::start(const NodeConfig& config, const GroupFolder& group
     log_.warn("{}; `hanse committee new` makes one", kOpenGroup);
   std::optional<SnapshotJoin> join;
   if (config.joining == Joining::snapshot && !data_folder.empty()) join = {data_folder, memory.store};
-  running_ = std::make_unique<Running>(std::move(*host), data_folder, config.name, network, runtime_, std::move(join), log_);
+  running_ =
+      std::make_unique<Running>(std::move(*host), data_folder, config.name, network, runtime_, std::move(join), log_);
   network.facts = [of_process = std::move(network.facts), &genesis = running_->genesis] {
     NetworkFacts facts = of_process();
     facts.other_genesis = genesis.differences();

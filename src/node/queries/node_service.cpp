@@ -238,7 +238,8 @@ void NodeService::handle(port::GetBlockReceipts request, port::ReplyTo<port::Get
 
 void NodeService::handle(port::GetHead, port::ReplyTo<port::GetHead> reply) {
   const auto view = host_.view();
-  reply(port::GetHead::Reply{view->head().number, view->head().header, view->head().time_ms, view->head().ethereum_hash});
+  reply(
+      port::GetHead::Reply{view->head().number, view->head().header, view->head().time_ms, view->head().ethereum_hash});
 }
 
 void NodeService::handle(port::GetLogs request, port::ReplyTo<port::GetLogs> reply) {
@@ -294,7 +295,8 @@ void NodeService::handle(port::TraceTransaction request, port::ReplyTo<port::Tra
     if (!ran) return reply(pass(ran));
     const auto before = StatePoint::before(view, number);
     if (!before) return reply(pass(before));
-    const executor::TraceJob job{(*before)->context(), request.options, web3_hash_of(header->header, header->hash), *ran, (*place)->index};
+    const executor::TraceJob job{(*before)->context(), request.options, web3_hash_of(header->header, header->hash),
+                                 *ran, (*place)->index};
     reply(trace(**before, (*before)->state(), job, *processes));
   });
 }
@@ -311,7 +313,8 @@ void NodeService::handle(port::TraceBlock request, port::ReplyTo<port::TraceBloc
     if (!ran) return reply(pass(ran));
     const auto before = StatePoint::before(view, *number);
     if (!before) return reply(pass(before));
-    const executor::TraceJob job{(*before)->context(), request.options, web3_hash_of(header->header, header->hash), *ran};
+    const executor::TraceJob job{(*before)->context(), request.options, web3_hash_of(header->header, header->hash),
+                                 *ran};
     reply(trace(**before, (*before)->state(), job, *processes));
   });
 }

@@ -10,7 +10,8 @@
 namespace hanse::node {
 namespace {
 
-Result<BlockNumber> prove_transaction(const ledger::LedgerView& view, const Hash& hash, proof::TransactionClaim& claim) {
+Result<BlockNumber> prove_transaction(const ledger::LedgerView& view, const Hash& hash,
+                                      proof::TransactionClaim& claim) {
   const auto place = view.place_of(hash);
   if (!place) return pass(place);
   if (!*place && view.first_whole() > 1)
@@ -23,8 +24,10 @@ Result<BlockNumber> prove_transaction(const ledger::LedgerView& view, const Hash
   const auto header = view.header(number);
   if (!header) return pass(header);
   if (const auto extra = tars::decode<HeaderExtra>(header->header.extra_data); !extra || !extra->transactions_trie)
-    return fail(Code::not_supported, "block {} was made before its group had the setting feature_state_trie, and "
-                "commits to no trie of transactions", number);
+    return fail(Code::not_supported,
+                "block {} was made before its group had the setting feature_state_trie, and "
+                "commits to no trie of transactions",
+                number);
   const auto transactions = transactions_that_ran(view, header->header);
   if (!transactions) return pass(transactions);
   const auto receipts = view.receipts(number);

@@ -24,7 +24,8 @@ Fact proven(const TestChain& chain, Prover& prover, port::GetProof request) {
 // With no memory the tries are saved with each block, with little now and then, and with much never.
 TEST(Proofs, HoldForEachEarlierBlockWhateverWasSavedAndWhenTheNodeCrashed) {
   for (std::uint64_t seed = 0; seed < 12; ++seed) {
-    TestChain chain(seed, std::array<std::size_t, 3>{0, 60u << 10, 32u << 20}[seed % 3], seed < 9 ? Suite::standard : Suite::sm);
+    TestChain chain(seed, std::array<std::size_t, 3>{0, 60u << 10, 32u << 20}[seed % 3],
+                    seed < 9 ? Suite::standard : Suite::sm);
     std::vector<state::MapState> states(1);
     for (std::uint64_t number = 1; number <= 40; ++number) {
       chain.append(30);
@@ -36,7 +37,8 @@ TEST(Proofs, HoldForEachEarlierBlockWhateverWasSavedAndWhenTheNodeCrashed) {
     for (std::size_t number = 1; number < states.size(); number += 3) {
       const Address address = RandomState::address(number % 3);
       const auto at = static_cast<BlockNumber>(number);
-      const auto account = proven<proof::ProvenAccount>(chain, prover, {.claim = proof::AccountClaim{address, {}, {{U256(number).to_be()}}}, .at = at});
+      const auto account = proven<proof::ProvenAccount>(
+          chain, prover, {.claim = proof::AccountClaim{address, {}, {{U256(number).to_be()}}}, .at = at});
       EXPECT_EQ(account.account.balance, states[number].account(address).balance);
       EXPECT_EQ(account.slots.at(0).second, states[number].slot(address, number).to_be());
       const Bytes row(number, static_cast<std::uint8_t>(number));
@@ -52,12 +54,15 @@ TEST(Proofs, ShowATransactionOfEitherKindWithItsEvent) {
   Prover prover;
   for (const BlockNumber number : {1, 2}) {
     const Transaction tx = chain.transaction(number, 1);
-    const auto fact = proven<proof::ProvenTransaction>(chain, prover, {proof::TransactionClaim{0, {}, proof::Nodes(), 0}, tx.hash});
+    const auto fact =
+        proven<proof::ProvenTransaction>(chain, prover, {proof::TransactionClaim{0, {}, proof::Nodes(), 0}, tx.hash});
     EXPECT_EQ(std::tie(fact.transaction.hash, fact.transaction.sender, fact.transaction.to, fact.transaction.input),
               std::tie(tx.hash, tx.sender, tx.to, tx.input));
     EXPECT_EQ(fact.index, 1u);
     EXPECT_EQ(fact.receipt->logs, (std::vector<LogEntry>{{tx.sender, {tx.hash}, {1, 2}}}));
-    EXPECT_EQ(prover.prove(chain.ledger->view(), {proof::TransactionClaim{0, {}, proof::Nodes(), 1}, tx.hash}).error().code, Code::not_found);
+    EXPECT_EQ(
+        prover.prove(chain.ledger->view(), {proof::TransactionClaim{0, {}, proof::Nodes(), 1}, tx.hash}).error().code,
+        Code::not_found);
   }
 }
 

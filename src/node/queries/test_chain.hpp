@@ -29,7 +29,9 @@ class TestChain {
   void crash() {
     auto store = kv::open_memory();
     kv::WriteBatch rows;
-    CHECK(ledger->written()->scan({}, Bytes{0xff}, [&](BytesView row, BytesView value) { return rows.put(row, value), true; }).has_value());
+    CHECK(ledger->written()
+              ->scan({}, Bytes{0xff}, [&](BytesView row, BytesView value) { return rows.put(row, value), true; })
+              .has_value());
     CHECK(store->write(rows, false).has_value());
     open(std::move(store));
   }
@@ -47,14 +49,23 @@ class TestChain {
       hanse::append(proposal.payload, ran.emplace_back(&tx)->identity);
       block.receipts.push_back({.gas_used = ran.size() < 3 ? 21'000u : 0, .logs = {{tx.sender, {tx.hash}, {1, 2}}}});
     }
-    proposal.head = {.number = number, .parent = view->head().proposal, .time_ms = number, .payload_hash = payload_hash_of(config.suite, proposal.payload)};
-    executor::BlockContext context{&config, proposal.head, proposal_hash(config.suite, config.chain_id, config.group_id, proposal.head), view->head().header};
+    proposal.head = {.number = number,
+                     .parent = view->head().proposal,
+                     .time_ms = number,
+                     .payload_hash = payload_hash_of(config.suite, proposal.payload)};
+    executor::BlockContext context{&config, proposal.head,
+                                   proposal_hash(config.suite, config.chain_id, config.group_id, proposal.head),
+                                   view->head().header};
     context.commit = [&](const state::StateDiff& diff) { return ledger::commit_after(*view, {}, diff); };
-    CHECK(executor::make_header(context, ran, [&] { return random.next_block(change_count); }, nullptr, block).has_value());
-    const Hash digest = ordering::commit_digest({config.suite, config.chain_id, config.group_id}, {0, 0, number, context.proposal, block.header_hash});
+    CHECK(executor::make_header(
+              context, ran, [&] { return random.next_block(change_count); }, nullptr, block)
+              .has_value());
+    const Hash digest = ordering::commit_digest({config.suite, config.chain_id, config.group_id},
+                                                {0, 0, number, context.proposal, block.header_hash});
     const Certificate certificate{0, 0, number, context.proposal, block.header_hash, {{0, sign(key, digest)}}};
     kv::WriteBatch batch;
-    ledger->add(batch, {block.header, block.header_hash, proposal, context.proposal, certificate, ran, block.run, block.receipts, *block.diff, block.next_config, block.tries});
+    ledger->add(batch, {block.header, block.header_hash, proposal, context.proposal, certificate, ran, block.run,
+                        block.receipts, *block.diff, block.next_config, block.tries});
     CHECK(ledger->write(batch, false).has_value());
     ledger->publish();
   }
@@ -64,7 +75,10 @@ class TestChain {
     Transaction tx{.kind = is_native ? TransactionKind::native : TransactionKind::web3, .to = Address{{9}}};
     tx.nonce = 3 * static_cast<std::uint64_t>(number) + index, tx.nonce_text = std::to_string(tx.nonce);
     tx.chain_id = 20'200, tx.gas_limit = 21'000, tx.input = {0xff};
-    return decode_transaction(key.suite, tx.kind, is_native ? sign_native_transaction(key, tx, "chain0", "group0") : sign_web3_transaction(key, tx)).value();
+    return decode_transaction(
+               key.suite, tx.kind,
+               is_native ? sign_native_transaction(key, tx, "chain0", "group0") : sign_web3_transaction(key, tx))
+        .value();
   }
 
   const KeyPair key;

@@ -42,7 +42,8 @@ void Fetch::advance(TimeMs now_ms) {
     else ++at;
   }
   if (failure_ || is_complete()) return;
-  const auto usable = static_cast<std::size_t>(std::ranges::count_if(peers_, [&](const auto& one) { return is_usable(one.second); }));
+  const auto usable =
+      static_cast<std::size_t>(std::ranges::count_if(peers_, [&](const auto& one) { return is_usable(one.second); }));
   if (!writer_) ask_for_offers();
   if (!writer_ && chosen_ && (asked_.empty() || now_ms - first_offer_ms_ > kOffersMs))
     if (const auto begun = begin(); !begun) failure_ = begun.error();
@@ -51,7 +52,8 @@ void Fetch::advance(TimeMs now_ms) {
   for (std::size_t round = 0; round < kQuestionsOfPeer; ++round)
     for (const auto& [id, peer] : peers_) {
       const auto open = std::ranges::count_if(asked_, [&id = id](const auto& one) { return one.second.peer == id; });
-      if (is_usable(peer) && static_cast<std::size_t>(open) <= round && !ask_next(id, usable * kQuestionsOfPeer)) return;
+      if (is_usable(peer) && static_cast<std::size_t>(open) <= round && !ask_next(id, usable * kQuestionsOfPeer))
+        return;
     }
 }
 
@@ -66,7 +68,8 @@ Result<void> Fetch::begin() {
   if (!store) return pass(store);
   const auto& [offer, ends, block, next_config] = *chosen_;
   writer_.emplace(std::move(*store), genesis_, number(), trie_bytes_max_);
-  for (std::size_t i = 0; i < ends.size(); ++i) writer_->add_signed(ends[i], offer.epochs[i].last, offer.epochs[i].next_config);
+  for (std::size_t i = 0; i < ends.size(); ++i)
+    writer_->add_signed(ends[i], offer.epochs[i].last, offer.epochs[i].next_config);
   writer_->add_signed(block, offer.block, next_config.epoch == block.extra.epoch ? BytesView() : offer.next_config);
   parts_ = {commitment::whole_trie({}, block.header.state_root)};
   blocks_ = {number(), static_cast<std::uint32_t>(std::min(number(), recent_block_count(next_config)))};
@@ -105,7 +108,8 @@ void Fetch::ask_again(Asked asked) {
 
 void Fetch::drop(const NodeId& peer, const std::string& why) {
   peers_[peer].is_dropped = true;
-  last_refusal_ = fmt::format("{:.16} is not asked for the snapshot any more: {}", to_hex(peer), printable(why.substr(0, 300)));
+  last_refusal_ =
+      fmt::format("{:.16} is not asked for the snapshot any more: {}", to_hex(peer), printable(why.substr(0, 300)));
   routes_.tell(last_refusal_);
 }
 
@@ -113,9 +117,9 @@ void Fetch::on_answer(const NodeId& from, const Answer& answer) {
   const auto found = asked_.find(answer.id);
   if (found == asked_.end() || found->second.peer != from || failure_) return;
   Asked asked = std::move(asked_.extract(found).mapped());
-  const auto taken = answer.refusal.empty()
-                         ? std::visit([&](auto& question) { return take(question, asked, answer); }, asked.question.what)
-                         : wrong("it says: " + answer.refusal);
+  const auto taken = answer.refusal.empty() ? std::visit([&](auto& question) { return take(question, asked, answer); },
+                                                         asked.question.what)
+                                            : wrong("it says: " + answer.refusal);
   if (!taken) drop(from, taken.error().text);
   const bool is_over = std::holds_alternative<AskOffer>(asked.question.what) ||
                        (std::holds_alternative<AskRefused>(asked.question.what) && answer.refused.empty());
@@ -136,7 +140,8 @@ Result<void> Fetch::take(const AskOffer&, Asked&, const Answer& answer) {
   auto next = tars::decode<GroupConfig>(chosen.offer.next_config);
   const GroupConfig& group = genesis_.config;
   if (!next || block->extra.state_root_scheme != kTrieScheme ||
-      bound_hash(group.suite, "hanse.config.v1", group.chain_id, group.group_id, chosen.offer.next_config) != block->extra.next_config)
+      bound_hash(group.suite, "hanse.config.v1", group.chain_id, group.group_id, chosen.offer.next_config) !=
+          block->extra.next_config)
     return wrong("it offers a block without a trie, or with another configuration");
   if (auto known = check_config(*next); !known) return known;
   if (!chosen_) first_offer_ms_ = now_ms_;
@@ -146,7 +151,8 @@ Result<void> Fetch::take(const AskOffer&, Asked&, const Answer& answer) {
 }
 
 Result<void> Fetch::take(const AskParts&, Asked& asked, const Answer& answer) {
-  if (answer.parts.empty() || answer.parts.size() > asked.parts.size()) return wrong("it sends other parts than were asked for");
+  if (answer.parts.empty() || answer.parts.size() > asked.parts.size())
+    return wrong("it sends other parts than were asked for");
   std::ranges::reverse(asked.parts);
   for (const commitment::Part& part : answer.parts) {
     auto checked = commitment::check_part(genesis_.config.suite, asked.parts.back(), part);
@@ -155,15 +161,18 @@ Result<void> Fetch::take(const AskParts&, Asked& asked, const Answer& answer) {
     store(checked->rows);
     std::ranges::move(checked->below, std::back_inserter(parts_));
     std::ranges::copy(checked->marked, std::back_inserter(marked_));
-    std::ranges::copy_if(checked->codes, std::back_inserter(codes_), [&](const Hash& hash) { return known_codes_.insert(hash).second; });
+    std::ranges::copy_if(checked->codes, std::back_inserter(codes_),
+                         [&](const Hash& hash) { return known_codes_.insert(hash).second; });
   }
   return {};
 }
 
 Result<void> Fetch::take(AskCodes& question, Asked&, const Answer& answer) {
-  if (answer.codes.empty() || answer.codes.size() > question.hashes.size()) return wrong("it sends other code than was asked for");
+  if (answer.codes.empty() || answer.codes.size() > question.hashes.size())
+    return wrong("it sends other code than was asked for");
   for (const Bytes& code : answer.codes) {
-    if (hash_of(genesis_.config.suite, code) != question.hashes.front()) return wrong("it sends code with another hash");
+    if (hash_of(genesis_.config.suite, code) != question.hashes.front())
+      return wrong("it sends code with another hash");
     store({{to_bytes(state::code_key(question.hashes.front())), code}});
     question.hashes.erase(question.hashes.begin());
   }
@@ -171,7 +180,8 @@ Result<void> Fetch::take(AskCodes& question, Asked&, const Answer& answer) {
 }
 
 Result<void> Fetch::take(AskBlocks& question, Asked&, const Answer& answer) {
-  if (answer.blocks.empty() || answer.blocks.size() > question.count) return wrong("it sends other blocks than were asked for");
+  if (answer.blocks.empty() || answer.blocks.size() > question.count)
+    return wrong("it sends other blocks than were asked for");
   for (const RecentBlock& block : answer.blocks) {
     const auto nonce_keys = check_recent_block(genesis_.config, next_block_hash_, block);
     if (!nonce_keys) return pass(nonce_keys);
@@ -188,8 +198,7 @@ Result<void> Fetch::take(AskRefused& question, Asked&, const Answer& answer) {
   if (answer.refused.size() % ledger::kRefusedBytes != 0 || refused_count_ + count > kRefusedMax)
     return wrong("it names too many refused transactions, or a part of one");
   Bytes last = to_bytes(BytesView(answer.refused).last(ledger::kRefusedBytes));
-  if (as_text(last) <= as_text(question.after))
-    return wrong("its refused transactions are out of order");
+  if (as_text(last) <= as_text(question.after)) return wrong("its refused transactions are out of order");
   refused_count_ += count, question.after = std::move(last);
   writer_->add_refused(answer.refused);
   return store({}), Result<void>();
@@ -197,7 +206,8 @@ Result<void> Fetch::take(AskRefused& question, Asked&, const Answer& answer) {
 
 void Fetch::store(const state::StateDiff& rows) {
   row_count_ += rows.size();
-  if (const auto stored = rows.empty() ? writer_->flush() : writer_->add_state(rows); !stored) failure_ = stored.error();
+  if (const auto stored = rows.empty() ? writer_->flush() : writer_->add_state(rows); !stored)
+    failure_ = stored.error();
 }
 
 bool Fetch::is_complete() const {
@@ -208,8 +218,8 @@ Result<std::unique_ptr<kv::KvStore>> Fetch::finish(TimeMs begun_ms) {
   CHECK(is_complete());
   if (const auto marked = writer_->add_marks(std::move(marked_)); !marked) return pass(marked);
   const auto& [offer, ends, block, next_config] = *chosen_;
-  return writer_->finish({number(), block.hash, block.extra.proposal, block.header.timestamp_ms, offer.transaction_count,
-                          offer.failed_transaction_count},
+  return writer_->finish({number(), block.hash, block.extra.proposal, block.header.timestamp_ms,
+                          offer.transaction_count, offer.failed_transaction_count},
                          block.header.state_root, begun_ms);
 }
 

@@ -29,13 +29,15 @@ struct Joining {
 
   void run(const Fault& fault, bool has_second) {
     fetch.on_peer(kFirst, true);
-    for (TimeMs now = 0; now < 1'000'000 && !fetch.is_complete() && !fetch.failure(); now += questions.empty() ? 5'000 : 1) {
+    for (TimeMs now = 0; now < 1'000'000 && !fetch.is_complete() && !fetch.failure();
+         now += questions.empty() ? 5'000 : 1) {
       fetch.on_peer(kSecond, has_second && (faults > 0 || !fault));
       fetch.advance(now);
       if (questions.empty()) continue;
       const auto [peer, question] = questions.front();
       questions.pop_front();
-      Answer answer = server.answer(chain.ledger->view(), decode_message<Question>(encode_message(question)).value(), now);
+      Answer answer =
+          server.answer(chain.ledger->view(), decode_message<Question>(encode_message(question)).value(), now);
       if (fault && peer == kFirst && fault(answer, question, chain)) ++faults;
       fetch.on_answer(peer, decode_message<Answer>(encode_message(answer)).value());
       if (fetch.number() > 0 && question.id % 16 == 0) chain.append(20);
@@ -68,7 +70,8 @@ struct Joining {
   Server server{2'000};
   std::deque<std::pair<NodeId, Question>> questions;
   std::size_t faults = 0;
-  Fetch fetch{chain.genesis, 20u << 10,
+  Fetch fetch{chain.genesis,
+              20u << 10,
               {[this](const NodeId& to, const Question& question) { questions.emplace_back(to, question); },
                [] { return kv::open_memory(); }, [](const std::string&) {}}};
 };
@@ -89,7 +92,8 @@ Fault of_offer(void (*change)(Offer&)) {
 Fault of_part(std::optional<commitment::Owner> owner, void (*change)(commitment::Part&)) {
   return [=](Answer& answer, const Question& question, auto&) {
     for (std::size_t i = 0; i < answer.parts.size(); ++i)
-      if (owner ? answer.parts[i].branch.empty() && std::get<AskParts>(question.what).parts[i].owner == *owner : !answer.parts[i].branch.empty())
+      if (owner ? answer.parts[i].branch.empty() && std::get<AskParts>(question.what).parts[i].owner == *owner
+                : !answer.parts[i].branch.empty())
         return change(answer.parts[i]), true;
     return false;
   };
@@ -105,32 +109,42 @@ std::map<std::string, Fault> planted_faults() {
   using commitment::Owner;
   return {
       {"no signature", of_offer([](Offer& offer) { offer.block.signatures.clear(); })},
-      {"a signature twice", of_offer([](Offer& offer) { offer.block.signatures.push_back(offer.block.signatures[0]); })},
+      {"a signature twice",
+       of_offer([](Offer& offer) { offer.block.signatures.push_back(offer.block.signatures[0]); })},
       {"another state root", of_offer([](Offer& offer) { offer.block.header[120] ^= 1; })},
       {"another configuration", of_offer([](Offer& offer) { offer.next_config.back() ^= 1; })},
-      {"an epoch that never ended", of_offer([](Offer& offer) { offer.epochs.push_back({offer.block, offer.next_config}); })},
+      {"an epoch that never ended",
+       of_offer([](Offer& offer) { offer.epochs.push_back({offer.block, offer.next_config}); })},
       {"a wrong balance", of_part(Owner(), [](auto& part) { part.leaves.back() ^= 1; })},
-      {"a wrong slot", of_part(Owner(commitment::RandomState::address(1)), [](auto& part) { part.leaves.back() ^= 1; })},
+      {"a wrong slot",
+       of_part(Owner(commitment::RandomState::address(1)), [](auto& part) { part.leaves.back() ^= 1; })},
       {"a wrong row", of_part(Owner(proof::kRowsAccount), [](auto& part) { part.leaves[2] ^= 1; })},
       {"no accounts", of_part(Owner(), [](auto& part) { part.leaves.clear(); })},
       {"accounts twice", of_part(Owner(), [](auto& part) { append(part.leaves, Bytes(part.leaves)); })},
       {"a wrong branch", of_part({}, [](auto& part) { part.branch[9] ^= 1; })},
       {"an extension too many", of_part({}, [](auto& part) { part.extension.push_back(0); })},
-      {"parts of another block", [](Answer& answer, Question question, TestChain& chain) {
+      {"parts of another block",
+       [](Answer& answer, Question question, TestChain& chain) {
          if (answer.parts.empty()) return false;
          question.number = 3;
          return answer = Server(2'000).answer(chain.ledger->view(), question, 0), true;
        }},
-      {"parts that nobody asked for", [](Answer& answer, auto&&...) { return !answer.parts.empty() && (answer.parts.resize(1'000, answer.parts[0]), true); }},
-      {"wrong code", [](Answer& answer, auto&&...) { return !answer.codes.empty() && (answer.codes[0].push_back(0), true); }},
+      {"parts that nobody asked for",
+       [](Answer& answer, auto&&...) {
+         return !answer.parts.empty() && (answer.parts.resize(1'000, answer.parts[0]), true);
+       }},
+      {"wrong code",
+       [](Answer& answer, auto&&...) { return !answer.codes.empty() && (answer.codes[0].push_back(0), true); }},
       {"a wrong header", of_native_block([](RecentBlock& block) { ++block.header.timestamp_ms; })},
       {"a wrong payload", of_native_block([](RecentBlock& block) { block.proposal.payload[0] ^= 1; })},
       {"native transactions withheld", of_native_block([](RecentBlock& block) { block.ran.clear(); })},
       {"another sender", of_native_block([](RecentBlock& block) { block.ran[0].named_sender = Address(); })},
-      {"refused transactions without end", [](Answer& answer, const Question& question, auto&) {
+      {"refused transactions without end",
+       [](Answer& answer, const Question& question, auto&) {
          return std::holds_alternative<AskRefused>(question.what) && (answer.refused.assign(20, 0), true);
        }},
-      {"silence half-way", [](Answer& answer, const Question& question, auto&) { return question.id > 20 && (answer.id = 0, true); }},
+      {"silence half-way",
+       [](Answer& answer, const Question& question, auto&) { return question.id > 20 && (answer.id = 0, true); }},
   };
 }
 

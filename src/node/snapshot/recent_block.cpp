@@ -9,7 +9,8 @@ namespace hanse::node::snapshot {
 
 BlockNumber recent_block_count(const GroupConfig& config) {
   constexpr BlockNumber kHashesOfContracts = 256;  // BLOCKHASH
-  return std::max({kHashesOfContracts, BlockNumber{config.block_limit_span}, ordering::history_needed(consensus_of(config))});
+  return std::max(
+      {kHashesOfContracts, BlockNumber{config.block_limit_span}, ordering::history_needed(consensus_of(config))});
 }
 
 // What the block's limits left out stands at the end of its proposal.
@@ -34,7 +35,9 @@ Result<RecentBlock> read_recent_block(const ledger::LedgerView& view, BlockNumbe
 // The identity of a Web3 transaction is its hash, so the root of the hashes tells whether native ones are withheld.
 Result<Bytes> check_recent_block(const GroupConfig& config, const Hash& hash, const RecentBlock& block) {
   const auto& [header, proposal, ran] = block;
-  const auto wrong = [&](std::string_view what) { return fail(Code::bad_encoding, "block {} has {}", header.number, what); };
+  const auto wrong = [&](std::string_view what) {
+    return fail(Code::bad_encoding, "block {} has {}", header.number, what);
+  };
   const auto extra = tars::decode<HeaderExtra>(header.extra_data);
   if (!extra || header.sealer_list.size() != header.weights.size() || header_hash(config.suite, header) != hash)
     return wrong("another header than its successor names");

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a member must know of each of the last blocks to take part: its header, its proposal, and the nonces of its native
-// transactions. The hash of the header commits to all of it.
+// What a member must know of each of the last blocks to take part: its header, its proposal, and the nonces of its
+// native transactions. The hash of the header commits to all of it.
 #pragma once
 
 #include "storage/ledger/ledger_view.hpp"

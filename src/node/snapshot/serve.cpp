@@ -64,7 +64,8 @@ struct Filler {
 
   Result<void> operator()(const AskBlocks& asked) {
     for (BlockNumber number = asked.last;
-         number > 0 && answer.blocks.size() < std::min<std::size_t>(asked.count, kAskedMax) && bytes < bytes_max; --number) {
+         number > 0 && answer.blocks.size() < std::min<std::size_t>(asked.count, kAskedMax) && bytes < bytes_max;
+         --number) {
       auto block = read_recent_block(*pinned.view, number);
       if (!block) return pass(block);
       bytes += block->proposal.payload.size() + block->header.sealer_list.size() * NodeId::kSize;
@@ -94,7 +95,8 @@ Answer Server::answer(const std::shared_ptr<const ledger::LedgerView>& view, con
   return filled ? answer : Answer{question.id, filled.error().text};
 }
 
-Result<PinnedState> Server::pinned(const std::shared_ptr<const ledger::LedgerView>& view, BlockNumber number, TimeMs now_ms) {
+Result<PinnedState> Server::pinned(const std::shared_ptr<const ledger::LedgerView>& view, BlockNumber number,
+                                   TimeMs now_ms) {
   const std::lock_guard lock(mutex_);
   auto found = pins_.find(number);
   if (found == pins_.end()) {

@@ -24,7 +24,8 @@ class Server {
     ledger::PinnedState state;
     TimeMs asked_ms = 0;
   };
-  Result<ledger::PinnedState> pinned(const std::shared_ptr<const ledger::LedgerView>& view, BlockNumber number, TimeMs now_ms);
+  Result<ledger::PinnedState> pinned(const std::shared_ptr<const ledger::LedgerView>& view, BlockNumber number,
+                                     TimeMs now_ms);
 
   const std::size_t answer_bytes_;
   std::mutex mutex_;

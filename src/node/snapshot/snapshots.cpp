@@ -42,7 +42,8 @@ Result<void> take_fetched_store(const std::string& data_folder) {
   return rename_folder(fetched(data_folder), data_folder);
 }
 
-Snapshots::Snapshots(GroupHost& host, decltype(Network::send) send, Runtime& runtime, std::optional<SnapshotJoin> join, Log log)
+Snapshots::Snapshots(GroupHost& host, decltype(Network::send) send, Runtime& runtime, std::optional<SnapshotJoin> join,
+                     Log log)
     : host_(host),
       send_(std::move(send)),
       runtime_(runtime),
@@ -88,16 +89,16 @@ void Snapshots::serve(const NodeId& from, BytesView message) {
 
 void Snapshots::begin_fetch() {
   fetch_.reset();
-  snapshot::FetchRoutes routes{
-      [this](const NodeId& to, const snapshot::Question& question) {
-        send_({&to, 1}, std::make_shared<const Bytes>(snapshot::encode_message(question)));
-      },
-      [this]() -> Result<std::unique_ptr<kv::KvStore>> {
-        began_ms_ = told_ms_ = runtime_.steady_ms();
-        if (const auto removed = remove_folder(partial(join_->data_folder)); !removed) return pass(removed);
-        return kv::open_rocksdb(partial(join_->data_folder), join_->memory);
-      },
-      [this](const std::string& text) { log_.info("{}", text); }};
+  snapshot::FetchRoutes routes{[this](const NodeId& to, const snapshot::Question& question) {
+                                 send_({&to, 1}, std::make_shared<const Bytes>(snapshot::encode_message(question)));
+                               },
+                               [this]() -> Result<std::unique_ptr<kv::KvStore>> {
+                                 began_ms_ = told_ms_ = runtime_.steady_ms();
+                                 if (const auto removed = remove_folder(partial(join_->data_folder)); !removed)
+                                   return pass(removed);
+                                 return kv::open_rocksdb(partial(join_->data_folder), join_->memory);
+                               },
+                               [this](const std::string& text) { log_.info("{}", text); }};
   // The host's pool and bodies are empty meanwhile, so the tries may have their memory.
   const std::size_t trie_bytes = host_.config().spare_bodies_bytes_max + host_.config().trie_bytes_max;
   fetch_ = std::make_unique<snapshot::Fetch>(host_.config().genesis, trie_bytes, std::move(routes), ++attempts_ << 48);
@@ -126,7 +127,8 @@ std::chrono::milliseconds Snapshots::turn() {
     log_.info("{} rows of the state of block {} are here", fetch_->row_count(), fetch_->number());
   }
   std::optional<Error> failure = fetch_->failure();
-  if (host_.view()->head().number > 0) failure = {Code::refused, "this node has made a block"}, attempts_ = kAttemptsMax;
+  if (host_.view()->head().number > 0)
+    failure = {Code::refused, "this node has made a block"}, attempts_ = kAttemptsMax;
   if (!failure && fetch_->is_complete()) {
     const auto finished = finish();
     if (finished) return fetch_.reset(), is_fetched_ = true, kUntilWoken;
@@ -149,7 +151,9 @@ Result<void> Snapshots::finish() {
   if (!ledger) return pass(ledger);
   bool has_records = false;
   const Bytes first = ledger::key_of(ledger::Tag::log_record), end{static_cast<std::uint8_t>(first[0] + 1)};
-  if (auto read = host_.ledger().written()->scan(first, end, [&](BytesView, BytesView) { return has_records = true, false; }); !read)
+  if (auto read =
+          host_.ledger().written()->scan(first, end, [&](BytesView, BytesView) { return has_records = true, false; });
+      !read)
     return read;
   if (has_records)
     if (const auto noted = note_votes_lost(**ledger); !noted) return pass(noted);

@@ -373,10 +373,9 @@ struct GetProof {
   }
 };
 
-using NodePort =
-    std::tuple<SubmitTransaction, WaitReceipt, GetTransaction, GetBlock, GetBlockReceipts, GetHead, CallContract,
-               EstimateGas, GetAccount, GetStorage, GetLogs, GetGroupInfo, GetStatus, TraceTransaction, TraceBlock,
-               TraceCall, CreateAccessList, WaitBlocks, WaitTransactions, GetPool, Simulate, GetPendingBlock, GetUsage,
-               GetProof>;
+using NodePort = std::tuple<SubmitTransaction, WaitReceipt, GetTransaction, GetBlock, GetBlockReceipts, GetHead,
+                            CallContract, EstimateGas, GetAccount, GetStorage, GetLogs, GetGroupInfo, GetStatus,
+                            TraceTransaction, TraceBlock, TraceCall, CreateAccessList, WaitBlocks, WaitTransactions,
+                            GetPool, Simulate, GetPendingBlock, GetUsage, GetProof>;
 
 }  // namespace hanse::port

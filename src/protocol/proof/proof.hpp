@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A proof: a header that a quorum signed, each change of the configuration from the genesis up to it, and the nodes that
-// lead from that header to one fact (docs/PROOFS.md). It states nothing that is not checked: values are read out of the
-// nodes.
+// A proof: a header that a quorum signed, each change of the configuration from the genesis up to it, and the nodes
+// that lead from that header to one fact (docs/PROOFS.md). It states nothing that is not checked: values are read out
+// of the nodes.
 #pragma once
 
 #include <string>
@@ -17,7 +17,9 @@ struct SignedHeader {
   Bytes header;  // the bytes that its hash covers (header_message in protocol/block.hpp)
   View view = 0;
   std::vector<IndexedSignature> signatures;  // of its certificate
-  static void fields(auto& self, auto&& field) { field(1, self.header), field(2, self.view), field(3, self.signatures); }
+  static void fields(auto& self, auto&& field) {
+    field(1, self.header), field(2, self.view), field(3, self.signatures);
+  }
 };
 
 struct EpochEnd {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Reading Ethereum's Merkle-Patricia trie from the nodes on one path (Yellow Paper, appendix D; EIP-1186), with the hash
-// of either suite. Errors: bad_encoding, whose text says what is wrong with the nodes.
+// Reading Ethereum's Merkle-Patricia trie from the nodes on one path (Yellow Paper, appendix D; EIP-1186), with the
+// hash of either suite. Errors: bad_encoding, whose text says what is wrong with the nodes.
 #pragma once
 
 #include <optional>

@@ -189,8 +189,10 @@ Result<ProvenHeader> Members::follow(const EpochEnd& end) {
     return wrong("block {} ends no epoch", number);
   const auto has_weight = [](const Sealer& sealer) { return sealer.weight > 0 && sealer.weight <= kSealerWeightMax; };
   if (!std::ranges::all_of(next->sealers, has_weight) ||
-      std::tie(next->suite, next->chain_id, next->group_id) != std::tie(config_.suite, config_.chain_id, config_.group_id))
-    return wrong("block {} names a configuration of another group, or a sealer with a weight that none can have", number);
+      std::tie(next->suite, next->chain_id, next->group_id) !=
+          std::tie(config_.suite, config_.chain_id, config_.group_id))
+    return wrong("block {} names a configuration of another group, or a sealer with a weight that none can have",
+                 number);
   config_ = std::move(*next), first_number_ = number + 1;
   return last;
 }

@@ -138,7 +138,8 @@ Child Fold::fold_branch(std::size_t depth, std::size_t fork, Children& children,
   }
   if (before) keep(std::move(before), Node::make(key, 0));
   const auto* const only = std::ranges::find_if(children, is_there);
-  return only == children.end() ? Child() : moved_up(*only, static_cast<std::uint8_t>(only - children.begin()), extension);
+  return only == children.end() ? Child()
+                                : moved_up(*only, static_cast<std::uint8_t>(only - children.begin()), extension);
 }
 
 // A branch keeps its key, which is its whole way from the root; only its extension grows.

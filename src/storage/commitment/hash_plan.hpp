@@ -29,7 +29,9 @@ class HashPlan {
   explicit HashPlan(Suite suite) : suite_(suite) {}
 
   // Memory that lives as long as the plan.
-  std::span<std::uint8_t> take(std::size_t size) { return {static_cast<std::uint8_t*>(arena_.allocate(size, 1)), size}; }
+  std::span<std::uint8_t> take(std::size_t size) {
+    return {static_cast<std::uint8_t*>(arena_.allocate(size, 1)), size};
+  }
   BytesView keep(BytesView bytes);
 
   // The RLP of a leaf that has the nibbles of `path` from `depth` on.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Ethereum's trie over a list: the key of an item is the RLP of its index. Items have at least 32 bytes, so that no node
-// stands inside another.
+// Ethereum's trie over a list: the key of an item is the RLP of its index. Items have at least 32 bytes, so that no
+// node stands inside another.
 #pragma once
 
 #include "protocol/block.hpp"

@@ -37,10 +37,10 @@ class NodeKey {
 struct Child {
   enum Kind : std::uint8_t { none, leaf, branch };
   Kind kind = none;
-  int height = -1;  // of a branch whose hash a plan has yet to fill in
-  BytesView item;   // as the parent's RLP holds it; empty: it has to be written anew
-  BytesView key;    // of a leaf; of a branch the nibbles of the extension above it
-  BytesView value;  // of a leaf (leaf.hpp)
+  int height = -1;                     // of a branch whose hash a plan has yet to fill in
+  BytesView item;                      // as the parent's RLP holds it; empty: it has to be written anew
+  BytesView key;                       // of a leaf; of a branch the nibbles of the extension above it
+  BytesView value;                     // of a leaf (leaf.hpp)
   const std::uint8_t* hash = nullptr;  // of a branch; of a leaf its path, where that is known
 };
 using Children = std::array<Child, 16>;
@@ -60,7 +60,7 @@ class Node {
   bool is_gone() const { return row_size_ == 0; }
   std::size_t memory_bytes() const { return sizeof(Node) + key_size_ + row_size_ + kInTableBytes; }
 
-  BytesView rlp() const;               // of a branch
+  BytesView rlp() const;                // of a branch
   bool read(Children& children) const;  // of a top node only the first; false: the row is malformed
 
   Hash hash;  // of a top node: the root
@@ -92,7 +92,7 @@ struct TrieDiff {
   };
   Hash root;
   boost::unordered_flat_map<std::string_view, Change, NodeKeyHash> nodes;  // by the key in `after`
-  Bytes keys;                 // of the state's changed leaves, each after its size (sized.hpp)
+  Bytes keys;  // of the state's changed leaves, each after its size (sized.hpp)
   std::size_t key_count = 0;
   std::size_t memory_bytes = 0;
 };

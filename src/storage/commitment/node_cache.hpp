@@ -16,7 +16,8 @@ namespace hanse::commitment {
 
 class NodeCache {
  public:
-  explicit NodeCache(std::size_t bytes_max) : nodes_bytes_max_(bytes_max - bytes_max / 8), trail_bytes_max_(bytes_max / 8) {}
+  explicit NodeCache(std::size_t bytes_max)
+      : nodes_bytes_max_(bytes_max - bytes_max / 8), trail_bytes_max_(bytes_max / 8) {}
 
   NodePtr find(BytesView key, const Hash& hash) const;  // null: not in memory
   std::size_t bytes() const;

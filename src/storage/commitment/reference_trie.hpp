@@ -36,7 +36,8 @@ inline Bytes node_of(Suite suite, Entries::const_iterator first, Entries::const_
     const Bytes child = node_of(suite, from, to, below);
     child.size() < Hash::kSize ? append(items, child) : rlp::put_bytes(items, hash_of(suite, child));
   };
-  const auto shared = static_cast<std::size_t>(std::ranges::mismatch(first->first, std::prev(end)->first).in1 - first->first.begin());
+  const auto shared =
+      static_cast<std::size_t>(std::ranges::mismatch(first->first, std::prev(end)->first).in1 - first->first.begin());
   if (std::next(first) == end) {
     put_path(items, BytesView(first->first).subspan(depth), 2), rlp::put_bytes(items, first->second);
   } else if (shared > depth) {
@@ -51,7 +52,9 @@ inline Bytes node_of(Suite suite, Entries::const_iterator first, Entries::const_
   return node;
 }
 
-inline Hash root_of(Suite suite, const Entries& entries) { return hash_of(suite, node_of(suite, entries.begin(), entries.end(), 0)); }
+inline Hash root_of(Suite suite, const Entries& entries) {
+  return hash_of(suite, node_of(suite, entries.begin(), entries.end(), 0));
+}
 
 inline Hash state_root(Suite suite, const std::map<Bytes, Bytes>& rows) {
   std::map<Address, state::Account> accounts;
@@ -66,7 +69,8 @@ inline Hash state_root(Suite suite, const std::map<Bytes, Bytes>& rows) {
     if (key[0] == 's') put_slot(address, BytesView(key).last(Hash::kSize), value);
     if (key[0] == 't') put_slot(proof::kRowsAccount, hash_of(suite, key), hash_of(suite, value));
     if (key[0] == 'a' && accounts[address].is_restricted)
-      put_slot(proof::kRowsAccount, Hasher(suite).update(as_bytes("r")).update(address).finish(), hash_of(suite, Bytes{1}));
+      put_slot(proof::kRowsAccount, Hasher(suite).update(as_bytes("r")).update(address).finish(),
+               hash_of(suite, Bytes{1}));
   }
   Entries leaves;
   for (const auto& [address, account] : accounts) {

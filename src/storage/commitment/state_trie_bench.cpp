@@ -13,7 +13,8 @@ state::StateDiff block_of(std::vector<Address> addresses, std::uint64_t nonce) {
   std::ranges::sort(addresses);
   addresses.erase(std::ranges::unique(addresses).begin(), addresses.end());
   state::StateDiff diff;
-  for (const Address& address : addresses) diff.put(state::account_key(address), tars::encode(state::Account{nonce << 30, nonce}));
+  for (const Address& address : addresses)
+    diff.put(state::account_key(address), tars::encode(state::Account{nonce << 30, nonce}));
   return diff;
 }
 

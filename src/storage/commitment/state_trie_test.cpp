@@ -44,7 +44,8 @@ state::StateDiff all_of(const state::MapState& state) {
 
 // The second is "singleItem" of ethereum/tests.
 TEST(ReferenceTrie, GivesTheRootOfAnEmptyTrieAndOfOneLeaf) {
-  EXPECT_EQ(to_hex(reference::root_of(Suite::standard, {})), "56e81f171bcc55a6ff8345e692c0f86e5b48e01b996cadc001622fb5e363b421");
+  EXPECT_EQ(to_hex(reference::root_of(Suite::standard, {})),
+            "56e81f171bcc55a6ff8345e692c0f86e5b48e01b996cadc001622fb5e363b421");
   EXPECT_EQ(to_hex(reference::root_of(Suite::standard, {{reference::nibbles_of(as_bytes("A")), Bytes(50, 'a')}})),
             "d23786fb4a010da3ce639d66d5e904a11dbc02746d1ce25029e53290cabf28ab");
 }
@@ -72,7 +73,8 @@ TEST(StateTrie, ProvesWhatIsThereAndWhatIsNot) {
     for (int block = 0; block < 5; ++block) tries.add(random.next_block(count));
     for (std::uint64_t i = 0; i < count + 2; ++i) {
       const Address address = RandomState::address(i), owner = RandomState::address(i % 4);
-      const auto account = proof::account_in(Suite::standard, tries.trie.root, address, account_proof(tries.trie, address).value());
+      const auto account =
+          proof::account_in(Suite::standard, tries.trie.root, address, account_proof(tries.trie, address).value());
       ASSERT_TRUE(account) << account.error().text;
       EXPECT_EQ(account->balance, random.state.account(address).balance);
       EXPECT_EQ(account->nonce, random.state.account(address).nonce);
@@ -127,7 +129,8 @@ TEST(ListTrie, HasTheReferencesRootAndProvesEachItem) {
     std::vector<Bytes> keys(count);
     for (std::uint64_t i = 0; i < count; ++i) {
       rlp::put_uint(keys[i], i);
-      append(items.bytes, entries[reference::nibbles_of(keys[i])] = Bytes(32 + 7 * i % 400, static_cast<std::uint8_t>(i)));
+      append(items.bytes,
+             entries[reference::nibbles_of(keys[i])] = Bytes(32 + 7 * i % 400, static_cast<std::uint8_t>(i)));
       items.end_one();
     }
     const Hash root = list_root(Suite::standard, items);
@@ -174,7 +177,7 @@ TEST_F(TriePart, AllTogetherAreTheState) {
 
 TEST_F(TriePart, WithAnyByteWrongOrMissingOrTwiceIsRefused) {
   each_part(200, [&](const WantedPart& wanted, const Part& part, const CheckedPart&) {
-    for (Bytes Part::*member : {&Part::leaves, &Part::extension, &Part::branch}) {
+    for (Bytes Part::* member : {&Part::leaves, &Part::extension, &Part::branch}) {
       if ((part.*member).empty()) continue;
       for (std::size_t at = 0; at < (part.*member).size(); ++at) {
         Part changed = part;

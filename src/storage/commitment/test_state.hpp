@@ -50,10 +50,12 @@ class RandomState {
     if (kind < 9) {
       // The paths of the first two share eight nibbles, so with small values their leaves are shorter than a hash.
       const U256 slot = number == 0 ? 40'364 : number == 1 ? 105'566 : number;
-      const Hash value = prng_.chance(3, 4) ? U256(1 + prng_.below(200)).to_be() : keccak256(U256(prng_.next()).to_be());
+      const Hash value =
+          prng_.chance(3, 4) ? U256(1 + prng_.below(200)).to_be() : keccak256(U256(prng_.next()).to_be());
       return {to_bytes(state::slot_key(address(prng_.below(3)), slot.to_be())), to_bytes(value)};
     }
-    return {state::table_key("/tables/t", Bytes(number % 300, static_cast<std::uint8_t>(number))), Bytes(prng_.below(40), 7)};
+    return {state::table_key("/tables/t", Bytes(number % 300, static_cast<std::uint8_t>(number))),
+            Bytes(prng_.below(40), 7)};
   }
 
   Prng prng_;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The state in pieces that can be checked alone. A part is all that lies below some nibbles of one trie, and whoever asks
-// for it knows the item that its parent holds. The answer is its leaves, or, where they are too many, its first branch,
-// which tells the items of smaller parts. So the root leads to everything, and nothing is believed that it does not
-// commit to.
+// The state in pieces that can be checked alone. A part is all that lies below some nibbles of one trie, and whoever
+// asks for it knows the item that its parent holds. The answer is its leaves, or, where they are too many, its first
+// branch, which tells the items of smaller parts. So the root leads to everything, and nothing is believed that it does
+// not commit to.
 #pragma once
 
 #include "storage/commitment/trie.hpp"
@@ -20,7 +20,9 @@ struct PartName {
 struct Part {
   Bytes leaves;             // key and value of each, sized (sized.hpp); of a row the row itself
   Bytes extension, branch;  // or the nibbles down to its first branch, and the RLP of that
-  static void fields(auto& self, auto&& field) { field(1, self.leaves), field(2, self.extension), field(3, self.branch); }
+  static void fields(auto& self, auto&& field) {
+    field(1, self.leaves), field(2, self.extension), field(3, self.branch);
+  }
 };
 
 // `state` is the one that `trie` commits to. Leaves are answered up to `bytes_max`, and a single one always. Errors:

@@ -51,7 +51,8 @@ Result<std::optional<BlockNumber>> number_in_row(const kv::KvStore& store, Tag t
 }  // namespace
 
 Ledger::Ledger(std::unique_ptr<kv::KvStore> store, Head head, std::shared_ptr<const GroupConfig> config,
-               ConsensusLog log, ProposedRows proposed, History history, std::size_t latest_bytes_max, std::size_t trie_bytes_max)
+               ConsensusLog log, ProposedRows proposed, History history, std::size_t latest_bytes_max,
+               std::size_t trie_bytes_max)
     : store_(std::move(store)),
       latest_(std::make_shared<LatestRows>(latest_bytes_max)),
       tries_(trie_bytes_max),
@@ -87,7 +88,8 @@ Result<Ledger::History> Ledger::open_history(kv::KvStore& store, BlockNumber hea
 }
 
 Result<std::unique_ptr<Ledger>> Ledger::open(std::unique_ptr<kv::KvStore> store, const Genesis& genesis,
-                                             BlockNumber history_blocks, std::size_t latest_bytes_max, TimeMs now_ms, std::size_t trie_bytes_max) {
+                                             BlockNumber history_blocks, std::size_t latest_bytes_max, TimeMs now_ms,
+                                             std::size_t trie_bytes_max) {
   const GenesisBlock first = make_genesis_block(genesis);
   auto row = store->get(key_of(Tag::head));
   if (!row) return pass(row);
@@ -107,9 +109,9 @@ Result<std::unique_ptr<Ledger>> Ledger::open(std::unique_ptr<kv::KvStore> store,
   if (!proposed) return pass(proposed);
 
   auto config = std::make_shared<GroupConfig>();
-  std::unique_ptr<Ledger> ledger(
-      new Ledger(std::move(store), *head, config, std::move(*log), std::move(*proposed), {.blocks = kWholeHistory},
-                 latest_bytes_max, trie_bytes_max));  // forgets nothing of a ledger that may be another one's
+  std::unique_ptr<Ledger> ledger(new Ledger(std::move(store), *head, config, std::move(*log), std::move(*proposed),
+                                            {.blocks = kWholeHistory}, latest_bytes_max,
+                                            trie_bytes_max));  // forgets nothing of a ledger that may be another one's
   if (const auto same = check_genesis(*ledger->view_, first); !same) return pass(same);
   const auto history = open_history(*ledger->store_, head->number, history_blocks);
   if (!history) return pass(history);
@@ -208,7 +210,7 @@ void Ledger::publish() {
   const BlockNumber oldest_state = std::max(history_.begin, head_.number - std::min(history_.blocks, head_.number));
   store_->forget_below(static_cast<std::uint64_t>(oldest_state) + 1);
   auto next = std::make_shared<const LedgerView>(store_, head_, config_, oldest_state, latest_,
- LedgerView::Kept{first_whole_, tries_.root(), tries_.cache()});
+                                                 LedgerView::Kept{first_whole_, tries_.root(), tries_.cache()});
   const std::lock_guard lock(view_mutex_);
   view_.swap(next);
 }

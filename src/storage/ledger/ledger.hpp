@@ -38,8 +38,9 @@ struct BlockRows {
 class Ledger {
  public:
   // Writes block 0 into an empty store. The state can be asked for `history_blocks` back from the last block, as far as
-  // it was kept. `latest_bytes_max`: of memory, for rows of the latest state; `trie_bytes_max`: for nodes of its tries. `now_ms`: by the wall clock; 0: nobody
-  // asks when the ledger was begun. Errors: wrong_genesis (names the first difference), corrupt, io.
+  // it was kept. `latest_bytes_max`: of memory, for rows of the latest state; `trie_bytes_max`: for nodes of its tries.
+  // `now_ms`: by the wall clock; 0: nobody asks when the ledger was begun. Errors: wrong_genesis (names the first
+  // difference), corrupt, io.
   static Result<std::unique_ptr<Ledger>> open(std::unique_ptr<kv::KvStore> store, const Genesis& genesis,
                                               BlockNumber history_blocks = 0, std::size_t latest_bytes_max = 16u << 20,
                                               TimeMs now_ms = 0, std::size_t trie_bytes_max = 32u << 20);
@@ -49,7 +50,7 @@ class Ledger {
   kv::StoreMemory memory() const { return store_->memory(); }        // the same
   std::optional<kv::DiskRoom> disk_room() const { return store_->disk_room(); }  // the same
   std::size_t latest_bytes() const { return latest_->bytes(); }      // the same
-  std::size_t trie_bytes() const { return tries_.cache()->bytes(); }  // the same
+  std::size_t trie_bytes() const { return tries_.cache()->bytes(); }            // the same
   std::unique_ptr<kv::Snapshot> written() const { return store_->snapshot(); }  // the same; with what is not published
   Result<void> copy_to(const std::string& folder) const { return store_->copy_to(folder); }  // the same
 
@@ -60,7 +61,7 @@ class Ledger {
   ConsensusLog& log() { return log_; }
   ProposedRows& proposed() { return proposed_; }
   Result<void> write(const kv::WriteBatch& batch, bool sync) { return store_->write(batch, sync); }
-  void settle();                        // after the last write; see kv/kv_store.hpp
+  void settle();  // after the last write; see kv/kv_store.hpp
   // Changes the state after the last block, or the configuration of the next, as if that block had done so, and
   // publishes it. Of development chains: no other node would agree.
   Result<void> amend(const state::StateDiff& diff, const std::optional<GroupConfig>& next_config = {});

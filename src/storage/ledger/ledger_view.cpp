@@ -258,8 +258,10 @@ Result<CertifiedBlock> LedgerView::certified_block(BlockNumber number) const {
 
 Result<void> LedgerView::keeps_whole(BlockNumber number) const {
   if (number <= 0 || number >= kept_.first_whole) return {};
-  return fail(Code::not_supported, "block {} is not kept at this node, which joined by snapshot or has archived it: it "
-              "has the blocks from {} on", number, kept_.first_whole);
+  return fail(Code::not_supported,
+              "block {} is not kept at this node, which joined by snapshot or has archived it: it "
+              "has the blocks from {} on",
+              number, kept_.first_whole);
 }
 
 // What was unsaved when this view was taken may be in the store alone by now.

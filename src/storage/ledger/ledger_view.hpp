@@ -29,7 +29,8 @@ class LedgerView final : public state::StateReader {
   // `store` is shared: a reader may still hold a view while its group is being stopped.
   // The state can be asked for from block `oldest_state` on.
   LedgerView(std::shared_ptr<const kv::KvStore> store, Head head, std::shared_ptr<const GroupConfig> config,
-             BlockNumber oldest_state, std::shared_ptr<LatestRows> latest = std::make_shared<LatestRows>(0), Kept kept = {});
+             BlockNumber oldest_state, std::shared_ptr<LatestRows> latest = std::make_shared<LatestRows>(0),
+             Kept kept = {});
 
   const Head& head() const { return head_; }
   const GroupConfig& config() const { return *config_; }              // of the epoch of head().number + 1

@@ -64,16 +64,17 @@ Result<std::vector<proof::EpochEnd>> epoch_ends(const LedgerView& view, Epoch fi
     if (!header) return pass(header);
     bytes += row.size() + header->header.size() + header->signatures.size() * 150;
     if (bytes > kEpochBytesMax)
-      return fail(Code::too_large, "the changes of members are too many for one answer: ask for block {} first, which "
-                  "is of epoch {}, and then from that epoch on", last, reached);
+      return fail(Code::too_large,
+                  "the changes of members are too many for one answer: ask for block {} first, which "
+                  "is of epoch {}, and then from that epoch on",
+                  last, reached);
     ends.push_back({std::move(*header), to_bytes(row)});
     reached = config->epoch;
     return {};
   };
-  const auto scanned = view.snapshot().scan(key_of(Tag::config, 2), key_of(Tag::config, number + 1),
-                                            [&](BytesView key, BytesView row) {
-                                              return (good = add(number_in(key) - 1, row)).has_value();
-                                            });
+  const auto scanned = view.snapshot().scan(
+      key_of(Tag::config, 2), key_of(Tag::config, number + 1),
+      [&](BytesView key, BytesView row) { return (good = add(number_in(key) - 1, row)).has_value(); });
   if (!scanned || !good) return pass(scanned ? good : scanned);
   return ends;
 }
@@ -101,12 +102,13 @@ Result<void> prove_state(const std::shared_ptr<const LedgerView>& view, BlockNum
   return prove(pinned->tries, *pinned->state, claim);
 }
 
-Result<void> prove_transaction(Suite suite, std::span<const Transaction> transactions, std::span<const Receipt> receipts,
-                               proof::TransactionClaim& claim) {
+Result<void> prove_transaction(Suite suite, std::span<const Transaction> transactions,
+                               std::span<const Receipt> receipts, proof::TransactionClaim& claim) {
   if (transactions.size() != receipts.size() || claim.index >= receipts.size())
     return fail(Code::corrupt, "ledger: a block's transactions and receipts do not match");
   if (const std::size_t count = receipts[claim.index].logs.size(); claim.log && *claim.log >= count)
-    return fail(Code::not_found, "the transaction has {} event(s), counted from 0: none is number {}", count, *claim.log);
+    return fail(Code::not_found, "the transaction has {} event(s), counted from 0: none is number {}", count,
+                *claim.log);
   std::vector<const Transaction*> ran;
   ran.reserve(transactions.size());
   for (const Transaction& tx : transactions) ran.push_back(&tx);

@@ -26,7 +26,7 @@ Result<void> prove_state(const std::shared_ptr<const LedgerView>& view, BlockNum
                          const std::function<Result<PinnedState>()>& pin);
 
 // Of the block's transactions that ran, and their receipts.
-Result<void> prove_transaction(Suite suite, std::span<const Transaction> transactions, std::span<const Receipt> receipts,
-                               proof::TransactionClaim& claim);
+Result<void> prove_transaction(Suite suite, std::span<const Transaction> transactions,
+                               std::span<const Receipt> receipts, proof::TransactionClaim& claim);
 
 }  // namespace hanse::ledger

@@ -2,13 +2,12 @@
 // Copyright the Hanse authors
 #include "storage/ledger/rows.hpp"
 
-#include "codec/tars.hpp"
-#include "protocol/ethereum_header.hpp"
-
 #include <algorithm>
 #include <array>
 
 #include "base/check.hpp"
+#include "codec/tars.hpp"
+#include "protocol/ethereum_header.hpp"
 #include "storage/kv/format.hpp"
 
 namespace hanse::ledger {
@@ -76,7 +75,8 @@ void add_header(kv::WriteBatch& batch, const Hash& hash, const BlockHeader& head
   tars::encode_to(value, header);
   batch.put(key_of(Tag::header, header.number), value);
   batch.put(key_of(Tag::block_number, hash), number_value(header.number));
-  if (const auto head = ethereum_head_of(header)) batch.put(key_of(Tag::block_number, head->hash), number_value(header.number));
+  if (const auto head = ethereum_head_of(header))
+    batch.put(key_of(Tag::block_number, head->hash), number_value(header.number));
 }
 
 Bytes refused_key(const Hash& transaction) { return short_key(Tag::refused, transaction); }

@@ -38,7 +38,7 @@ enum class Tag : std::uint8_t {
   history_blocks = 0x92,     // → how many blocks back of the last they were kept since
   log_section = 0x93,        // last block of a section (log_index.hpp) → its first block
   log_page = 0x94,           // last block of a section ‖ page → its items and their blocks
-  begun = 0x95,  // → when this store was begun, in ms: what was decided earlier, its node may have voted for
+  begun = 0x95,         // → when this store was begun, in ms: what was decided earlier, its node may have voted for
   trie_node = 0x96,     // place of a node → its row (storage/commitment/node.hpp), as of the last save
   trie_changes = 0x97,  // number → root after that block ‖ the keys that it changed (trie_rows.hpp)
   saved_tries = 0x98,   // → SavedTries

@@ -65,7 +65,8 @@ Result<void> SnapshotWriter::flush() {
 }
 
 Result<std::unique_ptr<kv::KvStore>> SnapshotWriter::finish(const Head& head, const Hash& state_root, TimeMs begun_ms) {
-  if (tries_.root() != state_root) return fail(Code::corrupt, "the state that was fetched does not give its block's root");
+  if (tries_.root() != state_root)
+    return fail(Code::corrupt, "the state that was fetched does not give its block's root");
   tries_.save(batch_, number_);
   batch_.put(key_of(Tag::trie_changes, number_), state_root);
   const GenesisBlock first = make_genesis_block(genesis_);

@@ -61,7 +61,8 @@ Result<void> TrieRows::restore(const LedgerView& view) {
   if (!tries) return pass(tries);
   saved_ = *saved, root_ = tries->root;
   for (const commitment::TrieDiffPtr& diff : tries->diffs) {
-    unsaved_changes_ = diff->key_count + kChangesForABlock * static_cast<std::size_t>(view.head().number - saved_->number);
+    unsaved_changes_ =
+        diff->key_count + kChangesForABlock * static_cast<std::size_t>(view.head().number - saved_->number);
     cache_->add(diff);
   }
   cache_->trim();
@@ -104,10 +105,11 @@ Result<Hash> trie_root_at(const LedgerView& view, BlockNumber number) {
   const auto saved = saved_in(view);
   if (!saved) return pass(saved);
   if (!*saved)
-    return fail(Code::not_supported, "this group's state has no trie that values can be proved against: its members "
-                                     "switch one on with the setting feature_state_trie");
-  return fail(Code::not_supported, "the state of block {} cannot be proved here: the oldest is that of block {}", number,
-              (*saved)->first_changes);
+    return fail(Code::not_supported,
+                "this group's state has no trie that values can be proved against: its members "
+                "switch one on with the setting feature_state_trie");
+  return fail(Code::not_supported, "the state of block {} cannot be proved here: the oldest is that of block {}",
+              number, (*saved)->first_changes);
 }
 
 Result<commitment::Trie> rebuilt_tries(const LedgerView& view, BlockNumber number, const state::StateReader& state) {

@@ -19,7 +19,9 @@ struct SavedTries {
   BlockNumber number = 0;
   Hash root;
   BlockNumber first_changes = 0;  // the oldest block whose keys are kept
-  static void fields(auto& self, auto&& field) { field(1, self.number), field(2, self.root), field(3, self.first_changes); }
+  static void fields(auto& self, auto&& field) {
+    field(1, self.number), field(2, self.root), field(3, self.first_changes);
+  }
 };
 
 // Nodes by their rows in a store or in a snapshot of one, which outlives the answer.

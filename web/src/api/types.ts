@@ -60,6 +60,7 @@ export interface Page<Item> { items: Item[]; older: number | null }
 export interface BlockSummary { number: number; hash: string; time_ms: number; transaction_count: number; gas_used: number; proposer: string }
 
 export interface Block extends BlockSummary {
+  web3_hash: string;
   parent_hash: string;
   state_root: string;
   transactions_root: string;

@@ -52,8 +52,7 @@ void get_block_receipts(const Group& group, Params& params, Reply reply) {
     json.begin_array();
     for (std::size_t i = 0; i < std::min(whole.receipts.size(), whole.block.transactions.size()); ++i) {
       const Receipt& receipt = whole.receipts[i];
-      write_receipt(json, whole.block.transactions[i], receipt,
-                    first.of(receipt));
+      write_receipt(json, whole.block.transactions[i], receipt, first.of(receipt));
     }
     return json.end_array().take();
   });

@@ -254,7 +254,10 @@ void node_info(const Group& group, Params&, Reply reply) {
   describe(group, std::move(reply), [](const port::GetHead::Reply& head, const port::GetGroupInfo::Reply& info) {
     JsonWriter json;
     json.begin_object().key("currentBlockNumber").quantity(static_cast<std::uint64_t>(head.number));
-    json.key("currentBlockTimestamp").number(head.timestamp_ms / 1000).key("currentBlockHash").hex(head.ethereum_hash.value_or(head.hash));
+    json.key("currentBlockTimestamp")
+        .number(head.timestamp_ms / 1000)
+        .key("currentBlockHash")
+        .hex(head.ethereum_hash.value_or(head.hash));
     json.key("hardFork").text(info.config.features.has(Feature::evm_osaka) ? "osaka" : "prague");
     json.key("transactionOrder")
         .text("fifo")

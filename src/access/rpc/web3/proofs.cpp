@@ -29,7 +29,8 @@ Result<std::string> account_json(const proof::AccountClaim& claim) {
   for (const auto& [slot, nodes] : claim.slots) {
     const auto value = proof::slot_in(kSuite, account->storage_root, slot, nodes);
     if (!value) return pass(value);
-    write_nodes(json.begin_object().key("key").hex(slot).key("value").quantity(U256::from_be(*value)).key("proof"), nodes);
+    write_nodes(json.begin_object().key("key").hex(slot).key("value").quantity(U256::from_be(*value)).key("proof"),
+                nodes);
     json.end_object();
   }
   return json.end_array().end_object().take();
@@ -44,7 +45,8 @@ void get_proof(const Group& group, Params& params, Reply reply) {
   if (!params.ok()) return reply(params.refusal());
   group.node->send(std::move(request), then(std::move(reply), node_error, [](const proof::Proof& made, Reply reply) {
                      const auto* claim = std::get_if<proof::AccountClaim>(&made.claim);
-                     auto json = claim != nullptr ? account_json(*claim) : fail(Code::internal, "no account was proved");
+                     auto json =
+                         claim != nullptr ? account_json(*claim) : fail(Code::internal, "no account was proved");
                      json ? reply(std::move(*json)) : reply(std::unexpected(node_error(json.error())));
                    }));
 }

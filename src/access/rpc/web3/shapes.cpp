@@ -94,8 +94,9 @@ std::optional<Address> contract_of(const Transaction& tx, const Receipt& receipt
 void write_head_members(JsonWriter& json, const WholeBlock& whole, bool with_bloom = true) {
   const auto& [block, receipts, gas_limit, instead, pending] = whole;
   const BlockHeader& header = block.header;
-  const EthereumHead head = ethereum_head_of(header).value_or(EthereumHead{
-      block.hash, header.parent_hash, root_or_empty(header.transactions_root), root_or_empty(header.receipts_root), gas_limit});
+  const EthereumHead head = ethereum_head_of(header).value_or(
+      EthereumHead{block.hash, header.parent_hash, root_or_empty(header.transactions_root),
+                   root_or_empty(header.receipts_root), gas_limit});
   json.key("number").quantity(unsigned_of(header.number));
   if (pending) json.key("hash").null().key("nonce").null().key("miner").null();
   else
@@ -149,7 +150,8 @@ Place place_of(const port::BlockView& block) {
 }
 
 Place place_of(const Receipt& receipt, const port::TransactionView& view) {
-  return {view.ethereum_block_hash.value_or(view.block_hash), receipt.block_number, receipt.transaction_index, view.block_time_ms};
+  return {view.ethereum_block_hash.value_or(view.block_hash), receipt.block_number, receipt.transaction_index,
+          view.block_time_ms};
 }
 
 void write_access_list(JsonWriter& json, const std::vector<AccessListEntry>& list) {

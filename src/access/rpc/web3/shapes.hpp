@@ -7,8 +7,8 @@
 #include <optional>
 #include <span>
 
-#include "protocol/bloom.hpp"
 #include "codec/json_writer.hpp"
+#include "protocol/bloom.hpp"
 #include "protocol/ports/node_port.hpp"
 
 namespace hanse::rpc::web3 {
@@ -20,7 +20,9 @@ struct Place {
   std::uint32_t index = 0;
   TimeMs block_time_ms = 0;
 
-  Place of(const Receipt& receipt) const { return {block_hash, block_number, receipt.transaction_index, block_time_ms}; }
+  Place of(const Receipt& receipt) const {
+    return {block_hash, block_number, receipt.transaction_index, block_time_ms};
+  }
 };
 
 Place place_of(const port::BlockView& block);  // of its first transaction
