@@ -28,7 +28,7 @@ struct CheckedBlock {
 // That the proposal, transactions and receipts of `block` are those that `proven` commits to.
 Result<CheckedBlock> check_contents(const GroupConfig& config, proof::ProvenHeader proven, const Block& block);
 
-enum class Depth { headers, contents };
+enum class Depth : std::uint8_t { headers, contents };
 
 // Takes the epoch ends and blocks of one file in their order.
 class BlockChecker {

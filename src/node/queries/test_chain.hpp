@@ -14,9 +14,11 @@ namespace hanse::node {
 
 class TestChain {
  public:
-  explicit TestChain(std::uint64_t seed = 1, std::size_t trie_bytes = 32u << 20, Suite suite = Suite::standard)
+  explicit TestChain(std::uint64_t seed = 1, std::size_t trie_bytes = 32u << 20, Suite suite = Suite::standard,
+                     std::uint32_t block_limit_span = GroupConfig().block_limit_span)
       : key(*KeyPair::from_secret(suite, U256(7).to_be())), random(seed, 300, suite), trie_bytes_(trie_bytes) {
     genesis.config.suite = suite;
+    genesis.config.block_limit_span = block_limit_span;
     genesis.config.sealers.push_back({key.public_key});
     genesis.config.features.set(Feature::state_trie);
     open(kv::open_memory());

@@ -183,7 +183,7 @@ Result<void> Fetch::take(AskBlocks& question, Asked&, const Answer& answer) {
   if (answer.blocks.empty() || answer.blocks.size() > question.count)
     return wrong("it sends other blocks than were asked for");
   for (const RecentBlock& block : answer.blocks) {
-    const auto nonce_keys = check_recent_block(genesis_.config, next_block_hash_, block);
+    const auto nonce_keys = check_recent_block(genesis_.config, number(), next_block_hash_, block);
     if (!nonce_keys) return pass(nonce_keys);
     writer_->add_recent(block.header, block.proposal, *nonce_keys);
     next_block_hash_ = block.header.parent_hash;

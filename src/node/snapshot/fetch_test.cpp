@@ -12,7 +12,7 @@
 namespace hanse::node::snapshot {
 namespace {
 
-constexpr BlockNumber kBlocks = 12;
+constexpr BlockNumber kBlocks = 12, kSpan = 5;
 constexpr NodeId kFirst{{1}}, kSecond{{2}};
 
 // Changes an honest answer; false: this one is left as it is.
@@ -20,7 +20,7 @@ using Fault = std::function<bool(Answer& answer, const Question& question, TestC
 
 // A node fetches from `kFirst`, who has the fault, and perhaps from `kSecond`. The chain goes on meanwhile.
 struct Joining {
-  explicit Joining(std::size_t trie_bytes = 40u << 10) : chain(5, trie_bytes) {
+  explicit Joining(std::size_t trie_bytes = 40u << 10) : chain(5, trie_bytes, Suite::standard, kSpan) {
     for (BlockNumber number = 1; number <= kBlocks; ++number) {
       if (number == kBlocks) expected = chain.random.state;
       chain.append(150);
@@ -56,9 +56,11 @@ struct Joining {
     }));
     EXPECT_EQ(rows, expected.rows);
     for (BlockNumber number = 1; number < kBlocks; ++number) {
+      EXPECT_EQ(view->proposal_head(number).value(), theirs->proposal_head(number).value());
+      EXPECT_EQ(view->receipts(number).error().code, Code::not_supported);
+      if (number < kBlocks - kSpan) continue;
       EXPECT_EQ(view->run_identities(number).value(), theirs->run_identities(number).value());
       EXPECT_EQ(view->nonce_keys(number).value(), theirs->nonce_keys(number).value());
-      EXPECT_EQ(view->receipts(number).error().code, Code::not_supported);
     }
     EXPECT_TRUE(view->have_run({{{chain.transaction(3, 2).hash, true}}}).value().front());
     EXPECT_EQ(view->logs({.first = 0, .last = kBlocks}).error().code, Code::not_supported);

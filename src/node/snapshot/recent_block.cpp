@@ -6,6 +6,13 @@
 #include "scheduling/ordering/kinds.hpp"
 
 namespace hanse::node::snapshot {
+namespace {
+
+bool is_remembered(const GroupConfig& config, BlockNumber snapshot, BlockNumber number) {
+  return number > snapshot - BlockNumber{config.block_limit_span};
+}
+
+}  // namespace
 
 BlockNumber recent_block_count(const GroupConfig& config) {
   constexpr BlockNumber kHashesOfContracts = 256;  // BLOCKHASH
@@ -14,9 +21,14 @@ BlockNumber recent_block_count(const GroupConfig& config) {
 }
 
 // What the block's limits left out stands at the end of its proposal.
-Result<RecentBlock> read_recent_block(const ledger::LedgerView& view, BlockNumber number) {
+Result<RecentBlock> read_recent_block(const ledger::LedgerView& view, BlockNumber snapshot, BlockNumber number) {
   auto header = view.header(number);
   if (!header) return pass(header);
+  if (!is_remembered(view.config(), snapshot, number)) {
+    const auto head = view.proposal_head(number);
+    if (!head) return pass(head);
+    return RecentBlock{std::move(header->header), {*head, {}}, {}};
+  }
   auto proposal = view.proposal(number);
   if (!proposal) return pass(proposal);
   RecentBlock block{std::move(header->header), std::move(*proposal), {}};
@@ -33,7 +45,8 @@ Result<RecentBlock> read_recent_block(const ledger::LedgerView& view, BlockNumbe
 }
 
 // The identity of a Web3 transaction is its hash, so the root of the hashes tells whether native ones are withheld.
-Result<Bytes> check_recent_block(const GroupConfig& config, const Hash& hash, const RecentBlock& block) {
+Result<Bytes> check_recent_block(const GroupConfig& config, BlockNumber snapshot, const Hash& hash,
+                                 const RecentBlock& block) {
   const auto& [header, proposal, ran] = block;
   const auto wrong = [&](std::string_view what) {
     return fail(Code::bad_encoding, "block {} has {}", header.number, what);
@@ -41,9 +54,12 @@ Result<Bytes> check_recent_block(const GroupConfig& config, const Hash& hash, co
   const auto extra = tars::decode<HeaderExtra>(header.extra_data);
   if (!extra || header.sealer_list.size() != header.weights.size() || header_hash(config.suite, header) != hash)
     return wrong("another header than its successor names");
+  const bool has_payload = is_remembered(config, snapshot, header.number);
   if (proposal_hash(config.suite, config.chain_id, config.group_id, proposal.head) != extra->proposal ||
-      payload_hash_of(config.suite, proposal.payload) != proposal.head.payload_hash)
+      (has_payload ? payload_hash_of(config.suite, proposal.payload) != proposal.head.payload_hash
+                   : !proposal.payload.empty()))
     return wrong("another proposal than its header names");
+  if (!has_payload) return Bytes();
   std::vector<Hash> hashes = ledger::split_hashes(proposal.payload);
   hashes.resize(hashes.size() - std::min(hashes.size(), extra->not_run.size()));
   if (!ran.empty() && ran.size() != hashes.size()) return wrong("other transactions than its proposal");

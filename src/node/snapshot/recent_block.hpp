@@ -17,9 +17,12 @@ struct RecentBlock {
 
 BlockNumber recent_block_count(const GroupConfig& config);
 
-Result<RecentBlock> read_recent_block(const ledger::LedgerView& view, BlockNumber number);
+// `snapshot` is the number of the last one. Of a block more than `block_limit_span` before it, whose transactions no
+// pool remembers, the proposal has its head alone.
+Result<RecentBlock> read_recent_block(const ledger::LedgerView& view, BlockNumber snapshot, BlockNumber number);
 
 // Answers the nonce keys, one after another. Errors: bad_encoding.
-Result<Bytes> check_recent_block(const GroupConfig& config, const Hash& hash, const RecentBlock& block);
+Result<Bytes> check_recent_block(const GroupConfig& config, BlockNumber snapshot, const Hash& hash,
+                                 const RecentBlock& block);
 
 }  // namespace hanse::node::snapshot

@@ -66,7 +66,7 @@ struct Filler {
     for (BlockNumber number = asked.last;
          number > 0 && answer.blocks.size() < std::min<std::size_t>(asked.count, kAskedMax) && bytes < bytes_max;
          --number) {
-      auto block = read_recent_block(*pinned.view, number);
+      auto block = read_recent_block(*pinned.view, pinned.number, number);
       if (!block) return pass(block);
       bytes += block->proposal.payload.size() + block->header.sealer_list.size() * NodeId::kSize;
       for (const EncodedTransaction& tx : block->ran) bytes += tx.bytes.size();

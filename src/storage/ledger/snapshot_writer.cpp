@@ -21,7 +21,9 @@ void SnapshotWriter::add_signed(const proof::ProvenHeader& block, const proof::S
 void SnapshotWriter::add_recent(const BlockHeader& header, const Proposal& proposal, BytesView nonce_keys) {
   add_header(batch_, header_hash(genesis_.config.suite, header), header);
   batch_.put(key_of(Tag::proposal, header.number), tars::encode(proposal.head));
-  batch_.put(key_of(Tag::payload, header.number, proposal.head.payload_hash), proposal.payload);
+  if (!proposal.payload.empty() ||
+      proposal.head.payload_hash == payload_hash_of(genesis_.config.suite, {}))  // else it was left out
+    batch_.put(key_of(Tag::payload, header.number, proposal.head.payload_hash), proposal.payload);
   if (!nonce_keys.empty()) batch_.put(key_of(Tag::nonce_keys, header.number), nonce_keys);
 }
 
