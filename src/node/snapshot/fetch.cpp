@@ -42,19 +42,29 @@ void Fetch::advance(TimeMs now_ms) {
     else ++at;
   }
   if (failure_ || is_complete()) return;
-  const auto usable =
-      static_cast<std::size_t>(std::ranges::count_if(peers_, [&](const auto& one) { return is_usable(one.second); }));
+  const std::vector<NodeId> usable = usable_peers();
   if (!writer_) ask_for_offers();
   if (!writer_ && chosen_ && (asked_.empty() || now_ms - first_offer_ms_ > kOffersMs))
     if (const auto begun = begin(); !begun) failure_ = begun.error();
-  if (usable == 0 && !last_refusal_.empty()) failure_ = Error{Code::unreachable, last_refusal_};
-  if (!writer_ || failure_) return;
+  if (usable.empty() && !last_refusal_.empty()) failure_ = Error{Code::unreachable, last_refusal_};
+  if (!writer_ || failure_ || usable.empty()) return;
+  if (blocks_) ask(usable.front(), *std::exchange(blocks_, std::nullopt));
+  if (refused_) ask(usable.front(), *std::exchange(refused_, std::nullopt));
   for (std::size_t round = 0; round < kQuestionsOfPeer; ++round)
-    for (const auto& [id, peer] : peers_) {
-      const auto open = std::ranges::count_if(asked_, [&id = id](const auto& one) { return one.second.peer == id; });
-      if (is_usable(peer) && static_cast<std::size_t>(open) <= round && !ask_next(id, usable * kQuestionsOfPeer))
-        return;
+    for (const NodeId& id : usable) {
+      const auto open = std::ranges::count_if(asked_, [&](const auto& one) { return one.second.peer == id; });
+      if (static_cast<std::size_t>(open) <= round && !ask_next(id, usable.size() * kQuestionsOfPeer)) return;
     }
+}
+
+// The one that answered last comes last. The blocks are one question after another, and a peer that kept them to itself
+// could answer as little and as late as it liked.
+std::vector<NodeId> Fetch::usable_peers() const {
+  std::vector<NodeId> usable;
+  for (const auto& [id, peer] : peers_)
+    if (is_usable(peer)) usable.push_back(id);
+  std::ranges::stable_partition(usable, [this](const NodeId& id) { return id != answered_last_; });
+  return usable;
 }
 
 void Fetch::ask_for_offers() {
@@ -81,8 +91,6 @@ Result<void> Fetch::begin() {
 
 // `share`: among so many questions the parts that wait are divided.
 bool Fetch::ask_next(const NodeId& peer, std::size_t share) {
-  if (blocks_) return ask(peer, *std::exchange(blocks_, std::nullopt)), true;
-  if (refused_) return ask(peer, *std::exchange(refused_, std::nullopt)), true;
   if (!codes_.empty()) return ask(peer, AskCodes{take_last(codes_, kAskedMax)}), true;
   if (parts_.empty()) return false;
   auto parts = take_last(parts_, std::clamp<std::size_t>(parts_.size() / share, 1, kAskedMax));
@@ -117,6 +125,7 @@ void Fetch::on_answer(const NodeId& from, const Answer& answer) {
   const auto found = asked_.find(answer.id);
   if (found == asked_.end() || found->second.peer != from || failure_) return;
   Asked asked = std::move(asked_.extract(found).mapped());
+  answered_last_ = from;
   const auto taken = answer.refusal.empty() ? std::visit([&](auto& question) { return take(question, asked, answer); },
                                                          asked.question.what)
                                             : wrong("it says: " + answer.refusal);

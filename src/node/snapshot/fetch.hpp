@@ -55,6 +55,7 @@ class Fetch {
   };
 
   bool is_usable(const Peer& peer) const { return peer.is_connected && !peer.is_dropped; }
+  std::vector<NodeId> usable_peers() const;
   void ask_for_offers();
   Result<void> begin();
   bool ask_next(const NodeId& peer, std::size_t share);
@@ -79,6 +80,7 @@ class Fetch {
   std::map<std::uint64_t, Asked> asked_;
   std::optional<Error> failure_;
   std::string last_refusal_;
+  NodeId answered_last_;
 
   std::optional<Chosen> chosen_;
   TimeMs first_offer_ms_ = 0;

@@ -168,5 +168,13 @@ TEST(Snapshot, IsCompletedByAnHonestPeerBesideThatOne) {
   }
 }
 
+TEST(Snapshot, IsNotHeldUpByAPeerThatGivesOneBlockAtATime) {
+  Joining joining;
+  joining.run([](Answer& answer, auto&&...) { return answer.blocks.size() > 1 && (answer.blocks.resize(1), true); },
+              true);
+  joining.expect_the_ledger();
+  EXPECT_LE(joining.faults, 3u);
+}
+
 }  // namespace
 }  // namespace hanse::node::snapshot
