@@ -3,7 +3,7 @@
 // Copyright the Hanse authors
 // Headers are Ethereum's, other people's tools accept the proofs, and an older group takes the tries by a vote.
 //   --go 10000    also with go-ethereum: so many blocks, and ten times as many random ones
-import { deepStrictEqual as same } from 'node:assert';
+import { deepStrictEqual as same, rejects } from 'node:assert';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -32,6 +32,8 @@ const hashOf = b => keccak256(encodeRlp([b.parentHash, b.sha3Uncles, b.miner, b.
   ...[b.difficulty, b.number, b.gasLimit, b.gasUsed, b.timestamp].map(number => toBeArray(number)), b.extraData, b.mixHash, b.nonce, toBeArray(b.baseFeePerGas),
   b.withdrawalsRoot, toBeArray(b.blobGasUsed), toBeArray(b.excessBlobGas), b.parentBeaconBlockRoot, b.requestsHash]));
 
+const mistyped = ({ transactionHash }) => toBeHex(BigInt(transactionHash) ^ 1n, 32);
+
 async function checkHeaders(chain, receipt) {
   const url = chain.web3(1), number = Number(receipt.blockNumber), blocks = [];
   for (let at = 0; at <= number; ++at) blocks.push(await rpc(url, 'eth_getBlockByNumber', ethers.toQuantity(at), false));
@@ -40,6 +42,8 @@ async function checkHeaders(chain, receipt) {
   same([receipt.blockHash, receipt.logs[0].blockHash], [hash, hash]);
   same((await rpc(url, 'eth_getLogs', { blockHash: hash })).at(-1).blockHash, hash);
   same((await rpc(url, 'eth_getTransactionByHash', receipt.transactionHash)).blockHash, hash);
+  for (const method of ['eth_getTransactionByHash', 'eth_getTransactionReceipt']) same(await rpc(url, method, mistyped(receipt)), null);
+  await rejects(rpc(url, 'debug_traceTransaction', mistyped(receipt)), /not found/);
   same(await rpc(url, 'eth_getStorageAt', receipt.contractAddress, '0x0', 'latest'), parentHash);
   same(await rpc(url, 'eth_call', { to: history, data: toBeHex(number - 1, 32) }, 'latest'), parentHash);
   const native = await rpc(chain.native(1), 'getBlockByNumber', 'group0', '', number, true, true);
@@ -77,6 +81,7 @@ function checkFile(chain, receipt) {
   const facts = chain.json(...make);
   same([facts.block.ethereum_hash, facts.fact.from, facts.fact.logs[0].topics], [receipt.blockHash, receipt.from, receipt.logs[0].topics]);
   expectRefusal('exists', ...make);
+  expectRefusal('no decided transaction', 'proof', 'make', `${file}2`, '--tx', mistyped(receipt), '--rpc', chain.web3(2));
   chain.stop();
   const text = readFileSync(file, 'utf8');
   for (const saved of [text, `\ufeff${text.replaceAll('\n', '\r\n')}`, Buffer.from(`\ufeff${text}`, 'utf16le')]) {

@@ -3,6 +3,7 @@
 // The node's own processes. What a command of `hanse` decides is left to that command, so both do the same.
 #include <filesystem>
 
+#include "base/hex.hpp"
 #include "base/text_encoding.hpp"
 #include "management/console/log_tail.hpp"
 #include "management/console/methods.hpp"
@@ -79,8 +80,12 @@ Result<Json> site_processes(const Call& call) { return run_hanse(call, "site", "
 Result<Json> groups(const Call& call) {
   if (!call.node.config.console.is_development) return run_hanse(call, "group", "list");
   Json all = Json::array();
-  for (const Ledger& ledger : call.node.ledgers())
-    all.push_back({{"group", ledger.id()}, {"status", "running"}, {"suite", "standard"}});
+  for (const Ledger& ledger : call.node.ledgers()) {
+    const auto info = port::ask(ledger.endpoint.node, port::GetGroupInfo{});
+    if (!info) return pass(info);
+    const std::string digest = to_hex(sha256(as_bytes(info->genesis))).substr(0, 40);
+    all.push_back({{"group", ledger.id()}, {"status", "running"}, {"suite", "standard"}, {"digest", digest}});
+  }
   return Json{{"groups", std::move(all)}};
 }
 

@@ -46,6 +46,7 @@ Result<Body> check_body(const Block& block, Body claimed) {
   };
   if (claimed.transactions.size() != claimed.receipts.size()) return wrong("receipts");
   std::vector<const Transaction*> ran;
+  ran.reserve(claimed.transactions.size());
   for (Transaction& tx : claimed.transactions) ran.push_back(&(tx = as_its_leaf_has_it(std::move(tx))));
   const Suite suite = block.config.suite;
   if (commitment::list_root(suite, commitment::transaction_leaves(ran)) != block.extra.transactions_trie)

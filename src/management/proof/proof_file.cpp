@@ -43,10 +43,9 @@ class Reader {
       refuse(fmt::format("an object with just these members is expected: {}", fmt::join(names, ", ")));
     return problem.empty();
   }
-  const Json& list(const Json& value) {
-    static const Json none = Json::array();
+  std::span<const Json> list(const Json& value) {
     if (!value.is_array()) refuse("a list is expected");
-    return problem.empty() ? value : none;
+    return problem.empty() ? std::span(value.get_ref<const Json::array_t&>()) : std::span<const Json>();
   }
   std::string text(const Json& value) {
     if (!value.is_string()) refuse("a text is expected");

@@ -30,7 +30,7 @@ FUZZ_TARGET(proof_nodes, .per_byte = 128, .fixed = 8u << 20) {
       .header = {.state_root = root},
       .extra = {.state_root_scheme = kTrieScheme, .transactions_trie = root, .receipts_trie = root}};
   for (const Claim& claim : {Claim(AccountClaim{{}, nodes, {{}}}), Claim(TransactionClaim{0, nodes, nodes, 0})})
-    static_cast<void>(check_claim(Suite::standard, block, claim));
+    if (const auto fact = check_claim(Suite::standard, block, claim)) CHECK(fact->index() == claim.index());
 }
 
 }  // namespace

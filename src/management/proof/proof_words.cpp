@@ -29,7 +29,9 @@ struct TableRow {  // docs/STORAGE.md §1
 };
 
 std::string words_of(std::monostate, const Proven& proven) {
-  return fmt::format("Block {} has the hash {}.\n", proven.block.header.number, to_hex0x(proven.block.hash));
+  const std::optional<Hash>& other = proven.block.extra.ethereum_hash;
+  return fmt::format("Block {} has the hash {}{}.\n", proven.block.header.number, to_hex0x(proven.block.hash),
+                     other ? ", and on the Web3 port the hash " + to_hex0x(*other) : "");
 }
 
 std::string words_of(const ProvenAccount& fact, const Proven& proven) {
@@ -50,7 +52,7 @@ std::string words_of(const ProvenRow& fact, const Proven& proven) {
   std::string words =
       fmt::format("After block {} the table {} had {} row with the key {}.\n", proven.block.header.number,
                   quoted(as_bytes(fact.table)), fact.value ? "a" : "no", shown(fact.row));
-  if (!fact.value) return words;
+  if (!fact.value) return words + "That is also so if no table has this name, or its keys are of another kind.\n";
   words += fmt::format("The row held {}.\n", shown(*fact.value));
   if (const auto row = tars::decode<TableRow>(*fact.value);
       row && !row->values.empty() && tars::encode(*row) == *fact.value) {

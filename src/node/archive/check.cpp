@@ -62,6 +62,7 @@ Result<void> check_roots(Suite suite, const CheckedBlock& checked, const Block& 
   const HeaderExtra& extra = checked.proven.extra;
   const std::vector<const Transaction*> ran = checked.ran();
   std::vector<Hash> hashes;
+  hashes.reserve(ran.size());
   for (const Transaction* tx : ran) hashes.push_back(tx->hash);
   if (merkle_root(suite, hashes) != header.transactions_root ||
       (extra.transactions_trie &&

@@ -25,6 +25,7 @@ kv::WriteBatch rows_of_block(Suite suite, const Block& block, const CheckedBlock
            tars::encode(Certificate{proven.extra.epoch, block.signed_header.view, number, proven.extra.proposal,
                                     proven.hash, block.signed_header.signatures}));
   std::vector<const Transaction*> transactions;
+  transactions.reserve(checked.transactions.size());
   for (const Transaction& tx : checked.transactions) transactions.push_back(&tx);
   ledger::ProposedRows().add(rows, block.proposal, transactions);
   rows.append(ledger::rows_of({number, suite, transactions, checked.run, block.receipts, state::StateDiff()}).rows);

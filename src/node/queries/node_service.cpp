@@ -186,6 +186,8 @@ Result<port::TransactionView> NodeService::decided(const Hash& hash, const Ledge
     if (!tx) return pass(tx);
     out.transaction = std::move(*tx);
   }
+  // A place is found by the first bytes of a hash.
+  if (out.transaction.hash != hash) return fail(Code::not_found, "no transaction has this hash");
   auto receipt = view.receipt((*place)->number, (*place)->index);
   if (!receipt) return pass(receipt);
   const auto header = view.header((*place)->number);
@@ -293,6 +295,8 @@ void NodeService::handle(port::TraceTransaction request, port::ReplyTo<port::Tra
     if (!header) return reply(pass(header));
     const auto ran = transactions_that_ran(*view, header->header);
     if (!ran) return reply(pass(ran));
+    if ((*place)->index >= ran->size() || (*ran)[(*place)->index].hash != request.hash)
+      return reply(fail(Code::not_found, "transaction not found"));
     const auto before = StatePoint::before(view, number);
     if (!before) return reply(pass(before));
     const executor::TraceJob job{(*before)->context(), request.options, web3_hash_of(header->header, header->hash),

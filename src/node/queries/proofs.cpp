@@ -33,6 +33,9 @@ Result<BlockNumber> prove_transaction(const ledger::LedgerView& view, const Hash
   const auto receipts = view.receipts(number);
   if (!receipts) return pass(receipts);
   claim.index = (*place)->index;
+  if (claim.index < transactions->size() &&
+      (*transactions)[claim.index].hash != hash)  // its first bytes found the place
+    return fail(Code::not_found, "no decided transaction has this hash");
   if (auto proved = ledger::prove_transaction(view.config().suite, *transactions, *receipts, claim); !proved)
     return pass(proved);
   return number;

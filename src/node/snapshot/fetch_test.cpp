@@ -176,5 +176,15 @@ TEST(Snapshot, IsNotHeldUpByAPeerThatGivesOneBlockAtATime) {
   EXPECT_LE(joining.faults, 3u);
 }
 
+TEST(Snapshot, AMemberThatBeginsAgainHoldsOneStateAtItsPeers) {
+  Joining joining;
+  const auto refusal = [&](BlockNumber number, const NodeId& asker) {
+    return joining.server.answer(joining.chain.ledger->view(), {1, number, AskRefused()}, 0, asker).refusal;
+  };
+  for (BlockNumber number = 1; number <= 5; ++number) EXPECT_EQ(refusal(number, kFirst), "");
+  EXPECT_EQ(refusal(6, kSecond), "");
+  EXPECT_EQ(refusal(7, NodeId()), "it serves 2 other snapshots");
+}
+
 }  // namespace
 }  // namespace hanse::node::snapshot

@@ -20,7 +20,9 @@ FUZZ_TARGET(snapshot_messages, .per_byte = 512, .fixed = 8u << 20) {
   const auto answer = decode_message<Answer>(input);
   if (!answer) return;
   for (const RecentBlock& block : answer->blocks)
-    static_cast<void>(check_recent_block(genesis.config, 1, header_hash(Suite::standard, block.header), block));
+    if (const auto nonce_keys =
+            check_recent_block(genesis.config, 1, header_hash(Suite::standard, block.header), block))
+      CHECK(nonce_keys->size() <= Hash::kSize * block.ran.size());
   Fetch fetch(genesis, 0, {[](const auto&, const auto&) {}, nullptr, [](const auto&) {}});
   fetch.on_peer({}, true), fetch.advance(0), fetch.on_answer({}, *answer), fetch.advance(1'000);
   CHECK(fetch.number() == 0);

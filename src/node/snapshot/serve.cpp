@@ -87,17 +87,21 @@ struct Filler {
 
 }  // namespace
 
-Answer Server::answer(const std::shared_ptr<const ledger::LedgerView>& view, const Question& question, TimeMs now_ms) {
+Answer Server::answer(const std::shared_ptr<const ledger::LedgerView>& view, const Question& question, TimeMs now_ms,
+                      const NodeId& asker) {
   const bool is_offer = std::holds_alternative<AskOffer>(question.what);
-  const auto state = is_offer ? PinnedState{view} : pinned(view, question.number, now_ms);
+  const auto state = is_offer ? PinnedState{view} : pinned(view, question.number, now_ms, asker);
   Answer answer{question.id};
   const auto filled = state ? std::visit(Filler{*state, answer_bytes_, answer}, question.what) : pass(state);
   return filled ? answer : Answer{question.id, filled.error().text};
 }
 
 Result<PinnedState> Server::pinned(const std::shared_ptr<const ledger::LedgerView>& view, BlockNumber number,
-                                   TimeMs now_ms) {
+                                   TimeMs now_ms, const NodeId& asker) {
   const std::lock_guard lock(mutex_);
+  for (auto& [other, pin] : pins_)
+    if (other != number) pin.askers.erase(asker);
+  std::erase_if(pins_, [](const auto& one) { return one.second.askers.empty(); });
   auto found = pins_.find(number);
   if (found == pins_.end()) {
     if (pins_.size() == kPinsMax) return fail(Code::rate_limited, "it serves {} other snapshots", kPinsMax);
@@ -106,6 +110,7 @@ Result<PinnedState> Server::pinned(const std::shared_ptr<const ledger::LedgerVie
     found = pins_.emplace(number, Pin{std::move(*state)}).first;
   }
   found->second.asked_ms = now_ms;
+  found->second.askers.insert(asker);
   return found->second.state;
 }
 

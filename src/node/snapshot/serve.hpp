@@ -6,6 +6,7 @@
 
 #include <map>
 #include <mutex>
+#include <set>
 
 #include "node/snapshot/messages.hpp"
 #include "storage/ledger/make_proof.hpp"
@@ -16,16 +17,18 @@ class Server {
  public:
   explicit Server(std::size_t answer_bytes = kAnswerBytes) : answer_bytes_(answer_bytes) {}
 
-  Answer answer(const std::shared_ptr<const ledger::LedgerView>& view, const Question& question, TimeMs now_ms);
+  Answer answer(const std::shared_ptr<const ledger::LedgerView>& view, const Question& question, TimeMs now_ms,
+                const NodeId& asker = {});
   void expire(TimeMs now_ms);
 
  private:
   struct Pin {
     ledger::PinnedState state;
     TimeMs asked_ms = 0;
+    std::set<NodeId> askers;  // one that asks for another block has given this one up
   };
   Result<ledger::PinnedState> pinned(const std::shared_ptr<const ledger::LedgerView>& view, BlockNumber number,
-                                     TimeMs now_ms);
+                                     TimeMs now_ms, const NodeId& asker);
 
   const std::size_t answer_bytes_;
   std::mutex mutex_;

@@ -80,7 +80,7 @@ void Snapshots::serve(const NodeId& from, BytesView message) {
   ++serving_;
   jobs_->post([this, from, question = std::move(*question), view = host_.view()] {
     const snapshot::Answer answer = is_member(view->config(), from)
-                                        ? server_.answer(view, question, runtime_.steady_ms())
+                                        ? server_.answer(view, question, runtime_.steady_ms(), from)
                                         : snapshot::Answer{question.id, "this node is no member of the group"};
     send_({&from, 1}, std::make_shared<const Bytes>(snapshot::encode_message(answer)));
     --serving_;
@@ -138,7 +138,7 @@ std::chrono::milliseconds Snapshots::turn() {
   if (attempts_ < kAttemptsMax) return begin_fetch(), std::chrono::milliseconds(1'000);
   log_.warn("no snapshot is to be had ({}): all blocks are fetched and run instead", failure->text);
   fetch_.reset();
-  static_cast<void>(remove_folder(partial(join_->data_folder)));  // else the next start does
+  if (const auto removed = remove_folder(partial(join_->data_folder)); !removed) log_.warn("{}", removed.error().text);
   is_fetching_ = false;
   return kUntilWoken;
 }

@@ -10,7 +10,7 @@ namespace {
 // A damaged row of the store is refused, or can be read.
 FUZZ_TARGET(trie_node, .per_byte = 32) {
   std::vector<Bytes> keys;
-  static_cast<void>(split_keys(input, keys));
+  if (split_keys(input, keys)) CHECK(keys.size() <= input.size());
   for (const NodeKey& key : {NodeKey({}), NodeKey({}, {})})
     if (const NodePtr node = Node::parse(Suite::standard, key, input)) {
       Children children;

@@ -119,7 +119,7 @@ Result<commitment::Trie> rebuilt_tries(const LedgerView& view, BlockNumber numbe
   if (!saved) return pass(saved);
   if (!*saved) return fail(Code::corrupt, "ledger: the row of the saved tries is missing");
   const Suite suite = view.config().suite;
-  const commitment::Trie stored{suite, (*saved)->root, stored_nodes(suite, view.snapshot()), {}};
+  commitment::Trie stored{suite, (*saved)->root, stored_nodes(suite, view.snapshot()), {}};
   if (stored.root == *root) return stored;
   auto keys = keys_changed(view, std::min(number, (*saved)->number), std::max(number, (*saved)->number));
   if (!keys) return pass(keys);

@@ -63,7 +63,7 @@ if (onlyReads(props.entry) && !props.entry.inputs.length) void ask();
       <ErrorNote :error="action.error" />
       <SameAs v-if="same" v-bind="same" />
     </template>
-    <SendButton v-else :button="t('Send', '发送')" :order="order" :after="showDecided" />
+    <SendButton v-else :button="t('Send', '发送')" :order="order" :after="showDecided" @begin="answer = last = undefined" />
     <div aria-live="polite" data-answer><ValueList v-if="answer" :values="answer" /></div>
     <EventItem v-for="event in last?.events?.slice(0, 10)" :key="`${last?.hash} ${event.place}`" :event="event" />
   </form>

@@ -20,6 +20,7 @@ import SameAs from './SameAs.vue';
 
 /** `order` throws while the form is not right. */
 const props = defineProps<{ button: string; order: () => Order; after?: (transaction: Transaction) => unknown; isPlain?: boolean }>();
+const emit = defineEmits<{ begin: [] }>();
 const action = useAction();
 const sent = shallowRef<{ hash: string; transaction?: string; data: string }>();
 
@@ -49,6 +50,7 @@ async function check(order: Order, found: Transaction): Promise<void> {
 const send = (): Promise<void> => action.run(async () => {
   const order = props.order();
   sent.value = undefined;
+  emit('begin');
   sent.value = { ...await submit(account.value!, order), data: order.data };
   const found = await decided(sent.value.hash);
   await check(order, found);
