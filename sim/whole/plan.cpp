@@ -75,7 +75,7 @@ void plan_for_missed_turns(Plan& plan, Prng& prng) {
 void add_tries(Plan& plan) {
   Prng prng(plan.seed ^ 0x7e1e);
   if (prng.chance(3, 4)) plan.config.features.set(Feature::state_trie);
-  if (plan.config.features.has(Feature::state_trie) && prng.chance(3, 4))
+  if (plan.config.features.has(Feature::state_trie) && plan.config.suite == Suite::standard && prng.chance(3, 4))
     plan.config.features.set(Feature::ethereum_header);
   constexpr std::size_t kBytes[] = {0, 8u << 10, 40u << 10, 32u << 20};
   for (NodePlan& node : plan.nodes) node.trie_bytes = kBytes[prng.below(std::size(kBytes))];

@@ -40,7 +40,7 @@ class AnswerReader {
     simdjson::dom::array list;
     if (!holds(value.get(list) == simdjson::SUCCESS && list.size() <= count_max)) return;
     for (simdjson::dom::element item : list)
-      if (is_good_) take(Found(item));
+      if (is_good_) take(Found(simdjson::dom::element(item)));
   }
   bool holds(bool good) { return is_good_ = is_good_ && good; }
 
