@@ -57,6 +57,8 @@ async function collectHistory(world, head, ops) {
     const { results } = await clients.order('batch', { port: web3, calls });
     for (let i = 0; i < results.length; i += 2) blocks.push({ hash: results[i].hash, transactions: results[i].transactions, receipts: results[i + 1] });
   }
+  const hashes = await clients.order('each', { port: rpc, calls: blocks.map((_, number) => ['getBlockHashByNumber', 'group0', '', number]) });
+  blocks.forEach((block, number) => { block.nativeHash = hashes.results[number]; });
   const history = new History(blocks, counter);
   const native = [...new Set(ops.filter(op => op.seen?.native && op.seen.receipt).map(op => op.seen.hash))];
   const { results } = await clients.order('each', { port: rpc, calls: native.map(hash => ['getTransactionReceipt', 'group0', '', hash, false]) });

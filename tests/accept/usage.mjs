@@ -53,7 +53,7 @@ function checkOptions(chain, sent) {
   const command = ['group', 'usage', '--rpc', chain.native(0)];
   same(chain.run(...command, '--csv'), [['account', ...columns], ...byAccount(sent).map(Object.values)].join('\n') + '\n');
   assert(chain.run(...command, '--top', '1').includes('the top 1 of 3 accounts by gas'), 'the text says that it is cut');
-  for (const [args, cause] of [[['group7'], 'group7 does not exist'], [['--to-block', '999'], 'block 999 is not there'],
+  for (const [args, cause] of [[['group7'], 'runs no group group7'], [['--to-block', '999'], 'block 999 is not there'],
     [['--from-block', '2', '--to-block', '1'], 'comes after'], [['--account', '0x12'], 'not an address'], [['--csv', '-o', 'json'], 'either']]) {
     const { status, stderr } = spawnSync(hanse, [...command, ...args], { encoding: 'utf8' });
     assert(status !== 0 && stderr.includes(cause), `${args}: ${stderr}`);

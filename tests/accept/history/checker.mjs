@@ -9,7 +9,7 @@ const same = (a, b) => JSON.stringify(a) === JSON.stringify(b);
 const brief = value => JSON.stringify(value, (_, each) => typeof each === 'bigint' ? String(each) : each)?.slice(0, 300);
 
 export class History {
-  // blocks: from number 0 on, { hash, transactions: [as eth_getBlockByNumber has them], receipts }.
+  // blocks: from number 0 on, { hash, nativeHash, transactions: [as eth_getBlockByNumber has them], receipts }.
   constructor(blocks, counter) {
     Object.assign(this, { blocks, counter: counter.toLowerCase(), head: blocks.length - 1 });
     this.series = new Map();       // what → [[block, value], …], one entry a block that changed it
@@ -66,11 +66,13 @@ function blocksOf(history, seen) {
   };
   switch (seen.see) {
     case 'head': return stated(seen.block);
-    case 'header':
+    case 'header': {
       if (seen.hash === null) return [0, seen.block - 1];
       stated(seen.block);
-      if (history.blocks[seen.block].hash !== seen.hash) throw new Error(`block ${seen.block} was shown with hash ${seen.hash}, it has ${history.blocks[seen.block].hash}`);
+      const hash = history.blocks[seen.block][seen.native ? 'nativeHash' : 'hash'];
+      if (hash !== seen.hash) throw new Error(`block ${seen.block} was shown with hash ${seen.hash}, it has ${hash}`);
       return [seen.block, seen.latest ? seen.block : Infinity];
+    }
     case 'value': {
       const [first, last] = history.blocksOf(seen.what, BigInt(seen.value));
       if (seen.block === undefined) return [first, last];

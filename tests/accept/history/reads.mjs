@@ -54,6 +54,6 @@ export const nativeReads = [
     ({ see: 'receipt', native: true, hash, receipt: await orNull(connection.ask('getTransactionReceipt', 'group0', '', hash, false)) }),
   async connection => {
     const block = await connection.ask('getBlockNumber', 'group0', '');
-    return { see: 'header', block, hash: await connection.ask('getBlockHashByNumber', 'group0', '', block) };
+    return { see: 'header', native: true, block, hash: await connection.ask('getBlockHashByNumber', 'group0', '', block) };
   },
 ];

@@ -42,6 +42,7 @@ const wrongs = {
   'a block number that falls': [/went back/, ({ ops }) => ops.push(read(30, { see: 'head', block: 2 }))],
   'a block that was not decided': [/the chain ends/, ({ ops }) => ops.push(read(30, { see: 'head', block: 4 }))],
   'a block with another hash': [/was shown with hash/, ({ ops }) => ops.push(read(30, { see: 'header', block: 3, hash: hash(9) }))],
+  'a block with the hash of the other port': [/was shown with hash/, ({ ops }) => ops.push(read(30, { see: 'header', native: true, block: 3, hash: hash(103) }))],
   'a block that vanishes': [/went back/, ({ ops }) => ops.push(read(30, { see: 'header', block: 3, hash: null }))],
   'a receipt that changes': [/was shown as/, ({ ops }) => ops.push(read(30, { see: 'receipt', hash: hash(2), receipt: receipt(2, 1, log(7, 1)) }))],
   'a receipt that vanishes': [/went back/, ({ ops }) => ops.push(read(30, { see: 'receipt', hash: hash(2), receipt: null }))],
