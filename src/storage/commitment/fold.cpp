@@ -2,10 +2,15 @@
 // Copyright the Hanse authors
 #include "storage/commitment/fold.hpp"
 
+#include <bit>
+
+#include "storage/commitment/node_cache.hpp"
 #include "storage/commitment/sized.hpp"
 
 namespace hanse::commitment {
 namespace {
+
+constexpr std::size_t kPrefetchedMax = 128;  // changes whose nodes fit into the second cache with room to spare
 
 std::uint8_t nibble_of(const LeafChange& change, std::size_t at) { return nibble_at(change.path.bytes.data(), at); }
 
@@ -20,6 +25,14 @@ std::size_t item_size(const Child& child, BytesView leaf_node) {
   if (!child.item.empty()) return child.item.size();
   return child.kind == Child::leaf && leaf_node.size() < Hash::kSize ? leaf_node.size() : kHashItemSize;
 }
+
+// What follows the RLP for this child.
+std::size_t tail_size(const Child& child) {
+  if (child.kind == Child::leaf) return sized_size(child.key) + sized_size(child.value);
+  return child.key.empty() ? 0 : sized_size(child.key) + Hash::kSize;
+}
+
+unsigned with_bit(unsigned bits, std::size_t x, bool is_set) { return (bits & ~(1u << x)) | unsigned{is_set} << x; }
 
 }  // namespace
 
@@ -50,18 +63,21 @@ const Hash* Fold::add(const Owner& owner, const Hash& root, std::span<const Leaf
   owner_ = owner, merge_ = std::move(merge);
   const Hash& empty = proof::empty_root(trie_.suite);
   const NodeKey key(owner);
-  Children children;
-  NodePtr before = root == empty ? nullptr : load(key, root.bytes.data(), children);
-  Child top = changes.empty() ? children[0] : fold(children[0], 0, changes);
-  if (top.kind != Child::none) return &write(key, {&top, 1}, 0, std::move(before)).first->hash;
-  if (before) keep(std::move(before), Node::make(key, 0));
+  Draft draft{.layout = RowLayout(true)};
+  if (root != empty && !load(key, root.bytes.data(), draft)) return &empty;
+  if (changes.size() <= kPrefetchedMax) prefetch(1, changes);
+  Child& top = draft.placed.emplace_back(0, draft.layout).child;
+  if (!changes.empty()) fold(top, 0, changes);
+  if (top.kind != Child::none) return &write(key, draft, 0).first->hash;
+  if (draft.before) keep(std::move(draft.before), Node::make(key, 0));
   return &empty;
 }
 
 BytesView Fold::add_part(const Owner& owner, BytesView nibbles, std::span<const LeafChange> leaves) {
   owner_ = owner, merge_ = {};
   std::ranges::copy(nibbles, nibbles_.begin());
-  Child part = fold({}, nibbles.size(), leaves);
+  Child part;
+  fold(part, nibbles.size(), leaves);
   const BytesView leaf = leaf_node(part, nibbles.size());
   const auto item = plan_.take(item_size(part, leaf));
   write_item(part, leaf, item.data());
@@ -74,14 +90,28 @@ Result<void> Fold::finish() {
   return {};
 }
 
-NodePtr Fold::load(BytesView key, const std::uint8_t* hash, Children& children) {
-  auto node = error_ ? NodePtr() : trie_.node(key, hash);
-  if (!node) error_ = node.error();
-  if (error_) return nullptr;
-  constexpr std::size_t kCacheLine = 64;  // reading goes from size to size, and would wait for each line in turn
-  for (std::size_t at = 0; at < (*node)->row().size(); at += kCacheLine) __builtin_prefetch(&(*node)->row()[at]);
-  (*node)->read(children);
-  return std::move(*node);
+bool Fold::load(BytesView key, const std::uint8_t* hash, Draft& draft) {
+  if (error_) return false;
+  auto node = trie_.node(key, hash);
+  if (!node) return error_ = node.error(), false;
+  draft.before = std::move(*node);
+  return draft.layout.read(*draft.before);
+}
+
+// The branches on the ways of these changes from that depth on, as far as their keys can be guessed: an extension ends
+// the guessing. One by one, each would be a wait for the memory.
+void Fold::prefetch(std::size_t depth, Changes changes) {
+  if (trie_.cache == nullptr) return;
+  std::array<std::uint8_t, kPathNibbles> nibbles;
+  for (; depth < kPathNibbles; ++depth) {
+    key_hashes_.clear();
+    for (const LeafChange& change : changes) {
+      for (std::size_t at = 0; at < depth; ++at) nibbles[at] = nibble_of(change, at);
+      const std::uint64_t hash = HashedKey(NodeKey(owner_, {nibbles.data(), depth})).hash;
+      if (key_hashes_.empty() || key_hashes_.back() != hash) key_hashes_.push_back(hash);
+    }
+    if (trie_.cache->prefetch(key_hashes_) <= key_hashes_.size() / 4) return;
+  }
 }
 
 const std::uint8_t* Fold::path_of_leaf(Child& leaf) {
@@ -90,10 +120,10 @@ const std::uint8_t* Fold::path_of_leaf(Child& leaf) {
 }
 
 // Finds the nibble at which the changes and what stands here part ways. There stands a branch, or one is put there.
-Child Fold::fold(Child at, std::size_t depth, Changes changes) {
+void Fold::fold(Child& at, std::size_t depth, Changes changes) {
   const LeafChange &first = changes.front(), &last = changes.back();
   if (changes.size() == 1 && (at.kind == Child::none || (at.kind == Child::leaf && equal(at.key, first.key))))
-    return fold_leaf(first, at.value);
+    return fold_leaf(at, first);
   const auto own_nibble = [&](std::size_t place) {
     if (at.kind == Child::branch) return at.key[place - depth];
     return at.kind == Child::leaf ? nibble_at(path_of_leaf(at), place) : nibble_of(first, place);
@@ -102,44 +132,58 @@ Child Fold::fold(Child at, std::size_t depth, Changes changes) {
   std::size_t fork = depth;
   for (; fork < end && own_nibble(fork) == nibble_of(first, fork) && own_nibble(fork) == nibble_of(last, fork); ++fork)
     nibbles_[fork] = nibble_of(first, fork);
-  Children children;
-  NodePtr before;
+  Draft draft;
+  std::optional<Draft::Placed> pushed_down;
   if (at.kind == Child::branch && fork == end) {
-    before = load(NodeKey(owner_, {nibbles_.data(), fork}), at.hash, children);
-    if (!before) return {};
+    if (!load(NodeKey(owner_, {nibbles_.data(), fork}), at.hash, draft)) return;
   } else if (at.kind != Child::none) {
-    Child& below = children[own_nibble(fork)];
-    below = at, below.item = {};
-    if (at.kind == Child::branch) below.key = at.key.subspan(fork + 1 - depth);
+    const std::uint8_t x = own_nibble(fork);
+    at.item = {};
+    if (at.kind == Child::branch) at.key = at.key.subspan(fork + 1 - depth);
+    pushed_down.emplace(x, at);
   }
-  return fold_branch(depth, fork, children, std::move(before), changes);
+  fold_children(fork, draft, pushed_down ? &*pushed_down : nullptr, changes);
+  close_branch(at, depth, fork, draft);
 }
 
-Child Fold::fold_leaf(const LeafChange& change, BytesView found) {
-  const BytesView value = merge_ ? merge_(change, found) : change.value;
-  if (value.empty()) return {};
-  return {.kind = Child::leaf, .key = change.key, .value = value, .hash = change.path.bytes.data()};
+void Fold::fold_leaf(Child& at, const LeafChange& change) {
+  at.value = merge_ ? merge_(change, at.value) : change.value;
+  if (at.value.empty()) at = {};
+  else at.kind = Child::leaf, at.item = {}, at.key = change.key, at.hash = change.path.bytes.data();
 }
 
-Child Fold::fold_branch(std::size_t depth, std::size_t fork, Children& children, NodePtr before, Changes changes) {
+// `pushed_down` stood where the branch is put, and becomes its child.
+void Fold::fold_children(std::size_t fork, Draft& draft, const Draft::Placed* pushed_down, Changes changes) {
+  const bool are_many = changes.size() > kPrefetchedMax && draft.before;
   while (!changes.empty()) {
     const std::uint8_t x = nibbles_[fork] = nibble_of(changes.front(), fork);
     std::size_t count = 1;
     while (count < changes.size() && nibble_of(changes[count], fork) == x) ++count;
-    children[x] = fold(children[x], fork + 1, changes.first(count));
+    if (are_many && count <= kPrefetchedMax) prefetch(fork + 1, changes.first(count));
+    if (pushed_down != nullptr && pushed_down->x <= x) draft.placed.push_back(*std::exchange(pushed_down, nullptr));
+    if (draft.placed.empty() || draft.placed.back().x != x) draft.placed.emplace_back(x, draft.layout);
+    fold(draft.placed.back().child, fork + 1, changes.first(count));
     changes = changes.subspan(count);
   }
+  if (pushed_down != nullptr) draft.placed.push_back(*pushed_down);
+}
+
+void Fold::close_branch(Child& at, std::size_t depth, std::size_t fork, Draft& draft) {
   const NodeKey key(owner_, {nibbles_.data(), fork});
   const BytesView extension = plan_.keep(BytesView(nibbles_).subspan(depth, fork - depth));
-  const auto is_there = [](const Child& child) { return child.kind != Child::none; };
-  if (std::ranges::count_if(children, is_there) > 1) {
-    const auto [node, height] = write(key, children, fork + 1, std::move(before));
-    return {.kind = Child::branch, .height = height, .key = extension, .hash = node->hash.bytes.data()};
+  unsigned present = draft.layout.present;
+  for (const auto& [x, child] : draft.placed) present = with_bit(present, x, child.kind != Child::none);
+  if ((present & (present - 1)) != 0) {
+    const auto [node, height] = write(key, draft, fork + 1);
+    at = {.kind = Child::branch, .height = height, .key = extension, .hash = node->hash.bytes.data()};
+    return;
   }
-  if (before) keep(std::move(before), Node::make(key, 0));
-  const auto* const only = std::ranges::find_if(children, is_there);
-  return only == children.end() ? Child()
-                                : moved_up(*only, static_cast<std::uint8_t>(only - children.begin()), extension);
+  if (draft.before) keep(std::move(draft.before), Node::make(key, 0));
+  at = {};
+  if (present == 0) return;
+  const auto x = static_cast<std::uint8_t>(std::countr_zero(present));
+  const auto placed = std::ranges::find(draft.placed, x, &Draft::Placed::x);
+  at = moved_up(placed == draft.placed.end() ? draft.layout.child(x) : placed->child, x, extension);
 }
 
 // A branch keeps its key, which is its whole way from the root; only its extension grows.
@@ -162,39 +206,49 @@ BytesView Fold::leaf_node(Child& leaf, std::size_t depth) {
 }
 
 // `depth` is that of the children. A top node has one, and its RLP is that child's item alone.
-std::pair<const Node*, int> Fold::write(BytesView key, std::span<Child> children, std::size_t depth, NodePtr before) {
-  const bool is_top = children.size() == 1;
-  std::array<BytesView, 16> leaf_nodes;
-  std::size_t items = is_top ? 0 : 1, tails = 0, leaves = 0, extended = 0;
-  for (std::size_t x = 0; x < children.size(); ++x) {
-    Child& child = children[x];
-    if (child.kind == Child::leaf) leaves |= 1u << x, leaf_nodes[x] = leaf_node(child, depth);
-    else if (!child.key.empty()) extended |= 1u << x;
-    items += item_size(child, leaf_nodes[x]);
-    if (((leaves | extended) >> x & 1) != 0) tails += tail_size(child);
+std::pair<const Node*, int> Fold::write(BytesView key, Draft& draft, std::size_t depth) {
+  const RowLayout& old = draft.layout;
+  const bool is_top = old.count() == 1;
+  boost::container::static_vector<BytesView, 16> leaf_nodes;
+  std::size_t items = old.items(0, old.count()).size() + (is_top ? 0 : 1), tails = old.tails(0, old.count()).size();
+  unsigned leaves = old.leaves, extended = old.extended;
+  for (auto& [x, child] : draft.placed) {
+    leaf_nodes.push_back(leaf_node(child, depth));
+    leaves = with_bit(leaves, x, child.kind == Child::leaf);
+    extended = with_bit(extended, x, child.kind == Child::branch && !child.key.empty());
+    items = items + item_size(child, leaf_nodes.back()) - old.items(x, x + 1).size();
+    tails = tails + tail_size(child) - old.tails(x, x + 1).size();
   }
   const std::size_t size = is_top ? items : list_head_size(items) + items;
-  const auto node = Node::make(key, kRowHeadSize + size + tails);
+  auto node = Node::make(key, kRowHeadSize + size + tails);
   std::uint8_t* const rlp = put_u16(put_u16(put_u16(node->row_to_write(), size), leaves), extended);
   std::uint8_t *item = is_top ? rlp : put_list_head(rlp, items), *tail = rlp + size;
+  std::size_t next = 0;
+  const auto copy_up_to = [&](std::size_t end) {
+    item = put_bytes(item, old.items(next, end)), tail = put_bytes(tail, old.tails(next, end));
+    next = end + 1;
+  };
   int below = -1;
-  for (std::size_t x = 0; x < children.size(); ++x) {
-    below = std::max(below, write_item(children[x], leaf_nodes[x], item));
-    item += item_size(children[x], leaf_nodes[x]);
-    if (((leaves | extended) >> x & 1) != 0) tail = write_tail(children[x], tail);
+  for (std::size_t i = 0; i < leaf_nodes.size(); ++i) {
+    const auto& [x, child] = draft.placed[i];
+    copy_up_to(x);
+    below = std::max(below, write_item(child, leaf_nodes[i], item));
+    item += item_size(child, leaf_nodes[i]);
+    if (((leaves | extended) >> x & 1) != 0) tail = write_tail(child, tail);
   }
+  copy_up_to(old.count());
   if (is_top) plan_.copy(rlp + 1, below, node->hash.bytes.data());
   else *item = kEmptyItem, plan_.hash({rlp, size}, below + 1, node->hash.bytes.data());
-  keep(std::move(before), node);
-  return {node.get(), below + 1};
+  const Node* const written = node.get();
+  keep(std::move(draft.before), std::move(node));
+  return {written, below + 1};
 }
 
 // Answers the height after which the item is complete.
 int Fold::write_item(const Child& child, BytesView leaf_node, std::uint8_t* out) {
   if (child.kind == Child::none) return *out = kEmptyItem, -1;
-  if (child.item.size() == kHashItemSize) return std::memcpy(out, child.item.data(), kHashItemSize), -1;
-  if (!child.item.empty()) return std::ranges::copy(child.item, out), -1;
-  if (child.kind == Child::leaf && leaf_node.size() < Hash::kSize) return std::ranges::copy(leaf_node, out), -1;
+  if (!child.item.empty()) return put_bytes(out, child.item), -1;
+  if (child.kind == Child::leaf && leaf_node.size() < Hash::kSize) return put_bytes(out, leaf_node), -1;
   *out++ = kHashItem;
   if (child.kind == Child::leaf) return plan_.hash(leaf_node, 0, out), 0;
   if (child.key.empty()) return plan_.copy(child.hash, child.height, out), child.height;
@@ -213,7 +267,7 @@ std::uint8_t* Fold::write_tail(const Child& child, std::uint8_t* out) {
 
 void Fold::keep(NodePtr before, NodePtr after) {
   diff_.memory_bytes += after->memory_bytes();
-  const std::string_view key = as_text(after->key());
+  const HashedKey key(after->key());
   diff_.nodes.emplace(key, TrieDiff::Change{std::move(before), std::move(after)});
 }
 

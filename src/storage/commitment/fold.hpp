@@ -6,7 +6,10 @@
 // Only a leaf can be shorter than a hash: a branch that short would need two paths that share 56 nibbles.
 #pragma once
 
+#include <boost/container/static_vector.hpp>
+
 #include "storage/commitment/hash_plan.hpp"
+#include "storage/commitment/row_layout.hpp"
 #include "storage/commitment/trie.hpp"
 
 namespace hanse::commitment {
@@ -37,14 +40,28 @@ class Fold {
  private:
   using Changes = std::span<const LeafChange>;
 
-  Child fold(Child at, std::size_t depth, Changes changes);
-  Child fold_leaf(const LeafChange& change, BytesView found);
-  Child fold_branch(std::size_t depth, std::size_t fork, Children& children, NodePtr before, Changes changes);
+  // A node as it was, and the children that take the places of its own, in order.
+  struct Draft {
+    struct Placed {
+      Placed(std::uint8_t place, const RowLayout& layout) : x(place), child(layout.child(place)) {}
+      Placed(std::uint8_t place, const Child& one) : x(place), child(one) {}
+      std::uint8_t x;
+      Child child;
+    };
+    NodePtr before;
+    RowLayout layout;
+    boost::container::static_vector<Placed, 16> placed;
+  };
+
+  void fold(Child& at, std::size_t depth, Changes changes);
+  void fold_leaf(Child& at, const LeafChange& change);
+  void fold_children(std::size_t fork, Draft& draft, const Draft::Placed* pushed_down, Changes changes);
+  void close_branch(Child& at, std::size_t depth, std::size_t fork, Draft& draft);
   Child moved_up(Child only, std::uint8_t x, BytesView extension);
-  NodePtr load(BytesView key, const std::uint8_t* hash, Children& children);
+  bool load(BytesView key, const std::uint8_t* hash, Draft& draft);
+  void prefetch(std::size_t depth, Changes changes);
   const std::uint8_t* path_of_leaf(Child& leaf);
-  // The node, and its height.
-  std::pair<const Node*, int> write(BytesView key, std::span<Child> children, std::size_t depth, NodePtr before);
+  std::pair<const Node*, int> write(BytesView key, Draft& draft, std::size_t depth);  // the node, and its height
   BytesView leaf_node(Child& leaf, std::size_t depth);
   int write_item(const Child& child, BytesView leaf_node, std::uint8_t* out);
   std::uint8_t* write_tail(const Child& child, std::uint8_t* out);
@@ -57,6 +74,7 @@ class Fold {
   Merge merge_;
   std::array<std::uint8_t, kPathNibbles> nibbles_{};  // the way to where the fold stands
   Bytes value_;
+  std::vector<std::uint64_t> key_hashes_;
   std::optional<Error> error_;
 };
 

@@ -4,6 +4,8 @@
 
 #include <bit>
 
+#include "storage/commitment/sized.hpp"
+
 namespace hanse::commitment {
 namespace {
 
@@ -40,7 +42,7 @@ std::uint8_t* put_list_head(std::uint8_t* out, std::size_t items_size) { return 
 BytesView HashPlan::keep(BytesView bytes) {
   if (bytes.empty()) return {};
   const auto copy = take(bytes.size());
-  std::ranges::copy(bytes, copy.begin());
+  put_bytes(copy.data(), bytes);
   return copy;
 }
 
@@ -51,9 +53,9 @@ BytesView HashPlan::leaf(BytesView path, std::size_t depth, BytesView value) {
   const auto node = take(list_head_size(items) + items);
   std::uint8_t* out = put_list_head(node.data(), items);
   out = put_path_start(out, nibbles, kLeafFlag, nibbles == 0 ? 0 : nibble_at(path.data(), depth));
-  out = std::ranges::copy(path.last(nibbles / 2), out).out;
+  out = put_bytes(out, path.last(nibbles / 2));
   if (!is_own_item) out = put_head(out, value.size(), kString);
-  std::ranges::copy(value, out);
+  put_bytes(out, value);
   return node;
 }
 

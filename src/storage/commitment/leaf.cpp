@@ -4,6 +4,7 @@
 
 #include "codec/rlp.hpp"
 #include "storage/commitment/hash_plan.hpp"
+#include "storage/commitment/sized.hpp"
 
 namespace hanse::commitment {
 namespace {
@@ -17,14 +18,11 @@ struct AccountParts {
 
 AccountParts parts_of(BytesView value) {
   if (value.empty()) return {};
-  AccountParts parts{.numbers = value.subspan(1)};
-  const auto take = [&](std::uint8_t flag) {
-    const std::size_t size = (value[0] & flag) != 0 && parts.numbers.size() >= Hash::kSize ? Hash::kSize : 0;
-    return std::exchange(parts.numbers, parts.numbers.subspan(size)).first(size);
+  const auto size_of = [&](std::uint8_t flag, std::size_t at) {
+    return (value[0] & flag) != 0 && value.size() >= at + Hash::kSize ? Hash::kSize : 0;
   };
-  parts.storage_root = take(kHasStorage);
-  parts.code_hash = take(kHasCode);
-  return parts;
+  const std::size_t root = size_of(kHasStorage, 1), code = size_of(kHasCode, 1 + root);
+  return {value.subspan(1, root), value.subspan(1 + root, code), value.subspan(1 + root + code)};
 }
 
 }  // namespace
@@ -62,11 +60,11 @@ void hashed_value(Suite suite, const Owner& owner, BytesView value, Bytes& out) 
   const auto [storage_root, code_hash, numbers] = parts_of(value);
   const std::size_t items = numbers.size() + 2 * kHashItemSize;
   out.resize(list_head_size(items) + items);
-  std::uint8_t* at = std::ranges::copy(numbers, put_list_head(out.data(), items)).out;
+  std::uint8_t* at = put_bytes(put_list_head(out.data(), items), numbers);
   for (const BytesView hash : {storage_root.empty() ? BytesView(proof::empty_root(suite)) : storage_root,
                                code_hash.empty() ? BytesView(hash_of_nothing(suite)) : code_hash}) {
     *at++ = kHashItem;
-    at = std::ranges::copy(hash, at).out;
+    at = put_bytes(at, hash);
   }
 }
 

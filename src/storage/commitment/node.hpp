@@ -18,6 +18,7 @@
 namespace hanse::commitment {
 
 constexpr std::uint8_t kNodeTag = 0x96;  // the first byte of a node's key (storage/ledger/rows.hpp)
+constexpr std::uint8_t kTopDepth = 0xff;  // the last byte of a top node's key
 constexpr std::size_t kPathNibbles = 2 * Hash::kSize;
 
 using Owner = std::optional<Address>;  // of a trie of slots or rows; none: the trie of accounts
@@ -57,6 +58,7 @@ class Node {
   BytesView key() const { return {bytes(), key_size_}; }
   BytesView row() const { return {bytes() + key_size_, row_size_}; }
   std::uint8_t* row_to_write() { return reinterpret_cast<std::uint8_t*>(this + 1) + key_size_; }
+  bool is_top() const { return key().back() == kTopDepth; }
   bool is_gone() const { return row_size_ == 0; }
   std::size_t memory_bytes() const { return sizeof(Node) + key_size_ + row_size_ + kInTableBytes; }
 
@@ -73,16 +75,21 @@ class Node {
   friend void intrusive_ptr_add_ref(const Node* node) { node->owners_.fetch_add(1, std::memory_order_relaxed); }
   friend void intrusive_ptr_release(const Node* node);
 
-  mutable std::atomic<std::uint32_t> owners_ = 0;
+  mutable std::atomic<std::uint32_t> owners_ = 1;
   std::uint32_t key_size_, row_size_;  // both follow in the same allocation
 };
 
-// The row begins with the size of the RLP, and with a bit for each child that is a leaf, or has an extension.
-constexpr std::size_t kRowHeadSize = 6;
-std::size_t tail_size(const Child& child);  // what follows the RLP for this child
+// The key of a node in a table. Its hash goes with it, so that a search touches no node but the one that it finds.
+struct HashedKey {
+  explicit HashedKey(BytesView key) : bytes(key), hash(seeded_hash(key)) {}
+  bool operator==(const HashedKey& other) const { return hash == other.hash && equal(bytes, other.bytes); }
+  struct Hasher {
+    using is_avalanching = void;
+    std::size_t operator()(const HashedKey& key) const { return key.hash; }
+  };
 
-struct NodeKeyHash {
-  std::size_t operator()(std::string_view key) const { return seeded_hash(as_bytes(key), process_hash_seed()); }
+  BytesView bytes;
+  std::uint64_t hash;
 };
 
 // What one block changes in the tries.
@@ -90,8 +97,10 @@ struct TrieDiff {
   struct Change {
     NodePtr before, after;  // before: null where there was none
   };
+  ~TrieDiff();
+
   Hash root;
-  boost::unordered_flat_map<std::string_view, Change, NodeKeyHash> nodes;  // by the key in `after`
+  boost::unordered_flat_map<HashedKey, Change, HashedKey::Hasher> nodes;  // by the key in `after`
   Bytes keys;  // of the state's changed leaves, each after its size (sized.hpp)
   std::size_t key_count = 0;
   std::size_t memory_bytes = 0;

@@ -13,14 +13,32 @@ constexpr std::size_t kTrailBlocksMax = 128;  // a node that is not in memory is
 }  // namespace
 
 NodePtr NodeCache::find(BytesView key, const Hash& hash) const {
+  const HashedKey hashed(key);
   const std::shared_lock lock(mutex_);
-  const auto latest = nodes_.find(as_text(key));
+  const auto latest = nodes_.find(hashed);
   if (latest == nodes_.end()) return nullptr;
   if (latest->second.node->hash == hash) return latest->second.node;
   for (const TrieDiffPtr& diff : trail_ | std::views::reverse)
-    if (const auto found = diff->nodes.find(as_text(key)); found != diff->nodes.end())
+    if (const auto found = diff->nodes.find(hashed); found != diff->nodes.end())
       if (const NodePtr& before = found->second.before; before && before->hash == hash) return before;
   return nullptr;
+}
+
+std::size_t NodeCache::prefetch(std::span<const std::uint64_t> key_hashes) const {
+  constexpr std::size_t kCacheLine = 64, kBytesMax = 2'048, kTogether = 32;
+  const std::shared_lock lock(mutex_);
+  std::size_t all = 0;
+  for (std::size_t first = 0; first < key_hashes.size(); first += kTogether) {
+    std::array<const Entry*, kTogether> entries;  // found first: the searches then overlap
+    std::size_t count = 0;
+    for (const std::uint64_t hash : key_hashes.subspan(first, std::min(kTogether, key_hashes.size() - first)))
+      if (const auto found = nodes_.find(hash); found != nodes_.end()) entries[count++] = &found->second;
+    for (const Entry* entry : std::span(entries).first(count))
+      for (std::size_t at = 0; at < std::min<std::size_t>(entry->bytes, kBytesMax); at += kCacheLine)
+        __builtin_prefetch(reinterpret_cast<const char*>(entry->node.get()) + at);
+    all += count;
+  }
+  return all;
 }
 
 std::size_t NodeCache::bytes() const {
@@ -45,11 +63,11 @@ void NodeCache::add(TrieDiffPtr diff) {
     const auto [at, is_new] = nodes_.try_emplace(key);
     Entry& entry = at->second;
     if (!is_new) {
-      nodes_bytes_ -= entry.node->memory_bytes();
-      if (entry.save == next_save_) unsaved_bytes_ -= entry.node->memory_bytes();
-      const_cast<std::string_view&>(at->first) = key;  // the same bytes, in the node that stays
+      nodes_bytes_ -= entry.bytes;
+      if (entry.save == next_save_) unsaved_bytes_ -= entry.bytes;
+      const_cast<HashedKey&>(at->first) = key;  // the same bytes, in the node that stays
     }
-    entry = {change.after, next_save_};
+    entry = {change.after, static_cast<std::uint32_t>(bytes), next_save_};
   }
   trail_bytes_ += diff->memory_bytes;
   trail_.push_back(std::move(diff));
@@ -58,7 +76,7 @@ void NodeCache::add(TrieDiffPtr diff) {
 std::vector<NodePtr> NodeCache::take_unsaved() {
   std::vector<std::pair<std::string_view, const Node*>> unsaved;
   for (const auto& [key, entry] : nodes_)
-    if (entry.save == next_save_) unsaved.emplace_back(key, entry.node.get());
+    if (entry.save == next_save_) unsaved.emplace_back(as_text(key.bytes), entry.node.get());
   std::ranges::sort(unsaved);
   std::vector<NodePtr> nodes;
   nodes.reserve(unsaved.size());
@@ -80,11 +98,11 @@ void NodeCache::trim() {
   evict(next_save_);
 }
 
-void NodeCache::evict(std::uint64_t saved_before) {
+void NodeCache::evict(std::uint32_t saved_before) {
   const std::size_t goal = nodes_bytes_max_ - nodes_bytes_max_ / 4;
   boost::unordered::erase_if(nodes_, [&](const auto& one) {
     const bool goes = nodes_bytes_ > goal && one.second.save < saved_before;
-    if (goes) nodes_bytes_ -= one.second.node->memory_bytes();
+    if (goes) nodes_bytes_ -= one.second.bytes;
     return goes;
   });
 }

@@ -20,6 +20,8 @@ class NodeCache {
       : nodes_bytes_max_(bytes_max - bytes_max / 8), trail_bytes_max_(bytes_max / 8) {}
 
   NodePtr find(BytesView key, const Hash& hash) const;  // null: not in memory
+  // Has the processor fetch the nodes with these hashes of their keys, all at once. Answers how many there are.
+  std::size_t prefetch(std::span<const std::uint64_t> key_hashes) const;
   std::size_t bytes() const;
 
   void add(TrieDiffPtr diff);
@@ -31,16 +33,28 @@ class NodeCache {
  private:
   struct Entry {
     NodePtr node;
-    std::uint64_t save = 0;  // the one that takes it to the store
+    std::uint32_t bytes = 0;  // its memory_bytes()
+    std::uint32_t save = 0;   // the one that takes it to the store
   };
-  void evict(std::uint64_t saved_before);
+  // A bare hash is equal to each key that has it.
+  struct Hasher : HashedKey::Hasher {
+    using is_transparent = void;
+    using HashedKey::Hasher::operator();
+    std::size_t operator()(std::uint64_t hash) const { return hash; }
+  };
+  struct Equal : std::equal_to<HashedKey> {
+    using is_transparent = void;
+    using std::equal_to<HashedKey>::operator();
+    bool operator()(std::uint64_t hash, const HashedKey& key) const { return hash == key.hash; }
+  };
+  void evict(std::uint32_t saved_before);
 
   const std::size_t nodes_bytes_max_, trail_bytes_max_;
   mutable std::shared_mutex mutex_;
-  boost::unordered_flat_map<std::string_view, Entry, NodeKeyHash> nodes_;  // by the key in the node
+  boost::unordered_flat_map<HashedKey, Entry, Hasher, Equal> nodes_;  // by the key in the node
   std::deque<TrieDiffPtr> trail_;
   std::size_t nodes_bytes_ = 0, unsaved_bytes_ = 0, trail_bytes_ = 0;
-  std::uint64_t next_save_ = 1;
+  std::uint32_t next_save_ = 1;
 };
 
 }  // namespace hanse::commitment

@@ -13,11 +13,16 @@ constexpr std::size_t kLongSize = 0xff;
 
 constexpr std::size_t sized_size(BytesView bytes) { return (bytes.size() < kLongSize ? 1 : 5) + bytes.size(); }
 
+// Answers where the bytes end. std::ranges::copy of libstdc++ 12 would move them one at a time.
+inline std::uint8_t* put_bytes(std::uint8_t* out, BytesView bytes) {
+  return std::copy(bytes.begin(), bytes.end(), out);
+}
+
 inline std::uint8_t* put_sized(std::uint8_t* out, BytesView bytes) {
   *out++ = static_cast<std::uint8_t>(std::min(bytes.size(), kLongSize));
   if (bytes.size() >= kLongSize)
     for (int shift = 24; shift >= 0; shift -= 8) *out++ = static_cast<std::uint8_t>(bytes.size() >> shift);
-  return std::ranges::copy(bytes, out).out;
+  return put_bytes(out, bytes);
 }
 
 inline void append_sized(Bytes& out, BytesView bytes) {

@@ -97,8 +97,7 @@ class Commit {
 
   BytesView merge(const LeafChange& change, BytesView found) {
     const auto changed = storage_roots_.find(Address::of(change.key));
-    const bool had_slots = found.size() > Hash::kSize && AccountLeaf::of(found).storage_root;
-    if (changed == storage_roots_.end() && !had_slots) return change.value;
+    if (changed == storage_roots_.end() && found.size() <= Hash::kSize) return change.value;  // too short for a root
     AccountLeaf leaf = AccountLeaf::of(change.value);
     leaf.storage_root = changed == storage_roots_.end() ? AccountLeaf::of(found).storage_root : *changed->second;
     if (leaf.storage_root == proof::empty_root(parent_.suite)) leaf.storage_root.reset();

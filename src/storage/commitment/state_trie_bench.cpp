@@ -22,8 +22,8 @@ state::StateDiff block_of(std::vector<Address> addresses, std::uint64_t nonce) {
 void change_accounts(benchmark::State& bench) {
   std::vector<Address> all(static_cast<std::size_t>(bench.range(1)));
   for (std::size_t i = 0; i < all.size(); ++i) all[i] = RandomState::address(i);
-  NodeCache cache(std::size_t{1} << 30);
-  Trie trie{.find = [&](BytesView key, const Hash& hash) { return cache.find(key, hash); }};
+  NodeCache cache(all.size() * 320);
+  Trie trie{.find = [&](BytesView key, const Hash& hash) { return cache.find(key, hash); }, .cache = &cache};
   const auto add = [&](const state::StateDiff& block) {
     const TrieDiffPtr diff = commit(trie, block).value();
     trie.root = diff->root;

@@ -26,8 +26,8 @@ struct StoredTries {
   TrieDiffPtr add(const state::StateDiff& changes) {
     TrieDiffPtr diff = commit(trie, changes).value();
     for (const auto& [key, change] : diff->nodes) {
-      if (change.after->is_gone()) rows.erase(to_bytes(key));
-      else rows[to_bytes(key)] = to_bytes(change.after->row());
+      if (change.after->is_gone()) rows.erase(to_bytes(key.bytes));
+      else rows[to_bytes(key.bytes)] = to_bytes(change.after->row());
     }
     trie.root = diff->root;
     return diff;
@@ -113,7 +113,7 @@ TEST(NodeCache, EvictsOnlyWhatIsSavedAndRemembersWhatWasJustReplaced) {
   const TrieDiffPtr first = tries.add(random.next_block(2'000));
   cache.add(first), cache.trim();
   ASSERT_TRUE(cache.must_save());
-  for (const auto& [key, change] : first->nodes) ASSERT_TRUE(cache.find(as_bytes(key), change.after->hash));
+  for (const auto& [key, change] : first->nodes) ASSERT_TRUE(cache.find(key.bytes, change.after->hash));
   EXPECT_EQ(cache.take_unsaved().size(), first->nodes.size());
   cache.trim();
   EXPECT_LE(cache.bytes(), 16u << 10);

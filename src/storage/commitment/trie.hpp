@@ -9,6 +9,8 @@
 
 namespace hanse::commitment {
 
+class NodeCache;
+
 // The node under `key` if it has that hash, else null.
 using FindNode = std::function<Result<NodePtr>(BytesView key, const Hash& hash)>;
 
@@ -17,6 +19,7 @@ struct Trie {
   Hash root = proof::empty_root(suite);
   FindNode find;                   // none: there are no nodes but those of the diffs
   std::vector<TrieDiffPtr> diffs;  // on top of those
+  const NodeCache* cache = nullptr;  // where `find` looks first, if anywhere: it is told what will be asked
 
   Trie after(TrieDiffPtr diff) const;
   // Errors: not_found where the node has been replaced since, and those of `find`.

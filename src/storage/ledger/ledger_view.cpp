@@ -272,7 +272,7 @@ std::optional<commitment::Trie> LedgerView::tries() const {
     auto node = stored_nodes(config_->suite, *store_)(key, hash);
     return node && !*node ? stored_nodes(config_->suite, *snapshot_)(key, hash) : node;
   };
-  return commitment::Trie{config_->suite, *kept_.trie_root, find, {}};
+  return commitment::Trie{config_->suite, *kept_.trie_root, find, {}, kept_.nodes.get()};
 }
 
 Result<void> LedgerView::keeps_state_of(BlockNumber number) const {
