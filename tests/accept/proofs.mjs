@@ -5,9 +5,12 @@
 //   --go 10000    also with go-ethereum: so many blocks, and ten times as many random ones
 import { deepStrictEqual as same, rejects } from 'node:assert';
 import { execFileSync, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
+import { json } from 'node:stream/consumers';
 import { accept, accounts, assert, Client, ethers, hanse, option, root, rpc, until } from './chain.mjs';
 
 const tools = join(root, 'tests/web3');
@@ -75,12 +78,32 @@ function expectRefusal(cause, ...args) {
   assert(status === 1 && stderr.includes(cause), `${args.join(' ')}: ${status} ${stderr}`);
 }
 
+// A node that answers each question with the same true proof.
+async function checkOtherSubjects(chain, receipt) {
+  const number = Number(receipt.blockNumber), address = receipt.contractAddress;
+  const result = await rpc(chain.web3(0), 'hanse_getProof', { kind: 'account', address, slots: [toBeHex(1, 32)] }, receipt.blockNumber);
+  const server = createServer(async (request, response) => {
+    const { id, method, params } = await json(request);
+    response.end(JSON.stringify({ jsonrpc: '2.0', id, result: method === 'hanse_getProof' ? result : await rpc(chain.web3(0), method, ...params) }));
+  }).listen(0, '127.0.0.1');
+  await once(server, 'listening');
+  const make = (name, ...subject) => chain.jsonLater('proof', 'make', join(chain.dir, name), '--rpc', `http://127.0.0.1:${server.address().port}`, ...subject);
+  try {
+    const asked = ['--account', address, '--slot', '1'];
+    for (const block of [String(number), receipt.blockHash, 'latest']) same((await make(`at-${block}`, ...asked, '--block', block)).block.number, number);
+    for (const subject of [[], ['--account', address], ['--account', receipt.from, '--slot', '1'], ['--tx', receipt.transactionHash], [...asked, '--block', String(number - 1)]])
+      await rejects(make('other', ...subject), /a proof of something else/);
+    assert(!existsSync(join(chain.dir, 'other')), 'no file is written');
+  } finally { server.close(); }
+}
+
 function checkFile(chain, receipt) {
   const file = join(chain.dir, 'proof.json'), genesis = ['--genesis', join(chain.dir, 'node3/groups/group0/genesis')];
   const make = ['proof', 'make', file, '--receipt', receipt.transactionHash.toUpperCase(), '--rpc', chain.web3(2)];
   const facts = chain.json(...make);
   same([facts.block.ethereum_hash, facts.fact.from, facts.fact.logs[0].topics], [receipt.blockHash, receipt.from, receipt.logs[0].topics]);
   expectRefusal('exists', ...make);
+  expectRefusal('needs --group', 'proof', 'make', `${file}2`, '--rpc', chain.native(2));
   expectRefusal('no decided transaction', 'proof', 'make', `${file}2`, '--tx', mistyped(receipt), '--rpc', chain.web3(2));
   chain.stop();
   const text = readFileSync(file, 'utf8');
@@ -88,7 +111,7 @@ function checkFile(chain, receipt) {
     writeFileSync(file, saved);
     same(chain.json('proof', 'check', file, ...genesis), facts);
   }
-  assert(chain.run('proof', 'check', file, '--fingerprint', facts.fingerprint.toUpperCase()).includes('It succeeded'), 'it says so in words');
+  assert(chain.run('proof', 'check', file, '--fingerprint', `0x${facts.fingerprint.toUpperCase()}`).includes('It succeeded'), 'it says so in words');
   expectRefusal('name the group', 'proof', 'check', file);
   expectRefusal('has the fingerprint', 'proof', 'check', file, '--fingerprint', '0'.repeat(40));
   for (const [cause, saved] of [['cut off', text.slice(0, -40)], ['stands twice', text.replace('"view"', '"view": 0, "view"')],
@@ -118,6 +141,7 @@ await accept('proofs, a new group', {}, async chain => {
   await chain.agree();
   await checkClients(chain.web3(2), receipt.contractAddress, await checkHeaders(chain, receipt));
   if (option('go', 0) > 0) await checkWithGo(chain, option('go', 0));
+  await checkOtherSubjects(chain, receipt);
   checkFile(chain, receipt);
 });
 
@@ -128,6 +152,7 @@ await accept('proofs, a group that votes for them', { funded: false, args: ['--s
   expectRefusal('feature_state_trie', ...make('none', '--account', before.contractAddress));
   chain.run('proposal', 'new', chain.dir, 'setting', 'feature_state_trie', '1');
   chain.run('proposal', 'vote', chain.dir, '1');
+  expectRefusal('begins with its next block', ...make('none', '--account', before.contractAddress));
   const after = await deploy(chain.web3(0));
   for (const life of ['first', 'second']) {
     const { epoch, fact } = chain.json(...make(life, '--account', before.contractAddress, '--slot', '1'));

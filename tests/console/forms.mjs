@@ -41,6 +41,7 @@ const stopsByForce = () => withChain({ nodes: 2, args: ['--console', 'admin', '-
   assert.match(await shownFor(dialog), /^hanse group stop .* trade --force$/);
   await press(dialog, 'Stop');
   await see(page.locator('[data-group=trade]'), 'stopped');
+  assert.equal(await page.getByRole('button', { name: 'Stop: group0' }).count(), 0, 'the last group that runs cannot be stopped');
   await press(page, 'Remove: trade');
   assert(!await dialog.getByLabel('Force').isChecked(), 'each action is forced by itself');
   assert.equal((await ask(chain.console(0), 'change-group', { name: 'trade', action: 'start', force: true })).status, 400);

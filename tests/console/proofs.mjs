@@ -37,7 +37,7 @@ export const run = () => withChain({ nodes: 1, args: ['--console', 'viewer'] }, 
 
   await type(page, 'Or its text, or the 40 digits of its fingerprint', named('event').facts.fingerprint);
   for (const [name, words] of [['event', 'Its event 1 came from'], ['failed transaction', 'It failed'], ['absent row', 'had no row with the key "salt"'],
-    ['present and absent slot', 'which is 42 as a number'], ['wrong view', 'not those of a quorum']]) {
+    ['row with fields', 'the values "Lübeck", "40"'], ['present and absent slot', 'which is 42 as a number'], ['wrong view', 'not those of a quorum']]) {
     await type(page, 'Or its text', JSON.stringify(named(name).proof));
     await see(page, words);
   }

@@ -96,6 +96,9 @@ class Web3GroupClient : public GroupClient {
 Result<std::unique_ptr<GroupClient>> connect_web3(const std::string& url) {
   sdk::Web3Client client(url);
   const auto chain_id = client.chain_id();
+  if (!chain_id && chain_id.error().text.contains("eth_chainId does not exist"))
+    return fail(chain_id.error().code, "{} is no Web3 port; a native one needs --group ID ({})", url,
+                chain_id.error().text);
   if (!chain_id) return pass(chain_id);
   return std::make_unique<Web3GroupClient>(std::move(client), *chain_id);
 }

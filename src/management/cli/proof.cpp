@@ -78,16 +78,40 @@ Result<std::string> block_param(const std::string& typed) {
   return fail(Code::bad_request, "--block {} is neither a number, a hash nor latest", printable(typed));
 }
 
-Result<std::string> ask_for_proof(const ProofOptions& options) {
+struct Question {
+  nlohmann::json subject;
+  std::string block;
+};
+
+Result<Question> question_of(const ProofOptions& options) {
   const auto subject = subject_of(options);
   if (!subject) return pass(subject);
   const auto block = block_param(options.block);
   if (!block) return pass(block);
+  return Question{*subject, *block};
+}
+
+// A node can answer with a true proof of something else, and a script looks at nothing but the exit status.
+bool answers(const proof::Proven& proven, const Question& question) {
+  const auto facts = nlohmann::json::parse(proof::facts_json(proven));
+  nlohmann::json fact = facts["fact"];
+  if (fact.contains("slots"))
+    for (nlohmann::json& one : fact["slots"]) one = nlohmann::json(one["slot"]);
+  fact.emplace("log", 0);
+  for (const auto& [key, asked] : question.subject.items())
+    if (fact[key] != asked) return false;
+  return question.block == "latest" || question.block == facts["block"]["hash"] ||
+         question.block == facts["block"]["ethereum_hash"] ||
+         question.block == U256(static_cast<std::uint64_t>(proven.block.header.number)).to_quantity();
+}
+
+Result<std::string> ask_for_proof(const ProofOptions& options, const Question& question) {
+  const auto& [subject, block] = question;
   const Endpoint& endpoint = options.endpoint;
   if (const auto reached = connect(endpoint); !reached) return pass(reached);
   sdk::JsonRpcClient node(url_of(endpoint));
-  if (endpoint.group.empty()) return node.call("hanse_getProof", nlohmann::json::array({*subject, *block}).dump());
-  return node.call("getProof", nlohmann::json::array({endpoint.group, *subject, *block}).dump());
+  if (endpoint.group.empty()) return node.call("hanse_getProof", nlohmann::json::array({subject, block}).dump());
+  return node.call("getProof", nlohmann::json::array({endpoint.group, subject, block}).dump());
 }
 
 // What the user trusts. With a fingerprint alone the genesis is the proof's own.
@@ -95,16 +119,19 @@ Result<Genesis> trusted_genesis(const ProofOptions& options, const proof::Proof&
   if (!options.genesis_file.empty()) return Genesis::load(options.genesis_file);
   std::string digits = CLI::detail::to_lower(options.fingerprint);
   std::erase_if(digits, [](char c) { return c == ' ' || c == ':' || c == '-'; });
+  if (digits.starts_with("0x")) digits.erase(0, 2);
   if (const std::string own = proof::fingerprint_of(proof.genesis); digits != own)
     return fail(Code::wrong_genesis, "the proof's genesis has the fingerprint {}, not {}", own, printable(digits));
   return Genesis::parse(proof.genesis, "the proof's genesis");
 }
 
-Result<Answer> told(const ProofOptions& options, const proof::Proof& proof) {
+Result<Answer> told(const ProofOptions& options, const proof::Proof& proof, const Question* question = nullptr) {
   const auto genesis = trusted_genesis(options, proof);
   if (!genesis) return pass(genesis);
   const auto proven = proof::verify(*genesis, proof);
   if (!proven) return fail(proven.error().code, "the proof does not hold: {}", printable(proven.error().text));
+  if (question != nullptr && !answers(*proven, *question))
+    return fail(Code::refused, "the node answered with a proof of something else than was asked: ask another node");
   const std::string fingerprint = proof::fingerprint_of(proof.genesis);
   return Answer{fmt::format("{}\nThe genesis has the fingerprint {}.", proof::in_words(*proven), fingerprint),
                 fmt::format(R"({{"fingerprint":"{}",{})", fingerprint, proof::facts_json(*proven).substr(1))};
@@ -113,11 +140,13 @@ Result<Answer> told(const ProofOptions& options, const proof::Proof& proof) {
 Result<Answer> make_proof_file(ProofOptions options) {
   if (std::error_code ignored; std::filesystem::exists(options.file, ignored))
     return fail(Code::io, "{} exists: name another file, or remove it", options.file);
-  const auto text = ask_for_proof(options);
+  const auto question = question_of(options);
+  if (!question) return pass(question);
+  const auto text = ask_for_proof(options, *question);
   const auto proof = text ? proof::parse_proof(*text) : pass(text);
   if (!proof) return pass(proof);
   options.fingerprint = proof::fingerprint_of(proof->genesis);
-  auto answer = told(options, *proof);
+  auto answer = told(options, *proof, &*question);
   if (!answer) return answer;
   const std::string indented = nlohmann::ordered_json::parse(*text, nullptr, false).dump(1) + "\n";
   if (const auto written = write_small_file(options.file, indented, kPublicMode); !written) return pass(written);

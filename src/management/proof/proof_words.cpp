@@ -52,6 +52,9 @@ std::string words_of(const ProvenRow& fact, const Proven& proven) {
   std::string words =
       fmt::format("After block {} the table {} had {} row with the key {}.\n", proven.block.header.number,
                   quoted(as_bytes(fact.table)), fact.value ? "a" : "no", shown(fact.row));
+  if (fact.row.size() == sizeof(std::int64_t) && shown(fact.row).starts_with("0x"))
+    words += fmt::format("In a table with numeric keys that is the key {}.\n",
+                         static_cast<std::int64_t>(read_be<std::uint64_t>(fact.row.data()) ^ std::uint64_t{1} << 63));
   if (!fact.value) return words + "That is also so if no table has this name, or its keys are of another kind.\n";
   words += fmt::format("The row held {}.\n", shown(*fact.value));
   if (const auto row = tars::decode<TableRow>(*fact.value);

@@ -104,6 +104,8 @@ Result<Hash> trie_root_at(const LedgerView& view, BlockNumber number) {
   if (*row && (*row)->size() >= Hash::kSize) return Hash::of(**row);
   const auto saved = saved_in(view);
   if (!saved) return pass(saved);
+  if (!*saved && view.config().features.has(Feature::state_trie))
+    return fail(Code::not_supported, "this group's trie begins with its next block: any transaction makes one");
   if (!*saved)
     return fail(Code::not_supported,
                 "this group's state has no trie that values can be proved against: its members "

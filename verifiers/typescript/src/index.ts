@@ -12,6 +12,7 @@ export { ProofError, type Rule } from './errors.js';
 export type * from './facts.js';
 export { kFileSizeMax } from './file.js';
 export type { Sealer } from './genesis.js';
+export { fieldsOf } from './row.js';
 export { Members };
 
 /** What `proof` proves to somebody who trusts `genesis`. The proof is the text of its file, or that text parsed. */

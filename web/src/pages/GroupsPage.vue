@@ -21,6 +21,9 @@ interface Listed { groups: Group[]; errors?: { text: string }[]; proposed?: { gr
 const ACTIONS: Record<string, string[]> = { running: ['stop', 'remove'], stopped: ['start', 'remove'], removed: ['recover'] };
 const isForced = ref(false);
 const groups = useQuery(() => call<Listed>('groups'), [], 4_000);
+// A node cannot give up the last group that it runs.
+const actionsOf = ({ status }: Group): string[] =>
+  (status === 'running' && groups.value?.groups.filter(one => one.status === 'running').length === 1 ? [] : ACTIONS[status] ?? []);
 watch(() => groups.value?.groups.map(one => one.status).join(), () => readSession().catch(() => undefined));
 </script>
 
@@ -35,7 +38,7 @@ watch(() => groups.value?.groups.map(one => one.status).join(), () => readSessio
           <td class="wraps"><span class="tag" :class="one.status === 'running' ? 'good' : 'warning'">{{ word(one.status) }}</span> {{ visible(one.note ?? '') }}</td>
           <td>{{ one.consensus }}</td><td>{{ one.suite }}</td><td class="mono">{{ one.digest }}</td>
           <td class="row">
-            <ApiButton v-for="action in may('admin') && !session?.is_development ? ACTIONS[one.status] : []" :key="action" method="change-group" :given="{ name: one.group, action, force: isForced || undefined }"
+            <ApiButton v-for="action in may('admin') && !session?.is_development ? actionsOf(one) : []" :key="action" method="change-group" :given="{ name: one.group, action, force: isForced || undefined }"
                        :button="word(action)" :subject="one.group" :command="command('group', action, folder(), one.group, ...isForced ? ['--force'] : [])"
                        @open="isForced = false" @done="groups.reload">
               <label v-if="action === 'stop' || action === 'remove'" class="row">

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // What a proof says, or why it does not hold, in sentences. They are drawn as text; what others wrote passes through visible().
-import type { AccountFact, Facts, Log, RowFact, Rule } from '@hanse/verifier';
+import { type AccountFact, type Facts, fieldsOf, type Log, type RowFact, type Rule } from '@hanse/verifier';
 import { cut, visible } from '../text/format';
 import { t } from '../text/language';
 
@@ -34,6 +34,11 @@ function ofRow({ table, row, value }: RowFact, block: number): string {
       `区块 ${block} 之后，表 ${quoted(table)} 中键为 ${shown(row)} 的行的值为 ${shown(value)}。`);
 }
 
+function ofFields({ value }: RowFact): string[] {
+  const fields = value === null ? undefined : fieldsOf(value)?.map(shown).join(', ');
+  return fields ? [t(`In a table with fields those bytes are the values ${fields}.`, `在含字段的表中，这些字节表示的值为 ${fields}。`)] : [];
+}
+
 const ofLog = ({ address, topics, data }: Log, place: number): string =>
   t(`Its event ${place} came from ${address}, with the topics [${topics.join(', ')}] and the data ${cut(data, SHOWN_MAX)}.`,
     `其事件 ${place} 来自 ${address}，主题为 [${topics.join(', ')}]，数据为 ${cut(data, SHOWN_MAX)}。`);
@@ -41,7 +46,7 @@ const ofLog = ({ address, topics, data }: Log, place: number): string =>
 export function sentencesOf({ fact, block: { number, hash } }: Facts): string[] {
   if (fact.kind === 'block') return [t(`Block ${number} has the hash ${hash}.`, `区块 ${number} 的哈希为 ${hash}。`)];
   if (fact.kind === 'account') return ofAccount(fact, number);
-  if (fact.kind === 'row') return [ofRow(fact, number)];
+  if (fact.kind === 'row') return [ofRow(fact, number), ...ofFields(fact)];
   const input = cut(fact.input, SHOWN_MAX), sent = [
     t(`The transaction ${fact.hash} is number ${fact.index} of block ${number}.`, `交易 ${fact.hash} 位于区块 ${number} 中，序号为 ${fact.index}。`),
     t(`${fact.from} sent it to ${fact.to ?? 'create a contract'}, with a value of ${fact.value} wei and the input ${input}.`,
