@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // What a disk can do to a node of a real chain of four: it gets full and is freed, a write fails in the middle, files of a
-// stopped node change, a table changes while it is read; and, without a chain, the power fails at every operation of four
+// stopped node change, a table changes while it is read; and, without a chain, the power fails at every operation of five
 // long workloads. The full disk is a small one in memory and needs root.   --boundaries 0: without the workloads
 import { execFile, execFileSync, spawnSync } from 'node:child_process';
 import { closeSync, openSync, readFileSync, readdirSync, readSync, rmSync, statSync, writeFileSync, writeSync } from 'node:fs';

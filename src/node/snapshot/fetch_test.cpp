@@ -8,6 +8,8 @@
 
 #include "node/queries/test_chain.hpp"
 #include "node/snapshot/serve.hpp"
+#include "storage/kv/rocksdb/failing_disk.hpp"
+#include "storage/kv/rocksdb/rocks_store.hpp"
 
 namespace hanse::node::snapshot {
 namespace {
@@ -46,7 +48,10 @@ struct Joining {
 
   void expect_the_ledger() {
     ASSERT_TRUE(fetch.is_complete());
-    const auto joined = ledger::Ledger::open(fetch.finish(0).value(), chain.genesis).value();
+    expect_the_ledger_in(fetch.finish(0).value());
+  }
+  void expect_the_ledger_in(std::unique_ptr<kv::KvStore> store) {
+    const auto joined = ledger::Ledger::open(std::move(store), chain.genesis).value();
     const auto view = joined->view(), theirs = chain.ledger->view();
     ASSERT_EQ(view->head().number, kBlocks - 1);
     EXPECT_EQ(view->head().transaction_count, 3u * (kBlocks - 1));
@@ -72,10 +77,11 @@ struct Joining {
   Server server{2'000};
   std::deque<std::pair<NodeId, Question>> questions;
   std::size_t faults = 0;
+  decltype(FetchRoutes::new_store) new_store = [] { return kv::open_memory(); };
   Fetch fetch{chain.genesis,
               20u << 10,
               {[this](const NodeId& to, const Question& question) { questions.emplace_back(to, question); },
-               [] { return kv::open_memory(); }, [](const std::string&) {}}};
+               [this] { return new_store(); }, [](const std::string&) {}}};
 };
 
 TEST(Snapshot, GivesTheLedgerOfItsBlockWhileTheChainGoesOn) {
@@ -85,6 +91,29 @@ TEST(Snapshot, GivesTheLedgerOfItsBlockWhileTheChainGoesOn) {
     joining.expect_the_ledger();
     EXPECT_GT(joining.chain.ledger->view()->head().number, kBlocks);
   }
+}
+
+// A node takes a store only after finish(), and throws away any other.
+TEST(Snapshot, IsWholeOrNotFinishedWhereverThePowerFails) {
+  std::size_t unfinished = 0, whole = 0;
+  for (std::uint64_t operation = 1; whole < std::size(kv::kLosses); ++operation) {
+    SCOPED_TRACE(operation);
+    const auto disk = std::make_shared<kv::FailingDisk>();
+    kv::FailingEnv env(disk);
+    Joining joining;
+    joining.new_store = [&] { return kv::open_rocksdb_on(env, "/data"); };
+    disk->fail_at(operation);
+    joining.run({}, true);
+    if (!joining.fetch.is_complete() || !joining.fetch.finish(0)) {
+      ASSERT_TRUE(disk->is_off());
+      ++unfinished;
+      continue;
+    }
+    Prng prng(operation);
+    disk->restart(kv::kLosses[whole++], prng);
+    joining.expect_the_ledger_in(kv::open_rocksdb_on(env, "/data").value());
+  }
+  EXPECT_GT(unfinished, 20u);
 }
 
 Fault of_offer(void (*change)(Offer&)) {

@@ -7,6 +7,7 @@
 
 #include <cstdlib>
 
+#include "storage/commitment/test_state.hpp"
 #include "storage/kv/rocksdb/failing_disk.hpp"
 #include "storage/kv/rocksdb/rocks_store.hpp"
 #include "storage/ledger/test_block.hpp"
@@ -16,6 +17,8 @@ namespace {
 
 using kv::FailingDisk;
 using kv::Loss;
+
+constexpr std::size_t kTrieBytes = 16u << 10;  // so the tries are saved every third block
 
 // Every batch that was given to the store, in order, and how many of them must survive.
 struct Journal {
@@ -52,7 +55,8 @@ class Process {
     ledger_.reset();
     auto store = kv::open_rocksdb_on(env_, "/data", memory);
     if (!store) return note(store.error());
-    auto ledger = Ledger::open(std::make_unique<RecordingStore>(std::move(*store), env_, journal_), genesis_of());
+    auto ledger = Ledger::open(std::make_unique<RecordingStore>(std::move(*store), env_, journal_), genesis_of(),
+                               kWholeHistory, 0, 0, kTrieBytes);
     if (!ledger) return note(ledger.error());
     ledger_ = std::move(*ledger);
     return true;
@@ -64,6 +68,9 @@ class Process {
       block.next_config = ledger_->view()->config();
       ++block.next_config->epoch;
     }
+    return append(block, sync);
+  }
+  bool append(const TestBlock& block, bool sync) {
     kv::WriteBatch batch;
     block.add_to(*ledger_, batch);
     if (!ledger_->write(batch, false)) return false;
@@ -135,6 +142,20 @@ bool logs_that_follow_one_another(Process& process, BlockNumber length) {
   return true;
 }
 
+// The second block is the first with tries.
+bool blocks_with_tries(Process& process, BlockNumber length) {
+  if (!process.open() || !process.append(1)) return false;
+  commitment::RandomState random(1, 60);
+  for (BlockNumber number = 2; number <= 2 + 6 * length; ++number) {
+    if (number % 7 == 0 && !process.open()) return false;
+    TestBlock block(number);
+    block.diff = state::StateDiff::merged(random.next_block(30), block.diff);
+    block.tries = commit_after(*process.ledger().view(), {}, block.diff).value();
+    if (!process.append(block, number % 2 == 0)) return false;
+  }
+  return true;
+}
+
 using Rows = std::vector<std::pair<Bytes, Bytes>>;
 
 Rows rows_of(const kv::KvStore& store) {
@@ -155,6 +176,21 @@ std::optional<std::size_t> survived(const Journal& journal, const Rows& found) {
     if (count == journal.batches.size()) return std::nullopt;
     EXPECT_TRUE(model->write(journal.batches[count], false));
   }
+}
+
+// They have the root that a plain trie over the flat state has, and a way to each of its accounts.
+void expect_the_tries_of_the_state(const LedgerView& view) {
+  std::map<Bytes, Bytes> state;
+  ASSERT_TRUE(view.snapshot().scan(Bytes{0}, Bytes{kFirstLedgerTag}, [&](BytesView key, BytesView value) {
+    return state.emplace(to_bytes(key), to_bytes(value)).second;
+  }));
+  const auto tries = view.tries();
+  ASSERT_TRUE(tries);
+  EXPECT_EQ(tries->root, commitment::reference::state_root(Suite::standard, state));
+  for (const auto& [key, value] : state)
+    if (const auto account = state::account_in(key)) {
+      EXPECT_TRUE(commitment::storage_proof(*tries, *account, {}));
+    }
 }
 
 // What the ledger itself says after a restart belongs together.
@@ -208,18 +244,20 @@ class Crash : public testing::TestWithParam<Workload> {
     Journal after;
     Process process(env, after);
     expect_consistent(process);
+    if (!HasFatalFailure() && GetParam() == blocks_with_tries && process.ledger().view()->head().number >= 2)
+      expect_the_tries_of_the_state(*process.ledger().view());
   }
 
   bool finished_ = false;
 };
 std::string workload_name(const testing::TestParamInfo<Workload>& info) {
   constexpr const char* kNames[] = {"ConsensusLogOnly", "BlocksWithState", "EpochsWithVotes",
-                                    "LogsThatFollowOneAnother"};
+                                    "LogsThatFollowOneAnother", "BlocksWithTries"};
   return kNames[info.index];
 }
 INSTANTIATE_TEST_SUITE_P(Workloads, Crash,
                          testing::Values(consensus_log_only, blocks_with_state, epochs_with_votes,
-                                         logs_that_follow_one_another),
+                                         logs_that_follow_one_another, blocks_with_tries),
                          workload_name);
 
 TEST_P(Crash, LosesNothingThatWasSyncedAndKeepsNothingHalf) {

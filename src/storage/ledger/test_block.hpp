@@ -65,7 +65,8 @@ struct TestBlock {
   }
 
   void add_to(Ledger& ledger, kv::WriteBatch& batch) const {
-    ledger.add(batch, {header, header_hash, proposal, proposal_hash, certificate, transactions, run, receipts, diff, next_config});
+    ledger.add(batch, {header, header_hash, proposal, proposal_hash, certificate, transactions, run, receipts, diff,
+                       next_config, tries});
   }
   void append_to(Ledger& ledger, bool sync = true) const {
     kv::WriteBatch batch;
@@ -85,6 +86,7 @@ struct TestBlock {
   std::vector<Receipt> receipts;
   state::StateDiff diff;
   std::optional<GroupConfig> next_config;
+  commitment::TrieDiffPtr tries;
 };
 
 }  // namespace hanse::ledger
