@@ -3,12 +3,21 @@
 // Copyright the Hanse authors
 // What the tries cost: four nodes with them and without, in turn. Each chain first gets its accounts, and is measured while the same
 // ones are paid again; a token is new in each round, and goes to all of them. Medians of all rounds, with the interval in which they lie with 95 %.
+// At last the chain without tries switches them on.
 //   --rounds 20   --accounts 100000   --txs 30000   --seconds 3   --only transfer|erc20
-import { Chain, option } from '../tests/accept/chain.mjs';
+import { Chain, now, option } from '../tests/accept/chain.mjs';
 import { median, table, withInterval } from './figures.mjs';
 
 const [rounds, accounts, txs, seconds] = [option('rounds', 20), option('accounts', 100_000), option('txs', 30_000), option('seconds', 3)];
 const kinds = ['write-set', 'trie'], rows = [];
+
+function switchOn(chain) {
+  const set = (key, value) => chain.run('contract', 'send', `0x${'1000'.padStart(40, '0')}`, 'setValueByKey(string,string)', key, value, '--from', 'test0', '--rpc', chain.web3(0));
+  set('feature_state_trie', '1');
+  const began = now();
+  set('tx_count_limit', '999');
+  return now() - began;
+}
 
 async function compare(workload) {
   const chains = [];
@@ -30,6 +39,7 @@ async function compare(workload) {
       });
       rows.push([title, ...[0, 1].map(i => median(pairs.map(pair => pair[i])).toFixed(1)), withInterval(pairs.map(pair => between(...pair)))]);
     }
+    if (workload === 'transfer') rows.push(['the first block with tries, ms', switchOn(chains[0]).toFixed(0), '', '']);
   } finally { chains.forEach(chain => chain.end()); }
 }
 

@@ -33,7 +33,8 @@ template <> inline constexpr Names kFieldNames<pbft::ViewChange> = {"list", "dec
 template <> inline constexpr Names kFieldNames<pbft::SignedClaimList> = {"node", "list", "signature"};
 template <> inline constexpr Names kFieldNames<pbft::NewView> = {"epoch", "view", "lists", "decided_proof", "proofs"};
 template <>
-inline constexpr Names kFieldNames<group::SyncStatus> = {"number", "header", "epoch", "view", "clock_ms", "silent"};
+inline constexpr Names kFieldNames<group::SyncStatus> = {"number",   "header", "epoch",      "view",
+                                                         "clock_ms", "silent", "first_whole"};
 template <> inline constexpr Names kFieldNames<group::BlockRequest> = {"first", "count"};
 template <> inline constexpr Names kFieldNames<group::BlockReply> = {"blocks"};
 template <> inline constexpr Names kFieldNames<group::ProposalRequest> = {"proposal"};

@@ -36,8 +36,11 @@ struct PeerHead {
   NodeId node;
   BlockNumber number = 0;
   Hash header;
+  BlockNumber first_whole = 0;  // it does not keep the blocks below; 0: it keeps all
   bool operator==(const PeerHead&) const = default;
-  static void fields(auto& self, auto&& field) { field(1, self.node), field(2, self.number), field(3, self.header); }
+  static void fields(auto& self, auto&& field) {
+    field(1, self.node), field(2, self.number), field(3, self.header), field(4, self.first_whole);
+  }
 };
 
 inline constexpr std::uint64_t kHeavyGas = 1'000'000;  // that much runs for a millisecond or so

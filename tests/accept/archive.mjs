@@ -8,13 +8,13 @@ import { deepStrictEqual as same } from 'node:assert';
 import { spawn, spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { cpSync, readFileSync, readdirSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, readdirSync, renameSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-const { accept, accounts, assert, hanse, option, rpc, setKey, sleep, until } = await import('./chain.mjs');
+const { accept, accounts, assert, freePorts, hanse, option, rpc, setKey, sleep, until } = await import('./chain.mjs');
 
 const logs = '0x600760286000a1';  // init code that logs one topic and 40 bytes
 const heavyBytes = 100_000, heavyCount = option('heavy', 12);
-const kept = 501;  // the fewest blocks that stay: under Raft one more than block_limit, of which `node add` needs 500
+const kept = 257;  // the fewest blocks that stay: under Raft one more than BLOCKHASH reaches
 const [early, late, receiver] = accounts;
 const edit = (path, change) => writeFileSync(path, change(readFileSync(path, 'utf8')));
 const withConsole = text => text.includes('[console]') ? text : `${text}\n[console]\nenabled = yes\nindex = transactions\n`;
@@ -85,6 +85,32 @@ async function joinBySnapshot(chain) {
   await expectNotKept([() => rpc(chain.web3(1), 'eth_getBlockReceipts', '0x1')]);
 }
 
+// Wallets poll for receipts, so a hash that such a node does not know is no error.
+async function checkLightClient(chain, genesis) {
+  const port = await freePorts(24_000, 1), light = spawn(hanse, ['light', 'run', '--genesis', genesis, '--from', chain.web3(1), '--port', String(port)], { stdio: 'ignore' });
+  try {
+    await until('the light client answers', 20_000, () => rpc(`http://127.0.0.1:${port}`, 'eth_blockNumber'));
+    same(await rpc(`http://127.0.0.1:${port}`, 'eth_getTransactionReceipt', `0x${'ab'.repeat(32)}`), null);
+  } finally { light.kill(); }
+}
+
+// The observer is away while the sealer archives the blocks that it lacks. It says so, and its advice works.
+async function checkLeftBehind(chain, archive) {
+  chain.run('chain', 'stop', join(chain.dir, 'node1'));
+  for (let i = 0; i < kept + 20; i++) await send(chain.web3(0), late);
+  chain.stop();
+  const first = chain.json('archive', 'make', join(chain.dir, 'node0'), '--to', archive, '--keep', `${kept}`).first_whole;
+  await start(chain);
+  await until('the observer knows why it is stuck', 20_000, async () =>
+    (await (await fetch(`${chain.console(1)}/readyz`)).text()).includes(`keep only those from ${first} on`));
+  const status = async node => JSON.parse(await rpc(chain.native(node), 'getSyncStatus', 'group0', ''));
+  same([(await status(0)).archivedBlockNumber, (await status(1)).peers[0].archivedBlockNumber], [first, first]);
+  chain.stop();
+  renameSync(join(chain.dir, 'node1/groups/group0/data.initialised'), join(chain.dir, 'node1/groups/group0/data.lost'));
+  await start(chain);
+  await chain.agree(60_000);
+}
+
 async function makeWithKills(...args) {
   for (let kill = 1; kill <= option('kills', 6); kill++) {
     const making = spawn(hanse, ['archive', 'make', ...args], { stdio: 'ignore' }), ended = once(making, 'exit');
@@ -129,7 +155,7 @@ function checkProofs(chain, archive, genesis, receipts) {
 await accept('archive', { nodes: 1, room: 1, consensus: 'raft' }, async chain => {
   const [node0, node1, archive] = ['node0', 'node1', 'archive'].map(name => join(chain.dir, name));
   const genesis = join(node0, 'groups/group0/genesis'), data = join(node0, 'groups/group0/data'), url = chain.web3(0);
-  edit(genesis, setKey('block_limit', 500));
+  edit(genesis, setKey('block_limit', 100));
   edit(join(node0, 'config.ini'), withConsole);
   await start(chain);
 
@@ -188,4 +214,6 @@ await accept('archive', { nodes: 1, room: 1, consensus: 'raft' }, async chain =>
   // The fewest blocks that may stay are enough for a restart, and for a snapshot.
   chain.run('archive', 'make', node0, '--to', archive, '--keep', `${kept}`);
   await joinBySnapshot(chain);
+  await checkLightClient(chain, genesis);
+  await checkLeftBehind(chain, archive);
 });

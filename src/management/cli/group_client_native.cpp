@@ -38,7 +38,15 @@ class NativeGroupClient : public GroupClient {
 
   Suite suite() const override { return suite_; }
 
+  // No method tells how far ahead a group lets a block limit lie.
   Result<Outcome> send(const KeyPair& key, const Order& order) override {
+    for (BlockNumber blocks_to_live = kBlocksToLive;; blocks_to_live /= 4) {
+      auto outcome = send_once(key, order, blocks_to_live);
+      if (outcome || blocks_to_live == 1 || !outcome.error().text.contains("BlockLimitCheckFail")) return outcome;
+    }
+  }
+
+  Result<Outcome> send_once(const KeyPair& key, const Order& order, BlockNumber blocks_to_live) {
     const auto account = sdk::Account::from_secret(suite_, key.secret);
     if (!account) return pass(account);
     const auto head = ask("getBlockNumber", Json::array({""}));
@@ -48,7 +56,7 @@ class NativeGroupClient : public GroupClient {
     const BlockNumber number = head->is_number_integer() ? head->get<BlockNumber>() : 0;
     const Bytes signed_form = sdk::sign_native(*account, {.chain_id = chain_id_,
                                                           .group_id = group_,
-                                                          .block_limit = number + kBlocksToLive,
+                                                          .block_limit = number + blocks_to_live,
                                                           .to = order.to,
                                                           .value = order.value,
                                                           .input = order.input,

@@ -135,7 +135,8 @@ Result<void> wait_in_step(const node::NodeConfig& config, const Place& place, co
     if (own->block_number > reached) deadline = Clock::now() + kNoProgressFor;
     reached = std::max(reached, own->block_number);
   }
-  return fail(Code::timeout, "{} stays at block {} of group {}; see its log", name, reached, place.group);
+  return fail(Code::timeout, "{} stays at block {} of group {}; `hanse doctor` on its folder says why", name, reached,
+              place.group);
 }
 
 struct Changed {

@@ -47,8 +47,8 @@ Result<proof::ProvenTransaction> receipt_fact_of(const Block& block, const proof
 Result<void> check_has_tries(const Block& block) {
   if (block.extra.state_root_scheme == kTrieScheme) return {};
   return fail(Code::not_supported,
-              "block {} commits to no tries, so a light client cannot prove what it holds: its "
-              "group needs the setting feature_state_trie",
+              "block {} commits to no tries, so a light client cannot prove what it holds: only "
+              "blocks after the setting feature_state_trie do",
               block.header.number);
 }
 

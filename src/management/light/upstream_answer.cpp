@@ -80,7 +80,7 @@ Result<rpc::Outcome> read_outcome(std::string_view body) {
 
 Error error_of(const rpc::RpcError& refusal) {
   const std::string& text = refusal.message;
-  const bool is_unknown = text == "no decided transaction has this hash" || text == "no block has this hash";
+  const bool is_unknown = text.starts_with("no decided transaction has this hash") || text == "no block has this hash";
   return {is_unknown ? Code::not_found : Code::refused, text};
 }
 

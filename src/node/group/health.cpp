@@ -86,8 +86,31 @@ void judge_quorum(const HealthFacts& facts, const Voters& voters, std::vector<Pr
   out.push_back({ProblemKind::no_quorum, Severity::not_ready, std::move(text), fix});
 }
 
+// The oldest block that the peers keep, if this node's next one lies below it. More sealers must say so than may lie.
+std::optional<BlockNumber> first_kept_beyond_reach(const HealthFacts& facts) {
+  const ordering::SealerSet sealers(facts.config);
+  std::optional<BlockNumber> first;
+  std::uint64_t others = 0;  // the weight of the sealers that do not say so
+  for (const Sealer& sealer : facts.config.sealers) others += sealer.weight;
+  for (const PeerHead& peer : facts.core.peers) {
+    if (peer.number <= facts.core.decided) continue;
+    if (peer.first_whole <= facts.core.decided + 1) return std::nullopt;
+    first = std::min(peer.first_whole, first.value_or(peer.first_whole));
+    const auto sealer = std::ranges::find(facts.config.sealers, peer.node, &Sealer::node);
+    if (sealer != facts.config.sealers.end()) others -= sealer->weight;
+  }
+  return others < sealers.quorum() ? first : std::nullopt;
+}
+
 void judge_membership(const HealthFacts& facts, std::vector<Problem>& out) {
   const group::GroupStatus& core = facts.core;
+  if (const auto first = first_kept_beyond_reach(facts))
+    return out.push_back(
+        {ProblemKind::behind, Severity::not_ready,
+         fmt::format("this node needs block {}, and the members that are connected keep only those from {} on",
+                     core.decided + 1, *first),
+         "set [storage] join = snapshot, stop this node, rename groups/ID/data.initialised to data.lost and start it; "
+         "or start a member that keeps all blocks, or `hanse archive restore` them at one"});
   if (!is_member(facts.config, facts.self))
     out.push_back({ProblemKind::not_member, Severity::not_ready,
                    fmt::format("this node is no member of the group; its last block, {}, is of {}", core.appended,

@@ -60,6 +60,21 @@ TEST(Health, NothingIsWrongWithAGroupThatDecides) {
   }
 }
 
+TEST(Health, ANodeWhoseNextBlockNobodyKeepsIsToldSo) {
+  Facts one;
+  one.core.peers[0].number = 900, one.core.peers[0].first_whole = 300;
+  EXPECT_EQ(one.found(), "") << "one of four may lie";
+  one.core.peers[1].number = 900, one.core.peers[1].first_whole = 200;
+  ASSERT_EQ(one.found(), "behind");
+  EXPECT_FALSE(one.judged().ready);
+  EXPECT_TRUE(one.judged().problems[0].text.contains(
+      "needs block 8, and the members that are connected keep only those from 200 on"));
+  one.facts.self = node(9), one.core.self.reset();
+  EXPECT_EQ(one.found(), "behind") << "it cannot know whether it was admitted";
+  one.core.peers[2].number = 900, one.core.peers[2].first_whole = 8;
+  EXPECT_EQ(one.found(), "not_member");
+}
+
 TEST(Health, WithoutAQuorumItIsNotReadyAndNamesWhoIsMissing) {
   Facts one;
   one.lose(4);

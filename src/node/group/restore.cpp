@@ -74,6 +74,7 @@ Result<group::Restored> restore(ledger::Ledger& ledger, const NodeId& self, Body
   }
   restored.next_position = ledger.log().next_position();
   restored.begun_ms = ledger.begun_ms();
+  restored.first_whole = ledger.view()->first_whole();
   if (const auto good = restore_bodies(ledger.proposed().loaded_transactions(), view->config().suite, bodies); !good)
     return pass(good);
   ledger.log().forget_loaded();

@@ -275,6 +275,7 @@ void NodeService::handle(port::GetStatus, port::ReplyTo<port::GetStatus> reply) 
   out.self = status.core.self;
   out.pending = status.core.pending;
   out.syncing = status.core.syncing;
+  out.first_whole = view->first_whole();
   out.highest_known = std::max(status.core.highest_known, out.number);
   out.halted = status.core.condition == group::Condition::halted || !status.disk_trouble.empty();
   out.halt_reason = status.core.condition == group::Condition::halted ? status.core.halt_reason : status.disk_trouble;

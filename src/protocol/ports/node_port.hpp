@@ -209,11 +209,13 @@ struct GetStatus {                                        // consensus, sync and
     BlockNumber highest_known = 0; bool halted = false; std::string halt_reason;
     std::uint64_t transaction_count = 0, failed_transaction_count = 0;
     std::vector<PeerHead> peers;                          // connected members of the group
+    BlockNumber first_whole = 0;                          // as that of a peer
     static void fields(auto& self, auto&& field) {
       field(1, self.number), field(2, self.block_hash), field(3, self.state_root), field(4, self.epoch);
       field(5, self.view), field(6, self.leader), field(7, self.self), field(8, self.pending);
       field(9, self.syncing), field(10, self.highest_known), field(11, self.halted), field(12, self.halt_reason);
       field(13, self.transaction_count), field(14, self.failed_transaction_count), field(15, self.peers);
+      field(16, self.first_whole);
     }
   };
   static void fields(auto&, auto&&) {}

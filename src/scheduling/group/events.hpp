@@ -28,9 +28,10 @@ struct SyncStatus {                 // sent on connect, on each decision and fro
   View view = 0;                    // entered or asked for: who is in a higher one sends its NewView
   TimeMs clock_ms = 0;              // of the sender; 0: it does not say
   bool silent = false;              // it votes for nothing: halted, its votes lost, or held up by its disk
+  BlockNumber first_whole = 0;      // it does not keep the blocks below; 0: it keeps all
   static void fields(auto& self, auto&& field) {
     field(1, self.number), field(2, self.header), field(3, self.epoch), field(4, self.view);
-    field(5, self.clock_ms), field(6, self.silent);
+    field(5, self.clock_ms), field(6, self.silent), field(7, self.first_whole);
   }
 };
 struct BlockRequest {               // blocks first … first + count − 1
@@ -156,6 +157,7 @@ struct Restored {
   std::vector<Record> records;      // of the consensus log, in order, without what appended blocks erased
   std::uint64_t next_position = 1;  // of the consensus log
   TimeMs begun_ms = 0;              // when the ledger was; 0: unknown
+  BlockNumber first_whole = 0;      // as in SyncStatus
 };
 
 }  // namespace hanse::group

@@ -41,7 +41,8 @@ struct GroupCore::Parts {
         self(restored.self),
         listeners(restored.config, restored.self),
         appended(restored.head.number),
-        appended_header(restored.head.header) {
+        appended_header(restored.head.header),
+        first_whole(restored.first_whole) {
     listeners.appended(appended);
     for (const auto& block : restored.recent) empty_blocks.decided(block.number, !block.hashes.empty());
     const GroupConfig& config = restored.config;
@@ -116,6 +117,7 @@ struct GroupCore::Parts {
   std::vector<Hash> released;                // by the pool; fetched blocks may still need the bodies
   BlockNumber appended;
   Hash appended_header;
+  const BlockNumber first_whole;
   std::map<BlockNumber, Hash> deciding;      // decided, not yet appended: header hashes
   TimeMs light_decided_at = 0;               // the last block with a transaction that was not heavy
   TimeMs now = 0, decided_at = 0, housekept_at = 0, dropped_at = 0;
@@ -228,7 +230,7 @@ void GroupCore::Parts::on(const PeerReceived& event, Effects& effects) {
 }
 
 void GroupCore::Parts::on_message(const NodeId& from, const SyncStatus& message, Effects&) {
-  sync.on_status({from, message.number, message.header}, now);
+  sync.on_status({from, message.number, message.header, message.first_whole}, now);
   if (message.epoch > replica->epoch() && is_sealer(replica->config(), from))
     sync.hurry(message.number);  // this node may have to vote now
   peer_notes.note(from, message.clock_ms, message.silent, now);
@@ -448,8 +450,8 @@ void GroupCore::Parts::spread_status(Effects& effects) {
 }
 
 void GroupCore::Parts::send_status(std::optional<NodeId> to, Effects& effects) {
-  effects.push_back(SendPeer{
-      to, SyncStatus{appended, appended_header, replica->epoch(), replica->view(), now - overshoot, is_silent()}});
+  effects.push_back(SendPeer{to, SyncStatus{appended, appended_header, replica->epoch(), replica->view(),
+                                            now - overshoot, is_silent(), first_whole}});
   if (const auto question = replica->question()) effects.push_back(SendPeer{to, StandingRequest{*question}});
 }
 

@@ -38,7 +38,7 @@ void Sync::on_status(const PeerHead& head, TimeMs now) {
   now_ = std::max(now_, now);
   const BlockNumber number = std::clamp<BlockNumber>(head.number, 0, kClaimMax);
   PeerState& state = peers_[head.node];
-  state.number = number, state.header = head.header;
+  state.number = number, state.header = head.header, state.first_whole = head.first_whole;
   // Statuses may overtake one another on the way, so a little less than before is not a lie.
   if (number + limits_.blocks_per_request_max < state.claimed) penalise(head.node, now);
   state.claimed = std::max(state.claimed, number);
@@ -48,7 +48,7 @@ void Sync::on_peer(const NodeId& peer, bool connected) {
   PeerState& state = peers_[peer];
   state.connected = connected;
   if (connected) return;
-  state.claimed = state.number = 0, state.header = {};
+  state.claimed = state.number = state.first_whole = 0, state.header = {};
   state.late.reset();
   std::erase_if(flights_, [&peer](const Flight& flight) { return flight.peer == peer; });
 }
@@ -187,12 +187,17 @@ std::uint32_t Sync::nearest_rank() const {
   return nearest;
 }
 
-// The peer that was asked least among those that claim the block and owe nothing.
+// The peer that was asked least among those that claim the block and owe nothing. One that says that it does not
+// keep the block is asked only if nobody does: its claim to be ahead must fail like any other that is not delivered.
 std::map<NodeId, Sync::PeerState>::iterator Sync::peer_for(BlockNumber number) {
   const std::uint32_t rank_max = number <= overdue_ ? std::numeric_limits<std::uint32_t>::max() : nearest_rank();
+  const auto claims = [&](const PeerState& peer) { return in_good_standing(peer) && peer.claimed >= number; };
+  const bool is_kept = std::ranges::any_of(
+      peers_, [&](const auto& peer) { return claims(peer.second) && peer.second.first_whole <= number; });
   auto best = peers_.end();
   for (auto peer = peers_.begin(); peer != peers_.end(); ++peer) {
-    if (!in_good_standing(peer->second) || peer->second.claimed < number || rank_of(peer->first) > rank_max) continue;
+    if (!claims(peer->second) || rank_of(peer->first) > rank_max) continue;
+    if (is_kept && peer->second.first_whole > number) continue;
     if (std::ranges::find(flights_, peer->first, &Flight::peer) != flights_.end()) continue;
     if (best == peers_.end() || peer->second.asked_count < best->second.asked_count) best = peer;
   }
@@ -267,7 +272,7 @@ bool Sync::behind() const {
 std::vector<PeerHead> Sync::peers() const {
   std::vector<PeerHead> heads;
   for (const auto& [id, peer] : peers_)
-    if (peer.connected) heads.push_back({id, peer.number, peer.header});
+    if (peer.connected) heads.push_back({id, peer.number, peer.header, peer.first_whole});
   return heads;
 }
 

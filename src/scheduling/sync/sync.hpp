@@ -72,6 +72,7 @@ class Sync {
     BlockNumber claimed = 0;                    // what it is asked for; 0 after it was wrong
     BlockNumber number = 0;                     // and what it said last
     Hash header;
+    BlockNumber first_whole = 0;
     bool connected = false;
     TimeMs excluded_until = 0;
     TimeMs penalty = 0;                         // the last one; the next is twice as long

@@ -57,6 +57,20 @@ TEST_F(SyncTest, ABurstOfOldStatusesCostsOnePenalty) {
   EXPECT_EQ(sync_.fetch(limits_.penalty_ms_min), (Requests{{peer_at(1), 1, 1}}));
 }
 
+TEST_F(SyncTest, AsksAPeerOnlyForWhatItKeepsWhileAnotherHasTheRest) {
+  sync_.on_status({peer_at(1), 80, {}, 5}, 0);
+  sync_.on_status({peer_at(2), 80, {}, 50}, 0);
+  sync_.on_status({peer_at(3), 80}, 0);
+  EXPECT_EQ(sync_.fetch(0), (Requests{{peer_at(3), 1, 4}, {peer_at(1), 5, 4}}));
+}
+
+TEST_F(SyncTest, APeerCannotStayAheadByKeepingNothing) {
+  sync_.on_status({peer_at(1), 80, {}, 80}, 0);
+  EXPECT_EQ(sync_.fetch(0), (Requests{{peer_at(1), 1, 4}}));
+  sync_.fetch(limits_.request_timeout_ms);
+  EXPECT_FALSE(sync_.behind());
+}
+
 TEST_F(SyncTest, AsksNobodyWhenNobodyHasMore) {
   sync_.on_status({peer_at(1), 0}, 0);
   EXPECT_TRUE(sync_.fetch(1000).empty());

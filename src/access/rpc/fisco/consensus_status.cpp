@@ -73,14 +73,14 @@ std::string sync_text(const Hash& genesis, const Info& info, const Status& statu
       .bare_hex(genesis)
       .key("nodeID")
       .bare_hex(info.self);
-  json.key("blockNumber").number(status.number).key("archivedBlockNumber").number(std::int64_t{0});
+  json.key("blockNumber").number(status.number).key("archivedBlockNumber").number(status.first_whole);
   json.key("latestHash").bare_hex(status.block_hash).key("isMember").boolean(is_a_member);
   json.key("knownHighestNumber").number(std::max(status.highest_known, status.number));
   json.key("knownLatestHash").text(latest_known(status)).key("peers").begin_array();
   for (const PeerHead& peer : status.peers) {
     json.begin_object().key("nodeID").bare_hex(peer.node).key("genesisHash").bare_hex(genesis);
     json.key("blockNumber").number(peer.number).key("latestHash").bare_hex(peer.header);
-    json.key("archivedBlockNumber").number(std::int64_t{0}).end_object();
+    json.key("archivedBlockNumber").number(peer.first_whole).end_object();
   }
   return json.end_array().end_object().take();
 }
