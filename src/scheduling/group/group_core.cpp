@@ -4,21 +4,12 @@
 
 #include <algorithm>
 #include <boost/unordered/unordered_flat_set.hpp>
-#include <deque>
 #include <set>
 
 #include "base/plant.hpp"
 #include "base/probe.hpp"
-#include "scheduling/group/block_fill.hpp"
-#include "scheduling/group/considering.hpp"
-#include "scheduling/group/empty_blocks.hpp"
-#include "scheduling/group/idle_gossip.hpp"
-#include "scheduling/group/listeners.hpp"
+#include "scheduling/group/core_parts.hpp"
 #include "scheduling/group/payload.hpp"
-#include "scheduling/group/peer_notes.hpp"
-#include "scheduling/group/restored_parts.hpp"
-#include "scheduling/ordering/replica.hpp"
-#include "scheduling/sync/sync.hpp"
 
 namespace hanse::group {
 namespace {
@@ -31,101 +22,6 @@ constexpr std::size_t kGossipAgainMax = 500;
 constexpr TimeMs kDropBodiesMs = 1'000;            // while fetched blocks wait, which list thousands
 
 }  // namespace
-
-struct GroupCore::Parts {
-  Parts(const Restored& restored, GroupLimits limits)
-      : limits(limits),
-        replica(ordering::make_replica(replica_start(restored), replica_limits(limits))),
-        pool(pool_config(restored.config, restored.self), limits.pool, restored.head.number, pool_recent(restored)),
-        sync(sync::SyncLimits{}, restored.head.number, sync::sources_of(restored.config, restored.self)),
-        self(restored.self),
-        listeners(restored.config, restored.self),
-        appended(restored.head.number),
-        appended_header(restored.head.header),
-        first_whole(restored.first_whole) {
-    listeners.appended(appended);
-    for (const auto& block : restored.recent) empty_blocks.decided(block.number, !block.hashes.empty());
-    const GroupConfig& config = restored.config;
-    for (const auto& record : restored.records) {  // their bodies are durable: the pool must not give them up
-      const Proposal* proposal = ordering::proposal_in(record);
-      if (!proposal) continue;
-      const Hash hash = proposal_hash(config.suite, config.chain_id, config.group_id, proposal->head);
-      if (replica->find(hash)) pool.proposed(hash, hashes_of(proposal->payload));
-    }
-  }
-
-  // events
-  void on(const Tick& tick, Effects& effects);
-  void on(const VoteReceived& event, Effects& effects);
-  void on(const PeerReceived& event, Effects& effects);
-  void on(const PeerChanged& event, Effects& effects);
-  void on(const TransactionsAdmitted& event, Effects& effects);
-  void on(const Verified& event, Effects& effects);
-  void on(const Executed& event, Effects& effects);
-  void on(const Appended& event, Effects& effects);
-  void on_message(const NodeId& from, const SyncStatus& message, Effects& effects);
-  void on_message(const NodeId& from, const BlockRequest& message, Effects& effects);
-  void on_message(const NodeId& from, const BlockReply& message, Effects& effects);
-  void on_message(const NodeId& from, const ProposalRequest& message, Effects& effects);
-  void on_message(const NodeId& from, const ProposalReply& message, Effects& effects);
-  void on_message(const NodeId& from, const StandingRequest& message, Effects& effects);
-  void on_message(const NodeId& from, const StandingReply& message, Effects& effects);
-  void on_message(const NodeId&, const BodyRequest&, Effects&) {}   // the host answers these
-  void on_message(const NodeId&, const Bodies&, Effects&) {}
-
-  // consensus effects that the other cores answer
-  void carry_out(Effects& effects);
-  void answer(ordering::Consider& effect, Effects& effects);
-  void answer(ordering::Forget& effect, Effects& effects);
-  void answer(ordering::FetchProposal& effect, Effects& effects);
-  void answer(ordering::AnswerDecided& effect, Effects& effects);
-  void answer(ordering::Decide& effect, Effects& effects);
-  void answer(ordering::RefuseCertified& effect, Effects& effects);
-  template <class HostEffect>
-  void answer(HostEffect& effect, Effects& effects) {
-    if constexpr (std::is_same_v<HostEffect, Halt>) halt_reason = effect.reason;
-    effects.push_back(std::move(effect));
-  }
-
-  void settle(Effects& effects);
-  bool is_held_up() const { return deciding.size() >= 2 * limits.window_max; }   // by its disk
-  bool feed_certified();
-  bool seal();
-  bool others_pause() const;
-  bool seal_empty_block();
-  std::optional<TimeMs> empty_block_due_since() const;
-  void fetch(Effects& effects);
-  std::optional<TimeMs> waiting_since() const;
-  bool may_be_of_a_proposal(const Proposal& proposal) const;
-  void release_bodies(Effects& effects);
-  void spread_status(Effects& effects);
-  void send_status(std::optional<NodeId> to, Effects& effects);
-  bool is_silent() const { return ordering::is_silent(replica->condition()) || is_held_up(); }
-
-  GroupLimits limits;
-  const std::unique_ptr<ordering::Replica> replica;
-  ordering::Effects asked;  // by consensus, not yet carried out
-  txpool::TxPool pool;
-  sync::Sync sync;
-  const NodeId self;
-  Listeners listeners;
-  PeerNotes peer_notes;
-  Considering considering;
-  EmptyBlocks empty_blocks;
-  std::deque<CertifiedBlock> fetched;        // in order, not yet taken by consensus; at most a window
-  std::map<BlockNumber, Hash> feeding;       // taken by consensus from there, neither decided nor refused yet
-  std::vector<Hash> released;                // by the pool; fetched blocks may still need the bodies
-  BlockNumber appended;
-  Hash appended_header;
-  const BlockNumber first_whole;
-  std::map<BlockNumber, Hash> deciding;      // decided, not yet appended: header hashes
-  TimeMs light_decided_at = 0;               // the last block with a transaction that was not heavy
-  TimeMs now = 0, decided_at = 0, housekept_at = 0, dropped_at = 0;
-  TimeMs overshoot = 0;  // as in Tick
-  BlockFill fill;
-  IdleGossip idle_gossip;
-  std::string halt_reason;
-};
 
 GroupCore::GroupCore(Restored restored, GroupLimits limits) : parts_(std::make_unique<Parts>(restored, limits)) {}
 GroupCore::~GroupCore() = default;
@@ -454,49 +350,5 @@ void GroupCore::Parts::send_status(std::optional<NodeId> to, Effects& effects) {
                                             now - overshoot, is_silent(), first_whole}});
   if (const auto question = replica->question()) effects.push_back(SendPeer{to, StandingRequest{*question}});
 }
-
-// ------------------------------------------------------------------------------------------------------------- status
-
-GroupStatus GroupCore::status() const {
-  const auto& replica = parts_->replica;
-  GroupStatus out;
-  out.decided = replica->decided().number;
-  out.appended = parts_->appended;
-  out.prepared = replica->prepared();
-  out.head_header = replica->decided().header;
-  out.epoch = replica->epoch();
-  out.view = replica->view();
-  out.in_view = replica->in_view();
-  out.leader = replica->leader(replica->decided().number + 1);
-  out.self = replica->self();
-  out.condition = replica->condition();
-  out.pending = parts_->pool.size();
-  out.queued = parts_->pool.queued();
-  out.kept = replica->kept();
-  out.highest_known = std::max(parts_->sync.highest_known(), out.decided);
-  out.syncing = parts_->sync.behind();
-  out.peers = parts_->sync.peers();
-  for (const PeerHead& peer : out.peers)
-    if (parts_->peer_notes.is_silent(peer.node)) out.silent.push_back(peer.node);
-  if (const auto since = parts_->pool.oldest_includable_since())
-    out.waits_ms = parts_->now - std::max(*since, parts_->decided_at);
-  if (const auto ahead = parts_->peer_notes.clock_ahead()) out.clock_ahead_ms = *ahead - parts_->overshoot;
-  out.misconduct = replica->misconduct();
-  out.halt_reason = parts_->halt_reason;
-  return out;
-}
-
-std::uint64_t GroupCore::pending_nonce(const Address& sender, std::uint64_t account_nonce) const {
-  return parts_->pool.pending_nonce(sender, account_nonce);
-}
-
-std::vector<Hash> GroupCore::still_missing(std::span<const Hash> hashes) const {
-  auto missing = parts_->pool.missing(hashes);
-  std::erase_if(missing, [this](const Hash& hash) { return !parts_->pool.is_needed(hash); });
-  return missing;
-}
-txpool::Waiting GroupCore::waiting(const std::optional<Address>& sender) const { return parts_->pool.waiting(sender); }
-
-std::size_t GroupCore::pending_count() const { return parts_->pool.size(); }
 
 }  // namespace hanse::group

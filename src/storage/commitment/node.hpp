@@ -17,7 +17,7 @@
 
 namespace hanse::commitment {
 
-constexpr std::uint8_t kNodeTag = 0x96;  // the first byte of a node's key (storage/ledger/rows.hpp)
+constexpr std::uint8_t kNodeTag = 0x96;   // the first byte of a node's key (storage/ledger/rows.hpp)
 constexpr std::uint8_t kTopDepth = 0xff;  // the last byte of a top node's key
 constexpr std::size_t kPathNibbles = 2 * Hash::kSize;
 

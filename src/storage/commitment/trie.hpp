@@ -17,8 +17,8 @@ using FindNode = std::function<Result<NodePtr>(BytesView key, const Hash& hash)>
 struct Trie {
   Suite suite = Suite::standard;
   Hash root = proof::empty_root(suite);
-  FindNode find;                   // none: there are no nodes but those of the diffs
-  std::vector<TrieDiffPtr> diffs;  // on top of those
+  FindNode find;                     // none: there are no nodes but those of the diffs
+  std::vector<TrieDiffPtr> diffs;    // on top of those
   const NodeCache* cache = nullptr;  // where `find` looks first, if anywhere: it is told what will be asked
 
   Trie after(TrieDiffPtr diff) const;
