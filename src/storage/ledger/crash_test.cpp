@@ -144,7 +144,11 @@ bool logs_that_follow_one_another(Process& process, BlockNumber length) {
 
 // The second block is the first with tries.
 bool blocks_with_tries(Process& process, BlockNumber length) {
-  if (!process.open() || !process.append(1)) return false;
+  if (!process.open()) return false;
+  TestBlock vote(1);
+  vote.next_config = process.ledger().view()->config();
+  vote.next_config->features.set(Feature::state_trie);
+  if (!process.append(vote, true)) return false;
   commitment::RandomState random(1, 60);
   for (BlockNumber number = 2; number <= 2 + 6 * length; ++number) {
     if (number % 7 == 0 && !process.open()) return false;
