@@ -112,7 +112,8 @@ async function factsOf(genesis, proof) {
 }
 
 async function checkVectors() {
-  for (const { name, genesis, proof, facts: { epoch, fact, block: { signers, ...block } } } of good) {
+  for (const { name, genesis, proof, facts: { epoch, fact, block } } of good) {
+    delete block.signers;  // the contract does not name them
     const found = await factsOf(geneses[genesis], proof).catch(error => assert(false, `"${name}": ${error.stack}`));
     deepStrictEqual({ name, ...found }, { name, epoch, block, fact });
   }

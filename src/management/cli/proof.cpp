@@ -100,8 +100,8 @@ bool answers(const proof::Proven& proven, const Question& question) {
   fact.emplace("log", 0);
   for (const auto& [key, asked] : question.subject.items())
     if (fact[key] != asked) return false;
-  return question.block == "latest" || question.block == facts["block"]["hash"] ||
-         question.block == facts["block"]["ethereum_hash"] ||
+  const nlohmann::json hash(question.block);
+  return question.block == "latest" || hash == facts["block"]["hash"] || hash == facts["block"]["ethereum_hash"] ||
          question.block == U256(static_cast<std::uint64_t>(proven.block.header.number)).to_quantity();
 }
 

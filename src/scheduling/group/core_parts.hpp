@@ -76,7 +76,7 @@ struct GroupCore::Parts {
   }
 
   void settle(Effects& effects);
-  bool is_held_up() const { return deciding.size() >= 2 * limits.window_max; }  // by its disk
+  bool is_held_up() const { return deciding.size() >= std::size_t{2} * limits.window_max; }  // by its disk
   bool feed_certified();
   bool seal();
   bool others_pause() const;
