@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "codec/rlp.hpp"
 
+#include <bit>
+
 namespace hanse::rlp {
 namespace {
 
@@ -30,7 +32,11 @@ void put_bytes(Bytes& out, BytesView bytes) {
 }
 
 void put_uint(Bytes& out, const U256& value) { put_bytes(out, without_leading_zeros(value.to_be())); }
-void put_uint(Bytes& out, std::uint64_t value) { put_uint(out, U256(value)); }
+void put_uint(Bytes& out, std::uint64_t value) {
+  const auto size = static_cast<std::size_t>(std::bit_width(value) + 7) / 8;
+  if (value == 0 || value >= kText) put_head(out, kText, size);
+  for (std::size_t i = size; i-- > 0;) out.push_back(static_cast<std::uint8_t>(value >> (8 * i)));
+}
 
 void put_list_head(Bytes& out, std::size_t items_size) { put_head(out, kList, items_size); }
 void put_list(Bytes& out, BytesView items) {
