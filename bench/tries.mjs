@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // What the tries cost: four nodes with them and without, in turn. Each chain first gets its accounts, and is measured while the same
-// ones are paid again; a token is new in each round, and goes to all of them. Medians of all rounds, with the interval in which they lie with 95 %.
+// ones are paid again. Medians of all rounds, with the interval in which they lie with 95 %.
 // At last the chain without tries switches them on.
 //   --rounds 20   --accounts 100000   --txs 30000   --seconds 3   --only transfer|erc20
-import { Chain, now, option } from '../tests/accept/chain.mjs';
+import { accounts as testAccounts, Chain, ethers, now, option } from '../tests/accept/chain.mjs';
 import { median, table, withInterval } from './figures.mjs';
 
 const [rounds, accounts, txs, seconds] = [option('rounds', 20), option('accounts', 100_000), option('txs', 30_000), option('seconds', 3)];
@@ -29,7 +29,8 @@ async function compare(workload) {
       chains.at(-1).start();
       bench(chains.at(-1), '--txs', String(accounts), '--batch', '100');
     }
-    const loads = [[`${workload}, CPU µs/tx, ratio`, ['--txs', String(workload === 'erc20' ? accounts : txs)], report => report.cpu_us_per_tx, (a, b) => b / a],
+    const token = workload === 'erc20' ? ['--token', ethers.getCreateAddress({ from: testAccounts[0].address, nonce: 0 })] : [];
+    const loads = [[`${workload}, CPU µs/tx, ratio`, ['--txs', String(txs), ...token], report => report.cpu_us_per_tx, (a, b) => b / a],
       [`${workload} at 100 tx/s, p50 ms, difference`, ['--rate', '100', '--txs', String(100 * seconds)], report => report.latency_ms.p50, (a, b) => b - a]];
     for (const [title, args, figure, between] of loads.slice(0, workload === 'transfer' ? 2 : 1)) {
       const pairs = Array.from({ length: rounds }, (_, round) => {

@@ -133,6 +133,17 @@ async function checkWithGo(chain, blocks) {
   execFileSync('bash', ['-o', 'pipefail', '-c', '"$0" "$1" | "$2" roots', join(root, 'build/release/hanse-random-blocks'), String(10 * blocks), program], { stdio: 'inherit' });
 }
 
+// The load that bench/tries.mjs measures with: a token's holders are paid again.
+async function checkPaidAgain(chain, noToken) {
+  const url = chain.web3(0), from = accounts[0].address, load = ['bench', 'erc20', '--rpc', url, '--txs', '32', '--receivers', '1'];
+  const token = ethers.getCreateAddress({ from, nonce: await rpc(url, 'eth_getTransactionCount', from, 'latest') });
+  chain.run(...load);
+  chain.run(...load, '--token', token);
+  const holder = ethers.zeroPadValue(ethers.dataSlice(ethers.id('receiver 0'), 0, 20), 32);
+  same(BigInt(await rpc(url, 'eth_call', { to: token, data: ethers.concat(['0x70a08231', holder]) }, 'latest')), 64n);
+  expectRefusal('is no token', ...load, '--token', noToken);
+}
+
 await accept('proofs, a new group', {}, async chain => {
   chain.start();
   await deploy(chain.web3(0));
@@ -142,6 +153,7 @@ await accept('proofs, a new group', {}, async chain => {
   await checkClients(chain.web3(2), receipt.contractAddress, await checkHeaders(chain, receipt));
   if (option('go', 0) > 0) await checkWithGo(chain, option('go', 0));
   await checkOtherSubjects(chain, receipt);
+  await checkPaidAgain(chain, receipt.contractAddress);
   checkFile(chain, receipt);
 });
 

@@ -22,6 +22,7 @@ struct Options {
   double rate = 0;
   std::vector<int> pids;
   Receivers receivers;
+  std::string token;
   std::string group = "group0";
   std::size_t batch = 1;
 };
@@ -66,7 +67,13 @@ Result<Answer> bench(Workload workload, Options options) {
   // At a given rate the receipt itself is waited for: asking for blocks every few milliseconds would load the nodes and be
   // measured with them.
   const bool is_flood = workload == Workload::flood, waits = options.rate > 0 && !is_flood && options.batch == 1;
-  auto transactions = prepare_load(workload, options.receivers, options.urls, options.count,
+  std::optional<Address> token;
+  if (!options.token.empty()) {
+    const auto address = fixed_from_hex<Address::kSize>(options.token);
+    if (!address) return fail(Code::bad_request, "--token: {}", address.error().text);
+    token = *address;
+  }
+  auto transactions = prepare_load(workload, options.receivers, token, options.urls, options.count,
                                    waits ? "eth_sendRawTransactionSync" : "eth_sendRawTransaction");
   if (!transactions) return pass(transactions);
   return run({options.urls, std::move(*transactions), options.rate, options.pids, is_flood, waits, way, options.batch});
@@ -127,6 +134,9 @@ void add_bench(Commands& commands) {
         ->capture_default_str();
     app->add_option("--first-receiver", options->receivers.first, "number of the first of them: others were given something before")
         ->check(CLI::Range(std::uint64_t{0}, kReceiversMax * kReceiversMax));
+    if (workload == Workload::erc20)
+      app->add_option("--token", options->token,
+                      "address of a token that the first test account holds; without it a new one is deployed");
   };
   add_web3(Workload::transfer, "transfer", "transfers of the smallest coin between accounts");
   add_web3(Workload::erc20, "erc20", "deploy a token and transfer it");

@@ -121,6 +121,35 @@ Bytes contract_call(std::string_view signature, std::initializer_list<abi::Value
   return call;
 }
 
+// The first sender gives each of the others enough for its part of `count` transfers.
+Result<BlockNumber> share_token(sdk::Web3Client& client, const std::vector<Sender>& senders, const Terms& terms,
+                                std::size_t count) {
+  const sdk::Account& holder = senders.front().account;
+  const auto held =
+      client.call({.to = terms.token, .input = contract_call("balanceOf(address)", {U256::from_be(holder.address)})});
+  if (!held) return pass(held);
+  const std::uint64_t each = count / senders.size() + 1;
+  if (held->size() != Hash::kSize || U256::from_be(*held) < U256(each * senders.size()))
+    return fail(Code::bad_config, "{} is no token of which the first test account holds {} units",
+                to_hex0x(terms.token), each * senders.size());
+  auto nonce = client.next_nonce(holder.address);
+  if (!nonce) return pass(nonce);
+  BlockNumber block = 0;
+  for (const Sender& sender : senders | std::views::drop(1)) {
+    const Bytes input = contract_call("transfer(address,uint256)", {U256::from_be(sender.account.address), U256(each)});
+    const auto receipt = send_and_wait(client, holder,
+                                       {.chain_id = terms.chain_id,
+                                        .nonce = (*nonce)++,
+                                        .to = terms.token,
+                                        .input = input,
+                                        .gas_limit = kTokenTransferGas,
+                                        .fee = terms.fee});
+    if (!receipt) return pass(receipt);
+    block = receipt->block_number;
+  }
+  return block;
+}
+
 // Users of the built-in contract are called by their addresses.
 Result<BlockNumber> add_users(sdk::Web3Client& client, const std::vector<Sender>& senders, const Terms& terms) {
   const sdk::Account& any = senders.front().account;
@@ -200,20 +229,23 @@ std::vector<SignedTransaction> sign_all(const Terms& terms, const std::vector<Se
 
 }  // namespace
 
-Result<std::vector<SignedTransaction>> prepare_load(Workload workload, const Receivers& receivers, const std::vector<std::string>& urls,
-                                                    std::size_t count, std::string_view method) {
+Result<std::vector<SignedTransaction>> prepare_load(Workload workload, const Receivers& receivers,
+                                                    const std::optional<Address>& token,
+                                                    const std::vector<std::string>& urls, std::size_t count,
+                                                    std::string_view method) {
   sdk::Web3Client client(urls.front());
   const auto chain_id = client.chain_id();
   if (!chain_id) return pass(chain_id);
   const auto fee = client.gas_price();
   if (!fee) return pass(fee);
-  Terms terms{workload, *chain_id, *fee, {}, receivers, method};
+  Terms terms{workload, *chain_id, *fee, token.value_or(Address()), receivers, method};
   if (workload == Workload::flood) {
     if (!fee->is_zero()) return fail(Code::bad_config, "a flood comes from accounts that own nothing, and gas has a price here");
     return sign_all(terms, {}, count);
   }
   std::vector<Sender> senders = make_senders(urls.size());
   const auto block = workload == Workload::transfer ? fund_fresh(client, senders, terms, count)
+                     : token                        ? share_token(client, senders, terms, count)
                      : workload == Workload::erc20  ? deploy_token(client, senders, terms)
                                                     : add_users(client, senders, terms);
   if (!block) return pass(block);

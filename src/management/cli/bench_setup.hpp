@@ -22,9 +22,13 @@ struct Receivers {
 };
 
 // `count` transactions of the test accounts and as many fresh ones as give each node equally many senders; a sender's
-// transactions all go to one node. flood: each transaction is of an account of its own and moves nothing. Errors: refused (what the node said), unreachable, bad_config (no funds).
-Result<std::vector<SignedTransaction>> prepare_load(Workload workload, const Receivers& receivers, const std::vector<std::string>& urls,
-                                                    std::size_t count, std::string_view method);
+// transactions all go to one node. flood: each transaction is of an account of its own and moves nothing. erc20: of
+// `token`, which the first test account holds, or of a new one. Errors: refused (what the node said), unreachable,
+// bad_config (no funds).
+Result<std::vector<SignedTransaction>> prepare_load(Workload workload, const Receivers& receivers,
+                                                    const std::optional<Address>& token,
+                                                    const std::vector<std::string>& urls, std::size_t count,
+                                                    std::string_view method);
 
 // `count` transfers within the built-in contract, as FISCO BCOS clients send them: to native ports, in either suite. They may
 // enter the next thousand blocks. Errors: as above.
