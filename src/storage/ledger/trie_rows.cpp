@@ -3,12 +3,14 @@
 #include "storage/ledger/trie_rows.hpp"
 
 #include "codec/tars.hpp"
+#include "storage/kv/hashes_tag.hpp"
 #include "storage/ledger/ledger_view.hpp"
 
 namespace hanse::ledger {
 namespace {
 
-static_assert(static_cast<std::uint8_t>(Tag::trie_node) == commitment::kNodeTag);
+static_assert(static_cast<std::uint8_t>(Tag::trie_node) == commitment::kNodeTag &&
+              commitment::kNodeTag == kv::kHashesTag);
 
 Result<std::optional<SavedTries>> saved_in(const LedgerView& view) {
   const auto row = view.snapshot().get(key_of(Tag::saved_tries));

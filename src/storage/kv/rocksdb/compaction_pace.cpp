@@ -36,11 +36,14 @@ void CompactionPace::wait() {
 }
 
 bool CompactionPace::is_behind() const {
-  std::string count;
-  int tables = 0;
-  if (!db_.GetProperty("rocksdb.num-files-at-level0", &count)) return false;
-  std::from_chars(count.data(), count.data() + count.size(), tables);
-  return tables >= kYoungTablesMax && room_.succeeds(rocksdb::kDefaultColumnFamilyName);
+  return std::ranges::any_of(families_.all(), [this](rocksdb::ColumnFamilyHandle* family) {
+    std::string count;
+    int tables = 0;
+    if (Families::rows_in(family->GetName()) != Rows::changing) return false;
+    if (!db_.GetProperty(family, "rocksdb.num-files-at-level0", &count)) return false;
+    std::from_chars(count.data(), count.data() + count.size(), tables);
+    return tables >= kYoungTablesMax && room_.succeeds(family->GetName());
+  });
 }
 
 std::optional<DiskRoom> CompactionPace::disk_room() const {

@@ -6,11 +6,18 @@
 
 #include "base/check.hpp"
 #include "base/hex.hpp"
+#include "storage/kv/hashes_tag.hpp"
 
 namespace hanse::kv {
 namespace {
 
 std::string name_of(std::uint8_t tag) { return to_hex(Bytes{tag}); }
+
+constexpr auto kTags = [] {
+  std::array<std::uint8_t, std::size(kApart) + 1> tags{};
+  *std::ranges::transform(kApart, tags.begin(), &RowsOfTag::tag).out = kHashesTag;
+  return tags;
+}();
 
 }  // namespace
 
@@ -25,14 +32,14 @@ Families::~Families() {
 
 void Families::take(rocksdb::ColumnFamilyHandle* family) {
   all_.push_back(family);
-  for (const RowsOfTag& one : kApart)
-    if (family->GetName() == name_of(one.tag)) by_tag_[one.tag] = family;
+  for (const std::uint8_t tag : kTags)
+    if (family->GetName() == name_of(tag)) by_tag_[tag] = family;
 }
 
 rocksdb::Status Families::add_missing(const OptionsOf& options_of) {
   std::vector<rocksdb::ColumnFamilyDescriptor> missing;
-  for (const auto& [tag, rows] : kApart)
-    if (by_tag_[tag] == db_.DefaultColumnFamily()) missing.emplace_back(name_of(tag), options_of(rows));
+  for (const std::uint8_t tag : kTags)
+    if (by_tag_[tag] == db_.DefaultColumnFamily()) missing.emplace_back(name_of(tag), options_of(name_of(tag)));
   if (missing.empty()) return rocksdb::Status::OK();
   std::vector<rocksdb::ColumnFamilyHandle*> made;       // together: after each call RocksDB writes all options down
   const auto status = db_.CreateColumnFamilies(missing, &made);
@@ -60,6 +67,8 @@ Rows Families::rows_in(const std::string& name) {
     if (name == name_of(tag)) return rows;
   return Rows::changing;
 }
+
+bool Families::holds_hashes(const std::string& name) { return name == name_of(kHashesTag); }
 
 bool Families::is_dated(BytesView key) {
   return std::ranges::any_of(

@@ -5,7 +5,7 @@
 // rising rows follow one another without overlap, so that RocksDB moves them down its levels by their names and writes
 // such a row into one table in its life. All families share the log, batches and snapshots.
 //
-// They are made before the store's first row.
+// Rows of hashes (hashes_tag.hpp) have one too. They are made before the store's first row.
 #pragma once
 
 #include <rocksdb/db.h>
@@ -20,7 +20,7 @@ namespace hanse::kv {
 
 class Families {
  public:
-  using OptionsOf = std::function<rocksdb::ColumnFamilyOptions(Rows)>;
+  using OptionsOf = std::function<rocksdb::ColumnFamilyOptions(const std::string& name)>;
 
   // What `opened` has; every other tag is in the default family. Closes them in the end, before `db` does.
   Families(rocksdb::DB& db, std::vector<rocksdb::ColumnFamilyHandle*> opened);
@@ -37,6 +37,7 @@ class Families {
   // Those that a store on the disk has; of a new one the default family.
   static rocksdb::Status on_disk(const rocksdb::Options& options, const std::string& folder, std::vector<std::string>& names);
   static Rows rows_in(const std::string& name);
+  static bool holds_hashes(const std::string& name);
   static bool is_dated(BytesView key);
 
  private:

@@ -24,7 +24,7 @@ std::vector<std::string> families_of(const Folder& folder) {
   return names;
 }
 
-const std::vector<std::string> kAll = {"84", "85", "86", "8e", "8f", "90", "default"};
+const std::vector<std::string> kAll = {"84", "85", "86", "8e", "8f", "90", "96", "default"};
 const Bytes kBody = {0x85, 1}, kAccount = {0x61, 1};
 
 void write_both(KvStore& store, std::uint8_t value) {
@@ -54,6 +54,24 @@ TEST(Families, ANewStoreHasOneForEachRisingTag) {
   EXPECT_EQ(families_of(folder), kAll);
   expect_both(folder, 1);
   EXPECT_TRUE(inspect_rocksdb(folder.data()));
+}
+
+TEST(Families, HashesAreNotCompressed) {
+  constexpr std::size_t kSize = 1u << 20;
+  const Folder folder;
+  const auto store = open_rocksdb(folder.data()).value();
+  const auto used_after = [&](const Bytes& key) {
+    WriteBatch batch;
+    batch.put(key, Bytes(kSize));
+    EXPECT_TRUE(store->write(batch, true));
+    store->settle();
+    std::size_t tables = 0;
+    for (const auto& file : std::filesystem::directory_iterator(folder.data()))
+      if (file.path().extension() == ".sst") tables += file.file_size();
+    return tables;
+  };
+  EXPECT_LT(used_after(kAccount), kSize);
+  EXPECT_GT(used_after({0x96, 1}), kSize);
 }
 
 TEST(Families, ThoseThatACrashLeftUnmadeAreMade) {

@@ -356,10 +356,12 @@ rocksdb::Options options_with(rocksdb::Env& env, const std::shared_ptr<Diagnosis
 
 // Families of rows that are written once. Universal compaction moves tables that do not overlap; the other one does
 // too, but writes each again at the last level once the snapshots of its time are gone.
-rocksdb::ColumnFamilyOptions options_of(Rows rows, const rocksdb::Options& options,
+rocksdb::ColumnFamilyOptions options_of(const std::string& name, const rocksdb::Options& options,
                                         rocksdb::BlockBasedTableOptions table,
                                         const std::shared_ptr<const std::atomic<std::uint64_t>>& forgotten_below) {
+  const Rows rows = Families::rows_in(name);
   rocksdb::ColumnFamilyOptions family(options);
+  if (Families::holds_hashes(name)) family.compression = rocksdb::kNoCompression;
   if (rows != Rows::changing) {
     family.compaction_style = rocksdb::kCompactionStyleUniversal;
     family.compaction_options_universal.allow_trivial_move = true;
@@ -398,12 +400,14 @@ Result<std::unique_ptr<Opened>> open_with(rocksdb::Env& env, const std::string& 
   rocksdb::Options options = options_with(out->env, diagnosis, most);
   options.wal_filter = &out->sequence_check;
   options.listeners.push_back(std::make_shared<WatchCompactions>(out->room));
-  out->options_of = [=, below = out->forgotten_below](Rows rows) { return options_of(rows, options, table, below); };
+  out->options_of = [=, below = out->forgotten_below](const std::string& name) {
+    return options_of(name, options, table, below);
+  };
   std::vector<std::string> names;
   if (const auto listed = Families::on_disk(options, folder, names); !listed.ok())
     return std::unexpected(diagnosis->error_of(listed));
   std::vector<rocksdb::ColumnFamilyDescriptor> wanted;
-  for (const std::string& name : names) wanted.emplace_back(name, out->options_of(Families::rows_in(name)));
+  for (const std::string& name : names) wanted.emplace_back(name, out->options_of(name));
   std::vector<rocksdb::ColumnFamilyHandle*> opened;
   rocksdb::DB* db = nullptr;
   const auto status = read_only ? rocksdb::DB::OpenForReadOnly(options, folder, wanted, &opened, &db)
