@@ -151,9 +151,9 @@ await accept('proofs, a new group', {}, async chain => {
   await deploy(chain.web3(0));
   await chain.agree();
   await checkClients(chain.web3(2), receipt.contractAddress, await checkHeaders(chain, receipt));
-  if (option('go', 0) > 0) await checkWithGo(chain, option('go', 0));
   await checkOtherSubjects(chain, receipt);
   await checkPaidAgain(chain, receipt.contractAddress);
+  if (option('go', 0) > 0) await checkWithGo(chain, option('go', 0));
   checkFile(chain, receipt);
 });
 
