@@ -124,7 +124,7 @@ function checkFile(chain, receipt) {
 async function checkWithGo(chain, blocks) {
   const program = join(root, 'build/proofs/ethereum');
   execFileSync('go', ['build', '-o', program, '.'], { cwd: join(root, 'tests/proofs/ethereum'), stdio: 'inherit', env: { ...process.env, CGO_ENABLED: '0' } });
-  const clients = [0, 1].map(i => new Client(chain.web3(i), accounts[6 + i], 1n, 0));
+  const clients = await Promise.all([0, 1].map(i => Client.resume(chain.web3(i), accounts[6 + i])));
   await until(`${blocks} blocks`, 1_200_000, async () => Number(await rpc(chain.web3(0), 'eth_blockNumber')) >= blocks);
   await Promise.all(clients.map(client => client.end()));
   chain.run('bench', 'erc20', '--rpc', chain.web3(0), '--txs', '3000');
