@@ -25,7 +25,18 @@ inline constexpr std::size_t kBodyBytesMax = 160u << 20;  // the longest answer 
 inline constexpr std::size_t kCallsMax = 131'072;  // under way in one direction; a node lets 100,000 clients wait
 inline constexpr std::size_t kCallBytesMax = 640u << 20;  // of their requests; each façade admits 256 MiB
 
-enum class PortId : std::uint8_t { link, node, health, amop, to_rpc, from_gateway, to_gateway };
+enum class PortId : std::uint8_t {
+  link,
+  node,
+  health,
+  amop,
+  to_rpc,
+  from_gateway,
+  to_gateway,
+  to_executor,
+  from_executor,
+  replication,
+};
 enum class FrameKind : std::uint8_t { notice, call, reply, error };
 
 // How a frame waits for a reader that is behind. Ordered frames leave after all others, in their order.

@@ -3,6 +3,7 @@
 // What the processes of a site are told of one another (docs/CONFIG.md).
 #pragma once
 
+#include <array>
 #include <optional>
 
 #include "access/rpc/server.hpp"
@@ -10,9 +11,11 @@
 namespace hanse::site {
 
 // The name in a certificate of the site's authority begins with its owner's role: "node0", "rpc1", "gateway0".
-enum class Role : std::uint8_t { rpc, gateway, node };
+// A standby is a node to all that link with it; only the commands tell the two apart.
+enum class Role : std::uint8_t { rpc, gateway, executor, node, standby };
 constexpr std::string_view name_of(Role role) {
-  return role == Role::rpc ? "rpc" : role == Role::gateway ? "gateway" : "node";
+  constexpr std::array<std::string_view, 5> kNames{"rpc", "gateway", "executor", "node", "standby"};
+  return kNames.at(static_cast<std::size_t>(role));
 }
 
 struct LinkSettings {
@@ -23,22 +26,34 @@ struct LinkSettings {
 struct NodeSettings {
   std::string listen_host = "127.0.0.1";
   // Each role has a port and threads of its own, so that no vote waits behind a block that a client reads.
-  std::optional<std::uint16_t> rpc_port, gateway_port;  // none: the node has no such services
+  std::optional<std::uint16_t> rpc_port, gateway_port, executor_port;  // none: the node has no such services
   LinkSettings link;
 
-  bool has_services() const { return rpc_port || gateway_port; }
+  bool has_services() const { return rpc_port || gateway_port || executor_port; }
+};
+
+// How a node uses its executors.
+struct ExecutorSettings {
+  // `twice`: a result counts when two executors agree on it. `once`: an executor is trusted like the node.
+  enum class Check : std::uint8_t { twice, once };
+  Check check = Check::twice;
+  bool node_executes = true;  // false: only what is too light to send, and what its executors fail to do
+  bool operator==(const ExecutorSettings&) const = default;
 };
 
 struct ServiceConfig {
   std::string folder;
   Role role = Role::rpc;
   std::string chain_id = "chain0";
-  std::vector<std::string> nodes;  // "host:port"
+  std::vector<std::string> nodes;     // "host:port"
+  std::vector<std::string> standbys;  // of the first of `nodes`, in their order
   LinkSettings link;
-  rpc::RpcConfig rpc;                                 // a gateway takes only the console's host and port from it
+  rpc::RpcConfig rpc;                                 // the others take only the console's host and port from it
   std::vector<std::pair<std::string, Suite>> groups;  // of an RPC service
   std::string p2p_host = "127.0.0.1";                 // of a gateway
   std::vector<std::uint16_t> p2p_ports;               // of a gateway: one for each of `nodes`
+  std::optional<std::size_t> threads;                 // of an executor; none: one for each core
+  std::size_t cache_mb = 256;                         // of an executor: rows of the state
   LogConfig log;
 };
 

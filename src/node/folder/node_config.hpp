@@ -19,7 +19,7 @@
 
 namespace hanse::node {
 
-enum class StorageEngine : std::uint8_t { rocksdb, memory };
+enum class StorageEngine : std::uint8_t { rocksdb, memory, tikv };
 
 enum class Joining : std::uint8_t { replay, snapshot };
 
@@ -34,6 +34,20 @@ struct GroupFolder {
   GroupStatus status = GroupStatus::running;
 };
 
+struct TikvSettings {
+  std::vector<std::string> endpoints;        // of the placement drivers
+  std::string ca_file, cert_file, key_file;  // empty: no TLS
+};
+
+// Of each of the two processes that stand for one node (docs/MAX.md).
+struct FailoverSettings {
+  std::optional<std::uint16_t> port;  // at `[site] listen_host`; none: the node has no standby
+  std::string peer;                   // the other's host and port
+  std::vector<std::string> etcd;
+  std::string key;                    // of the pair's row in etcd
+  bool begins_as_standby = false;
+};
+
 struct NodeConfig {
   std::string folder;
   std::string name = "node0";
@@ -42,8 +56,11 @@ struct NodeConfig {
   gateway::GatewayConfig gateway;
   rpc::RpcConfig rpc;  // certificates that it does not name are those of the gateway: served_rpc()
   site::NodeSettings site;
+  site::ExecutorSettings executors;
+  FailoverSettings failover;
   ConsoleConfig console;
   StorageEngine storage = StorageEngine::rocksdb;
+  TikvSettings tikv;
   BlockNumber history_blocks = 10'000;
   Joining joining = Joining::replay;
   LogConfig log;

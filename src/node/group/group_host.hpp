@@ -26,6 +26,7 @@
 
 namespace hanse::node {
 
+class Executors;
 struct GroupMetrics;
 
 struct GroupHostConfig {
@@ -37,6 +38,7 @@ struct GroupHostConfig {
   std::size_t spare_bodies_bytes_max = 128u << 20;   // of bodies that are in the ledger already
   std::size_t latest_rows_bytes_max = 16u << 20;     // of accounts and slots that were read not long ago
   std::size_t trie_bytes_max = 32u << 20;  // of the state's tries; where there are some, the spare bodies give it up
+  Executors* executors = nullptr;          // of the process, which outlive the host; null: it has none
 };
 
 class GroupHost {

@@ -175,6 +175,7 @@ void judge_surroundings(const HealthFacts& facts, std::vector<Problem>& out) {
     out.push_back({ProblemKind::site_link, Severity::error,
                    fmt::format("no {} service is connected to this node", role),
                    "start one; if one runs, `hanse site status` or its log says why it has no link"});
+  out.insert(out.end(), facts.network.of_site.begin(), facts.network.of_site.end());
   if (facts.room)
     out.push_back({ProblemKind::disk_room, Severity::warning,
                    fmt::format("the disk has {} MiB left, and the largest compaction of the store needs {} for a while",

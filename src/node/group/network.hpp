@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "protocol/types.hpp"
+#include "protocol/ports/health_port.hpp"
 
 namespace hanse::node {
 
@@ -36,6 +36,7 @@ struct NetworkFacts {
   std::string certificates_refused;           // why the files that the operator wants in force are not; empty: they are
   std::vector<std::string> missing_services;  // roles of which the node expects a service and has none: "gateway"
   std::map<NodeId, std::string> other_genesis;  // members that began from another genesis, and how theirs differs
+  std::vector<port::Problem> of_site;           // with its executors and its standby
 };
 
 struct Network {

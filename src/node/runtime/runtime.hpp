@@ -40,7 +40,7 @@ class Jobs {
   virtual void wait() = 0;                                      // until none is left
 };
 
-enum class StrandKind : std::uint8_t { group, writer, execution, admission, incoming, sync, snapshot };
+enum class StrandKind : std::uint8_t { group, writer, execution, admission, incoming, sync, snapshot, failover };
 
 class Runtime {
  public:

@@ -43,6 +43,8 @@ const char* name_of(StrandKind kind) {  // as `top -H` shows it
       return "incoming";
     case StrandKind::snapshot:
       return "snapshot";
+    case StrandKind::failover:
+      return "failover";
     case StrandKind::sync:
       return "sync";
   }

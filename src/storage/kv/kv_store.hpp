@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// An ordered map from bytes to bytes: RocksDB on a disk, memory for development networks and tests (TiKV later).
+// An ordered map from bytes to bytes: RocksDB on a disk, TiKV, or memory for development networks and tests.
 // Writes come from one thread; reads come from any. Errors: io, corrupt (names the file), in_use, newer_data,
 // older_data.
 #pragma once
@@ -119,6 +119,9 @@ class KvStore {
   // All of the batch or nothing. With `sync`, this batch and every earlier one are durable when it returns. One thread
   // writes; another one may sync meanwhile, with an empty batch.
   virtual Result<void> write(const WriteBatch& batch, bool sync) = 0;
+  // Calls `then` once a standby has all that was written so far, or is known not to count; never, if this process
+  // loses the lead first. Calls come one at a time, in order, on any thread, and must not use the store.
+  virtual void when_replicated(std::move_only_function<void()> then) { then(); }
   virtual Result<std::optional<Bytes>> get(BytesView key) const = 0;
   virtual std::unique_ptr<Snapshot> snapshot() const = 0;
   // Set once the store cannot go on as it is. corrupt: a read, a write or its own work met damage, and nothing was answered

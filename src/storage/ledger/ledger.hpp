@@ -61,6 +61,7 @@ class Ledger {
   ConsensusLog& log() { return log_; }
   ProposedRows& proposed() { return proposed_; }
   Result<void> write(const kv::WriteBatch& batch, bool sync) { return store_->write(batch, sync); }
+  void when_replicated(std::move_only_function<void()> then) { store_->when_replicated(std::move(then)); }
   void settle();  // after the last write; see kv/kv_store.hpp
   // Changes the state after the last block, or the configuration of the next, as if that block had done so, and
   // publishes it. Of development chains: no other node would agree.
