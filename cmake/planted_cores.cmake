@@ -22,8 +22,9 @@ target_include_directories(planted_cores ${planted_scope} ${CMAKE_SOURCE_DIR}/sr
 target_link_libraries(planted_cores ${planted_scope} room_protocol room_codec room_crypto room_base)
 
 # The dispatcher of a group once more, for the same reason: group_host and what it drives, without threads and processes.
-file(GLOB planted_host_sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/node/group/*.cpp ${CMAKE_SOURCE_DIR}/src/node/queries/*.cpp)
-list(FILTER planted_host_sources EXCLUDE REGEX "(_test|_bench|_fuzz)\\.cpp$")
+file(GLOB planted_host_sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/node/group/*.cpp ${CMAKE_SOURCE_DIR}/src/node/queries/*.cpp
+     ${CMAKE_SOURCE_DIR}/src/node/failover/*.cpp)
+list(FILTER planted_host_sources EXCLUDE REGEX "(_test|_bench|_fuzz|/etcd)\\.cpp$")
 compile_together(planted_host planted_host_sources)
 add_library(planted_host STATIC EXCLUDE_FROM_ALL ${planted_host_sources})
 target_link_libraries(planted_host PUBLIC planted_cores room_computing_trace_process room_computing_executor room_computing_vm

@@ -65,6 +65,7 @@ if(TARGET hanse-sim AND TARGET hanse)
   add_test(NAME sim/clocks_set_right COMMAND hanse-sim --seed 535865)   # most clocks jumped ahead and back
   add_test(NAME sim/plants COMMAND ${CMAKE_SOURCE_DIR}/tests/sim/plants $<TARGET_FILE:hanse-sim> $<TARGET_FILE:hanse>)
   add_test(NAME sim/whole COMMAND hanse-sim --whole --seeds 600 --threads 1 --twice-every 50)
+  add_test(NAME sim/whole_standbys COMMAND hanse-sim --whole --standbys --seeds 300 --threads 1 --twice-every 50 --all-probes)
   add_test(NAME sim/whole_rotation COMMAND hanse-sim --whole --consensus rpbft --seeds 60 --threads 1 --twice-every 20)
   add_test(NAME sim/lost_body COMMAND hanse-sim --whole --seed 700109)   # a body is dropped while it arrives once more
   add_test(NAME sim/removed_behind COMMAND hanse-sim --whole --seed 7969)   # a group stands still after a removal

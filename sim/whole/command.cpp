@@ -27,16 +27,20 @@ int list_plants() {
   for (const auto& plant : plant::kPlants)
     if (std::ranges::count(kModelToo, plant.name) > 0) list(plant);
   std::ranges::for_each(plant::kHostPlants, list);
+  std::ranges::for_each(plant::kFailoverPlants, list);
   std::ranges::for_each(plant::kCommitteePlants, list);
   std::ranges::for_each(plant::kRotationPlants, list);
   return 0;
 }
 
-bool reached_all(const Probes& probes, ConsensusKind consensus) {
-  const std::span<const std::uint64_t> counts = probes.counts;
-  constexpr auto kGeneral = static_cast<std::size_t>(Probe::rotated);
-  return std::ranges::count(consensus == ConsensusKind::rpbft ? counts.subspan(kGeneral) : counts.first(kGeneral),
-                            0u) == 0;
+bool reached_all(const Probes& probes, ChainKind kind) {
+  const auto reached = [&](Probe first, Probe end) {
+    return std::find(&probes.counts[std::to_underlying(first)], probes.counts.data() + std::to_underlying(end), 0u) ==
+           probes.counts.data() + std::to_underlying(end);
+  };
+  if (kind.has_standbys) return reached(Probe::standby_took_over, Probe::count);
+  return kind.consensus == ConsensusKind::rpbft ? reached(Probe::rotated, Probe::standby_took_over)
+                                                : reached(Probe::crash_before_write, Probe::rotated);
 }
 
 }  // namespace
@@ -61,6 +65,7 @@ int command(int argc, char** argv) {
   app.add_option("--consensus", consensus, "the kind")
       ->check(CLI::IsMember({"pbft", "raft", "rpbft"}))
       ->capture_default_str();
+  app.add_flag("--standbys", options.kind.has_standbys, "some nodes are two computers, of which etcd lets one lead");
   app.add_option("--threads", options.threads, "0: as many as there are cores")->capture_default_str();
   app.add_option("--twice-every", options.twice_every, "run every so many seeds twice and compare the traces");
   app.add_flag("--all-probes", all_probes, "fail when a situation was not reached");
@@ -75,15 +80,16 @@ int command(int argc, char** argv) {
     std::fprintf(stderr, "no planted bug is called %s; --plants lists them\n", plant.c_str());
     return 2;
   }
-  options.consensus = *consensus_named(consensus);
+  options.kind.consensus = *consensus_named(consensus);
+  options.kind.has_standbys |= std::ranges::count(plant::kFailoverPlants, plant, &plant::Plant::text) > 0;
   if (seed) {
     Probes probes;
-    return sim::show(run_seed(*seed, options.consensus, sim::trace_to_output(trace), probes));
+    return sim::show(run_seed(*seed, options.kind, sim::trace_to_output(trace), probes));
   }
   if (!plant.empty()) options.seconds_max = plant::kCaughtWithinSeconds, options.count = ~std::uint64_t{0} >> 1;
   const Report report = run_seeds(options);
   std::puts((output == "json" ? report.to_json(options) : report.to_text(options)).c_str());
-  if (all_probes && !reached_all(report.probes, options.consensus)) return 1;
+  if (all_probes && !reached_all(report.probes, options.kind)) return 1;
   return plant.empty() == !report.failure ? 0 : 1;
 }
 

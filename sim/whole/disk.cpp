@@ -13,7 +13,7 @@ void DurableLog::apply(const kv::WriteBatch& batch) {
   batch.for_each([this](BytesView key, const std::optional<BytesView>& value) {
     const auto tag = static_cast<Tag>(key[0]);
     if (tag == Tag::head) {
-      head_ = tars::decode<ledger::Head>(value.value()).value().number;
+      head_ = value ? tars::decode<ledger::Head>(*value).value().number : 0;
     } else if (tag == Tag::log_record) {
       const auto position = static_cast<std::uint64_t>(ledger::number_in(key));
       if (!value) return static_cast<void>(records_.erase(position));

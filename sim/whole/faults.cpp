@@ -8,7 +8,7 @@ namespace hanse::whole {
 DiskTrouble World::usual_trouble() const { return {0, healed_ ? 0 : plan_.faults.unread_permille}; }
 
 void World::start_faults() {
-  for (const auto& node : nodes_) node->disk().set_trouble(usual_trouble());
+  for (Computer* computer : computers_) computer->disk().set_trouble(usual_trouble());
   const FaultPlan& faults = plan_.faults;
   every(faults.partition_every, &World::partition);
   every(faults.crash_every, &World::crash);
@@ -18,6 +18,7 @@ void World::start_faults() {
   every(faults.pause_every, &World::pause_one);
   every(faults.clock_every, &World::jump_clock);
   every(faults.site_link_every, &World::break_site_link);
+  every(faults.pair_lines_every, &World::cut_pair_lines);
   if (faults.disks_lost_at > 0) schedule_.after(faults.disks_lost_at, [this] { lost_disks_.happen(); });
   schedule_.after(faults.end, [this] { heal(); });
 }
@@ -49,10 +50,10 @@ void World::partition() {
 }
 
 void World::crash() {
-  Node& node = some_node();
-  if (!node.up()) return;
-  if (prng_.chance(1, 5)) node.power_fails();
-  else node.fail_at(static_cast<Boundary>(prng_.below(kBoundaries)), prng_.below(30));
+  Computer& computer = some_computer();
+  if (!computer.is_on()) return;
+  if (prng_.chance(1, 5)) computer.power_fails();
+  else computer.fail_at(static_cast<Boundary>(prng_.below(kBoundaries)), prng_.below(30));
 }
 
 void World::crash_all() {
@@ -63,29 +64,30 @@ void World::crash_all() {
 
 void World::stop_one() {
   probes_.hit(Probe::stopped_in_order);
-  some_node().stop_in_order();
+  some_computer().stop_in_order();
 }
 
 void World::trouble_disk() {
-  Node& node = some_node();
+  Computer& computer = some_computer();
   DiskTrouble trouble = usual_trouble();
   if (prng_.chance(2, 3)) trouble.refuse_permille = prng_.chance(1, 2) ? 1000 : static_cast<int>(prng_.between(50, 500));
   if (prng_.chance(1, 2)) trouble.read_permille = static_cast<int>(prng_.between(5, 300));
-  trace("the disk of node {} refuses {}‰ of writes, {}‰ of reads", node.number(), trouble.refuse_permille, trouble.read_permille);
-  node.disk().set_trouble(trouble);
-  schedule_.after(between(prng_, 10'000, 500'000), [this, &node] { node.disk().set_trouble(usual_trouble()); });
+  trace("the disk of {} refuses {}‰ of writes, {}‰ of reads", computer.name(), trouble.refuse_permille, trouble.read_permille);
+  computer.disk().set_trouble(trouble);
+  schedule_.after(between(prng_, 10'000, 500'000), [this, &computer] { computer.disk().set_trouble(usual_trouble()); });
 }
 
 void World::pause_one() {
-  Node& node = some_node();
-  if (node.up()) node.machine().pause(between(prng_, 20'000, 1'000'000));
+  Computer& computer = some_computer();
+  const TimeUs longest = plan_.pair_silence_ms > 0 && prng_.chance(1, 4) ? 5'000'000 : 1'000'000;
+  if (computer.is_on()) computer.machine().pause(between(prng_, 20'000, longest));
 }
 
 void World::jump_clock() {
-  Node& node = some_node();
-  if (!node.up()) return;
+  Computer& computer = some_computer();
+  if (!computer.is_on()) return;
   constexpr TimeMs kDay = 86'400'000;
-  node.machine().set_wall_clock(prng_.chance(1, 4) ? between(prng_, 0, 4'000) - 2'000 - kDay * static_cast<TimeMs>(prng_.below(2))
+  computer.machine().set_wall_clock(prng_.chance(1, 4) ? between(prng_, 0, 4'000) - 2'000 - kDay * static_cast<TimeMs>(prng_.below(2))
                                                    : between(prng_, 0, 4'000) - 2'000);
 }
 
@@ -96,15 +98,19 @@ void World::break_site_link() {
   sites[prng_.below(sites.size())]->break_link();
 }
 
+void World::cut_pair_lines() {
+  if (Pairing* pairing = nodes_[prng_.below(nodes_.size())]->pairing()) pairing->cut_lines();
+}
+
 void World::heal() {
   healed_ = true;
   healed_at_ = schedule_.now();
   trace("everything heals");
   links_.heal();
-  for (const auto& node : nodes_) {
-    node->disk().set_trouble({});
-    node->forget_doom();
-    if (node->up()) node->machine().heal();
+  for (Computer* computer : computers_) {
+    computer->disk().set_trouble({});
+    computer->forget_doom();
+    if (computer->is_on()) computer->machine().heal();
   }
   if (plan_.faults.crash_of_all_at_the_end) crash_all();
   for (NodeNumber node = 0; node < nodes_.size(); ++node) {

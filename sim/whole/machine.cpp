@@ -87,6 +87,7 @@ TimeUs Machine::delay_of(node::StrandKind kind) {
     case node::StrandKind::group:
       return draw(1, 100);
     case node::StrandKind::incoming:
+    case node::StrandKind::failover:
       return draw(1, 200);
     case node::StrandKind::admission:
       return draw(10, 500);

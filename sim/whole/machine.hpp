@@ -28,6 +28,7 @@ class Machine final : public node::Runtime {
   bool on() const { return on_; }
   void power_fails() { on_ = false; }
   void pause(TimeUs time) { paused_until_ = std::max(paused_until_, schedule_.now() + time); }
+  bool is_paused() const { return rest_of_pause() > 0; }
   void set_wall_clock(TimeMs off_ms) { wall_off_ms_ = off_ms; }
   void heal() { slowness_ = 1; }
 

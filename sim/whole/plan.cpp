@@ -104,9 +104,23 @@ void add_rotation(Plan& plan) {
   if (!plan.is_governed() && prng.chance(1, 3)) plan_for_missed_turns(plan, prng);
 }
 
+// Longer, so that a node changes its primary several times.
+void add_standbys(Plan& plan) {
+  Prng prng(plan.seed ^ 0x57a9db1);
+  plan.pair_silence_ms = static_cast<TimeMs>(prng.between(40, 240));
+  for (NodePlan& node : plan.nodes) node.has_standby = prng.chance(1, 2);
+  plan.nodes[prng.below(plan.nodes.size())].has_standby = true;
+  for (NodePlan& node : plan.nodes) node.has_services = false;
+  FaultPlan& faults = plan.faults;
+  faults.site_link_every = faults.disks_lost_at = 0;
+  faults.end += faults.end / 2;
+  if (prng.chance(3, 4)) faults.pair_lines_every = between(prng, 100'000, 600'000);
+}
+
 }  // namespace
 
-Plan draw_plan(std::uint64_t seed, ConsensusKind consensus) {
+Plan draw_plan(std::uint64_t seed, ChainKind kind) {
+  const ConsensusKind consensus = kind.consensus;
   Prng prng(seed);
   Plan plan;
   plan.seed = seed;
@@ -144,6 +158,7 @@ Plan draw_plan(std::uint64_t seed, ConsensusKind consensus) {
     plan.faults.site_link_every = between(more, 30'000, plan.faults.end / 2);
   }
   add_tries(plan);
+  if (kind.has_standbys) add_standbys(plan);
   return plan;
 }
 
@@ -162,6 +177,10 @@ std::string Plan::describe() const {
   if (faults.site_link_every > 0)
     out += fmt::format("; {} sites, a link breaks every {} ms", std::ranges::count_if(nodes, &NodePlan::has_services),
                        faults.site_link_every / 1'000);
+  if (pair_silence_ms > 0)
+    out += fmt::format("; {} standbys, silence {} ms, lines cut every {} ms",
+                       std::ranges::count_if(nodes, &NodePlan::has_standby), pair_silence_ms,
+                       faults.pair_lines_every / 1'000);
   if (config.rotation)
     out += fmt::format("; {} seats, period {}, {} withhold", config.rotation->seats, config.rotation->period,
                        std::ranges::count_if(nodes, &NodePlan::withholds));

@@ -18,6 +18,7 @@ struct NodePlan {
   int slowness = 1;  // multiplies the delays of its strands
   TimeMs clock_off_ms = 0;
   bool has_services = false;  // the Pro form
+  bool has_standby = false;
   bool withholds = false;     // its claims of a seat
   Weight term_weight = 0;
   std::size_t trie_bytes = 32u << 20;  // with few, the tries are saved and evicted often
@@ -41,6 +42,7 @@ struct FaultPlan {                     // mean time between episodes; 0: never
   TimeUs pause_every = 0;
   TimeUs clock_every = 0;              // a wall clock that jumps
   TimeUs site_link_every = 0;          // a link between a node and one of its services that breaks
+  TimeUs pair_lines_every = 0;         // the lines between a primary, its standby and etcd are cut
   bool crash_of_all_at_the_end = false;
   TimeUs disks_lost_at = 0;  // with all nodes off; 0: never
   TimeUs false_claim_every = 0;
@@ -65,10 +67,17 @@ struct Plan {
   LoadPlan load;
   bool rotates = false;  // from the genesis on if `config` says so; else a client switches it on
 
+  TimeMs pair_silence_ms = 0;  // 0: no node has a standby
   bool is_governed() const { return config.features.has(Feature::governance); }
   std::string describe() const;        // one line
 };
 
-Plan draw_plan(std::uint64_t seed, ConsensusKind consensus);
+// What kind of chain all seeds of a run have.
+struct ChainKind {
+  ConsensusKind consensus = ConsensusKind::pbft;
+  bool has_standbys = false;
+};
+
+Plan draw_plan(std::uint64_t seed, ChainKind kind);
 
 }  // namespace hanse::whole

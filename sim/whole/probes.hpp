@@ -47,6 +47,11 @@ enum class Probe : std::uint8_t {
   turn_missed,
   claim_refused,
   rotation_switched_on,
+  standby_took_over,  // from here on: of nodes with a standby
+  two_hosts,
+  deposed_voted,
+  primary_resigned,
+  late_put,
   count
 };
 constexpr auto kProbes = static_cast<std::size_t>(Probe::count);
@@ -88,6 +93,11 @@ inline constexpr std::string_view kProbeTexts[kProbes] = {
     "a candidate missed its turn",
     "a claim of a seat was refused",
     "a group began to rotate",
+    "a standby took over",
+    "it did so while the old primary still ran",
+    "a primary sent a vote after it was replaced",
+    "a primary resigned",
+    "a put landed in etcd after its sender had given up",
 };
 
 struct Probes {

@@ -28,10 +28,10 @@ struct Shared {
 };
 
 sim::RunResult run_maybe_twice(std::uint64_t seed, const Options& options, Probes& probes) {
-  sim::RunResult result = run_seed(seed, options.consensus, {}, probes);
+  sim::RunResult result = run_seed(seed, options.kind, {}, probes);
   if (result.violation || options.twice_every == 0 || seed % options.twice_every != 0) return result;
   Probes ignored;
-  const sim::RunResult again = run_seed(seed, options.consensus, {}, ignored);
+  const sim::RunResult again = run_seed(seed, options.kind, {}, ignored);
   if (again.trace_hash != result.trace_hash || again.steps != result.steps)
     result.violation = sim::Violation{"determinism", "the same seed went another way the second time"};
   return result;
@@ -61,10 +61,10 @@ void work(Shared& shared) {
 
 // In a thread of its own: what the product keeps for each thread (analysed code) would else let a seed do without reads
 // that may fail, depending on the seeds before it.
-sim::RunResult run_seed(std::uint64_t seed, ConsensusKind consensus, const sim::TraceSink& sink, Probes& probes) {
+sim::RunResult run_seed(std::uint64_t seed, ChainKind kind, const sim::TraceSink& sink, Probes& probes) {
   sim::RunResult result;
   std::jthread([&] {
-    World world(draw_plan(seed, consensus), sink);
+    World world(draw_plan(seed, kind), sink);
     result = world.run();
     probes.add(world.probes());
   }).join();
@@ -84,14 +84,16 @@ Report run_seeds(const Options& options) {
   return std::move(shared.report);
 }
 
-std::string replay_command(std::uint64_t seed, ConsensusKind consensus) {
+std::string replay_command(std::uint64_t seed, ChainKind kind) {
   std::string command = fmt::format("hanse-sim --whole --seed {} --trace", seed);
-  if (consensus != ConsensusKind::pbft) command += fmt::format(" --consensus {}", name_of(consensus));
+  if (kind.consensus != ConsensusKind::pbft) command += fmt::format(" --consensus {}", name_of(kind.consensus));
+  if (kind.has_standbys) command += " --standbys";
   const auto add_if_selected = [&](const plant::Plant& plant) {
     if (plant.name == plant::selected) command += fmt::format(" --plant {}", plant.text);
   };
   std::ranges::for_each(plant::kPlants, add_if_selected);
   std::ranges::for_each(plant::kHostPlants, add_if_selected);
+  std::ranges::for_each(plant::kFailoverPlants, add_if_selected);
   for (const plant::CommitteePlant& plant : plant::kCommitteePlants)
     if (plant.name == plant::selected_in_committee) command += fmt::format(" --plant {}", plant.text);
   return command;
@@ -106,7 +108,7 @@ std::string Report::to_text(const Options& options) const {
   for (std::size_t i = 0; i < kProbes; ++i) out += fmt::format("  {:>9}  {}\n", probes.counts[i], kProbeTexts[i]);
   if (!failure) return out + "no violation";
   return out + fmt::format("VIOLATION of {} in seed {}: {}\nreplay: {}", failure->violation->invariant, failure->seed,
-                           failure->violation->text, replay_command(failure->seed, options.consensus));
+                           failure->violation->text, replay_command(failure->seed, options.kind));
 }
 
 std::string Report::to_json(const Options& options) const {
@@ -119,7 +121,7 @@ std::string Report::to_json(const Options& options) const {
     out["violation"] = {{"invariant", failure->violation->invariant},
                         {"text", failure->violation->text},
                         {"seed", failure->seed},
-                        {"replay", replay_command(failure->seed, options.consensus)}};
+                        {"replay", replay_command(failure->seed, options.kind)}};
   return out.dump(2);
 }
 

@@ -10,7 +10,7 @@ namespace hanse::whole {
 struct Options {
   std::uint64_t first = 1;
   std::uint64_t count = 100;
-  ConsensusKind consensus = ConsensusKind::pbft;
+  ChainKind kind;
   unsigned threads = 0;                          // 0: as many as there are cores
   double seconds_max = 0;                        // 0: no limit
   std::uint64_t twice_every = 0;                 // every so many seeds is run twice; 0: none
@@ -28,8 +28,8 @@ struct Report {
   std::string to_json(const Options& options) const;
 };
 
-sim::RunResult run_seed(std::uint64_t seed, ConsensusKind consensus, const sim::TraceSink& sink, Probes& probes);
+sim::RunResult run_seed(std::uint64_t seed, ChainKind kind, const sim::TraceSink& sink, Probes& probes);
 Report run_seeds(const Options& options);        // stops soon after a failure
-std::string replay_command(std::uint64_t seed, ConsensusKind consensus);
+std::string replay_command(std::uint64_t seed, ChainKind kind);
 
 }  // namespace hanse::whole

@@ -4,7 +4,8 @@
 
 namespace hanse::whole {
 
-SiteLink::SiteLink(Schedule& schedule, Prng& prng) : schedule_(schedule), prng_(prng) {
+SiteLink::SiteLink(Schedule& schedule, Prng& prng, TimeUs delay_max)
+    : schedule_(schedule), prng_(prng), delay_max_(delay_max) {
   ends_[kNode].channel = std::make_shared<port::Channel>(std::bind_front(&SiteLink::write, this, kService));
   ends_[kService].channel = std::make_shared<port::Channel>(std::bind_front(&SiteLink::write, this, kNode));
 }
@@ -16,7 +17,7 @@ void SiteLink::open(Side side, std::unique_ptr<site::Endpoint> endpoint) {
 
 bool SiteLink::write(Side to, BytesView head, port::SharedBytes body, port::Delivery) {
   End& end = ends_[to];
-  end.last_arrival = std::max(end.last_arrival, schedule_.now() + between(prng_, 20, 400));
+  end.last_arrival = std::max(end.last_arrival, schedule_.now() + between(prng_, 20, delay_max_));
   schedule_.after(end.last_arrival - schedule_.now(), [self = shared_from_this(), &end, head = to_bytes(head),
                                                        body = std::move(body)] {
     if (self->is_cut_ || !end.endpoint) return;

@@ -16,7 +16,7 @@ class SiteLink : public std::enable_shared_from_this<SiteLink> {
  public:
   enum Side : std::uint8_t { kNode, kService };
 
-  SiteLink(Schedule& schedule, Prng& prng);
+  SiteLink(Schedule& schedule, Prng& prng, TimeUs delay_max = 400);
   const std::shared_ptr<port::Channel>& channel(Side side) const { return ends_[side].channel; }
   void open(Side side, std::unique_ptr<site::Endpoint> endpoint);
   bool is_open(Side side) const { return ends_[side].endpoint != nullptr; }
@@ -36,6 +36,7 @@ class SiteLink : public std::enable_shared_from_this<SiteLink> {
 
   Schedule& schedule_;
   Prng& prng_;
+  const TimeUs delay_max_;
   std::array<End, 2> ends_;
   bool is_cut_ = false;
 };

@@ -24,7 +24,26 @@ bool is_covered(const DurableLog& disk, Epoch epoch, View view, BlockNumber numb
          });
 }
 
+template <class Message>
+std::pair<Epoch, View> position_of(const Message& message) {
+  if constexpr (std::same_as<Message, pbft::PrePrepare>) return {message.proposal.head.epoch, message.view};
+  else if constexpr (std::same_as<Message, pbft::ViewChange>) return {message.list.epoch, message.list.view};
+  else if constexpr (raft::TermMessage<Message>) return {message.epoch, message.term};
+  else return {message.epoch, message.view};
+}
+
 }  // namespace
+
+void VoteWatch::check_successor(NodeNumber node, const DurableLog& disk, Epoch epoch) {
+  for (const ordering::Message& message : remembered_[node]) check_successor(node, message, disk, epoch);
+}
+
+// Records of earlier views and epochs may be gone with good reason.
+void VoteWatch::check_successor(NodeNumber node, const ordering::Message& message, const DurableLog& disk,
+                                Epoch epoch) {
+  const auto position = std::visit([](const auto& one) { return position_of(one); }, message);
+  if (position >= std::max(disk.view(), {epoch, 0})) leaves(node, message, disk);
+}
 
 void VoteWatch::leaves(NodeNumber from, const ordering::Message& message, const DurableLog& disk) {
   std::visit([&](const auto& one) { check(from, one, disk); }, message);

@@ -21,6 +21,12 @@ class VoteWatch {
   VoteWatch(ordering::GroupName group, Violations& violations) : group_(std::move(group)), violations_(violations) {}
   void leaves(NodeNumber from, const ordering::Message& message, const DurableLog& disk);
 
+  // Of a node with a standby: the disk of a primary that begins, in that epoch, holds the records of all that the node
+  // has said, and of what its predecessor still says.
+  void remember(NodeNumber from, const ordering::Message& message) { remembered_[from].push_back(message); }
+  void check_successor(NodeNumber node, const DurableLog& disk, Epoch epoch);
+  void check_successor(NodeNumber node, const ordering::Message& message, const DurableLog& disk, Epoch epoch);
+
  private:
   void check(NodeNumber from, const pbft::PrePrepare& vote, const DurableLog& disk);
   void check(NodeNumber from, const pbft::Prepare& vote, const DurableLog& disk);
@@ -38,6 +44,7 @@ class VoteWatch {
   const ordering::GroupName group_;
   Violations& violations_;
   std::map<std::tuple<NodeNumber, std::string, Epoch, View, BlockNumber>, Hash> said_;
+  std::map<NodeNumber, std::vector<ordering::Message>> remembered_;
 };
 
 }  // namespace hanse::whole

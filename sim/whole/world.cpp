@@ -64,10 +64,12 @@ World::World(Plan plan, sim::TraceSink sink)
   genesis_.committee = clients_.first_committee();
   CHECK(check_config(genesis_.config).has_value());
   for (NodeNumber node = 0; node < keys_.size(); ++node) nodes_.push_back(std::make_unique<Node>(*this, node));
+  for (const auto& node : nodes_)
+    for (const auto& computer : node->computers()) computers_.push_back(computer.get());
 }
 
 World::~World() {
-  for (const auto& node : nodes_) node->switch_off();   // what they have in hand must not reach the rest, which goes now
+  for (Computer* computer : computers_) computer->switch_off();  // what they have in hand must not reach the rest, which goes now
 }
 
 sim::RunResult World::run() {
@@ -108,9 +110,7 @@ void World::finish() {
 
 // ---- nodes come and go ----
 void World::restart_after(NodeNumber node, TimeUs delay) {
-  schedule_.after(delay, [this, node] {
-    if (!nodes_[node]->has_life() && !nodes_[node]->is_kept_off()) nodes_[node]->boot();
-  });
+  for (const auto& computer : nodes_[node]->computers()) computer->restart_after(delay);
 }
 
 void World::joins(NodeNumber node) {
@@ -154,9 +154,9 @@ void World::look_at_peers_for_ever() {
 }
 
 // ---- messages ----
-void World::transmit(NodeNumber from, NodeNumber to, const node::SharedBytes& message) {
-  if (!speaks_to(from, to) || is_withheld(*this, from, *message)) return;
-  watch_votes(from, message);
+void World::transmit(Computer& sender, NodeNumber from, NodeNumber to, const node::SharedBytes& message) {
+  if (!sender.host().is_member(keys_[to].public_key) || is_withheld(*this, from, *message)) return;
+  watch_votes(sender, from, message);
   if (Site* site = nodes_[from]->site()) site->send(to, message);
   else carry(from, to, message);
 }
@@ -169,15 +169,20 @@ void World::carry(NodeNumber from, NodeNumber to, const node::SharedBytes& messa
     });
 }
 
-void World::watch_votes(NodeNumber from, const node::SharedBytes& message) {
+void World::watch_votes(Computer& sender, NodeNumber from, const node::SharedBytes& message) {
   if (message == watched_ && from == watched_from_) return;
   watched_ = message, watched_from_ = from;
   schedule_.mix(sim::Checksum(from).add(BytesView(*message)).word());
   const auto envelope = node::decode_envelope(*message);
   if (!envelope) return violations_.add("well formed", "node {} sends what does not decode: {}", from, envelope.error().text);
   if (const auto* vote = std::get_if<node::SignedVote>(&*envelope)) {
-    if (sink_) trace("node {} sends {}", from, sim::describe(vote->message));
-    votes_.leaves(from, vote->message, nodes_[from]->disk().durable());
+    if (sink_) trace("{} sends {}", sender.name(), sim::describe(vote->message));
+    votes_.leaves(from, vote->message, sender.disk().durable());
+    Node& node = *nodes_[from];
+    if (node.pairing()) votes_.remember(from, vote->message);
+    if (&sender == &node.active() || !node.up()) return;
+    probes_.hit(Probe::deposed_voted);
+    votes_.check_successor(from, vote->message, node.disk().durable(), node.host().view()->config().epoch);
   } else if (const auto* peer = std::get_if<group::PeerMessage>(&*envelope)) {
     if (std::holds_alternative<group::BlockReply>(*peer)) probes_.hit(Probe::served_blocks);
   }
@@ -201,7 +206,8 @@ bool World::level() const {
     if (owes_claim(*node)) return false;
     number = head;
   }
-  return chain_.blocks().empty() || chain_.blocks().rbegin()->first == number;
+  return (chain_.blocks().empty() || chain_.blocks().rbegin()->first == number) &&
+         std::ranges::all_of(nodes_, [](const auto& node) { return !node->pairing() || node->pairing()->is_in_step(); });
 }
 
 // The sealers that may vote are no quorum: the others lost their votes, and the committee or the sealers sent away
@@ -239,6 +245,7 @@ std::string World::where_everybody_is() const {
     out += fmt::format(", epoch {} with {} sealers and {} observers, {} peers with up to {}", config.epoch,
                        config.sealers.size(), config.observers.size(), status.core.peers.size(),
                        status.core.highest_known);
+    if (node->pairing() && !node->pairing()->is_in_step()) out += ", its standby is not in step";
     if (owes_claim(*node)) out += ", has to claim a seat";
   }
   return out;

@@ -33,6 +33,7 @@ class World {
   Registry& metrics() { return metrics_; }
   Probes& probes() { return probes_; }
   Violations& violations() { return violations_; }
+  VoteWatch& votes() { return votes_; }
   ChainWatch& chain() { return chain_; }
   const std::vector<std::unique_ptr<Node>>& nodes() const { return nodes_; }
   bool healed() const { return healed_; }
@@ -41,7 +42,7 @@ class World {
   void joins(NodeNumber node);           // it came up: the others connect
   void leaves(NodeNumber node);
   void restart_after(NodeNumber node, TimeUs delay);
-  void transmit(NodeNumber from, NodeNumber to, const node::SharedBytes& message);
+  void transmit(Computer& sender, NodeNumber from, NodeNumber to, const node::SharedBytes& message);
   void carry(NodeNumber from, NodeNumber to, const node::SharedBytes& message);  // from one organisation to another
   void visible(NodeNumber node, BlockNumber number, const Hash& header);
 
@@ -66,12 +67,13 @@ class World {
   void pause_one();
   void jump_clock();
   void break_site_link();
+  void cut_pair_lines();
   void heal();
-  Node& some_node() { return *nodes_[prng_.below(nodes_.size())]; }
+  Computer& some_computer() { return *computers_[prng_.below(computers_.size())]; }
   bool level() const;
   bool stands_still() const;
   std::string where_everybody_is() const;
-  void watch_votes(NodeNumber from, const node::SharedBytes& message);
+  void watch_votes(Computer& sender, NodeNumber from, const node::SharedBytes& message);
   void finish();
 
   const Plan plan_;
@@ -90,6 +92,7 @@ class World {
   Clients clients_;
   LostDisks lost_disks_;
   std::vector<std::unique_ptr<Node>> nodes_;
+  std::vector<Computer*> computers_;  // of all nodes
   node::SharedBytes watched_;            // the last message looked at: a broadcast is looked at once
   NodeNumber watched_from_ = 0;
   bool healed_ = false;

@@ -128,12 +128,27 @@ namespace hanse::plant { inline constexpr double kCaughtWithinSeconds = 60; }
   plant(ancestors_left_out, "a proposal is executed on the state of the ledger, without its undecided ancestors")      \
   plant(bodies_not_restored, "a restart does not read the transactions of prepared proposals")
 
+// clang-format off
+// In src/node/failover. The simulator gives nodes a standby for them.
+#define HANSE_FAILOVER_PLANT_TABLE(plant)                                                                              \
+  plant(sent_before_standby, "a message leaves before the standby has its record")                                     \
+  plant(standby_counts_after_restart, "a standby takes over on the strength of an earlier copy")                       \
+  plant(deposed_leads_again, "a primary that was replaced leads again after its restart")                              \
+  plant(takeover_before_sync, "a standby names itself in etcd before its rows are on its disk")                        \
+  plant(acknowledges_after_takeover, "a standby goes on acknowledging after it has given its primary up")              \
+  plant(dropped_without_etcd, "a primary goes on without its standby before etcd knows")                               \
+  plant(doubtful_put_forgotten, "a put that etcd did not answer is taken as not done")                                 \
+  plant(in_step_too_early, "a standby is named in etcd before it has what left during its copy")                       \
+  plant(copy_keeps_stale_rows, "a copy leaves rows in the standby's store that the primary does not have")
+// clang-format on
+
 namespace hanse::plant {
 
 enum class Name {
   none,
 #define HANSE_PLANT(name, line) name,
   HANSE_PLANT_TABLE(HANSE_PLANT) HANSE_RAFT_PLANT_TABLE(HANSE_PLANT) HANSE_HOST_PLANT_TABLE(HANSE_PLANT)
+      HANSE_FAILOVER_PLANT_TABLE(HANSE_PLANT)
 #undef HANSE_PLANT
 };
 
@@ -154,10 +169,16 @@ inline constexpr Plant kHostPlants[] = {
 #undef HANSE_PLANT
 };
 
+inline constexpr Plant kFailoverPlants[] = {
+#define HANSE_PLANT(name, line) {Name::name, #name, line},
+    HANSE_FAILOVER_PLANT_TABLE(HANSE_PLANT)
+#undef HANSE_PLANT
+};
+
 inline Name selected = Name::none;   // written once, before the first core is built
 
 inline bool select(std::string_view text) {
-  for (const std::span<const Plant> plants : {std::span<const Plant>(kPlants), std::span<const Plant>(kHostPlants)})
+  for (const std::span<const Plant> plants : std::initializer_list<std::span<const Plant>>{kPlants, kHostPlants, kFailoverPlants})
     for (const Plant& plant : plants)
       if (plant.text == text) return selected = plant.name, true;
   return false;

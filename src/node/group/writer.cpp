@@ -35,6 +35,7 @@ Writer::Writer(ledger::Ledger& ledger, Runtime& runtime, WriterCallbacks callbac
       syncs_(runtime.strand(StrandKind::sync,
                             [this] { return sync(std::unique_lock(syncing_)) ? kUntilWoken : kTryAgain; })),
       jobs_(kJobsMax) {
+  guard_->open(callbacks_);
   jobs_.start(runtime, StrandKind::writer, [this] { return turn(); });
 }
 
@@ -42,6 +43,7 @@ Writer::~Writer() {
   jobs_.stop();
   syncs_->stop();
   static_cast<void>(sync(std::unique_lock(syncing_)));
+  guard_->close();
 }
 
 void Writer::write(WriteJob job) { CHECK(jobs_.push(std::move(job))); }
@@ -92,7 +94,12 @@ bool Writer::sync(std::unique_lock<std::mutex> one) {
     written = std::exchange(unsynced_, {});
   }
   if (!written.is_waited_for()) return true;
-  if (write_rows({}, true)) return callbacks_.durable(written.ticket, written.appended), true;
+  if (write_rows({}, true)) {
+    ledger_.when_replicated([guard = guard_, ticket = written.ticket, appended = written.appended] {
+      guard->use([&](const WriterCallbacks& callbacks) { callbacks.durable(ticket, appended); });
+    });
+    return true;
+  }
   const std::lock_guard lock(mutex_);
   unsynced_.add(written);
   return false;

@@ -6,7 +6,7 @@
 // that fails is tried again, the same batch, until it succeeds: nothing is lost, and what depends on it waits.
 //
 // The writer syncs small batches itself, which is quickest. After a large one, or while others wait to be written,
-// another strand does it, and the writer goes on.
+// another strand does it, and the writer goes on. With a standby, durable means that it has the rows too.
 #pragma once
 
 #include <functional>
@@ -16,6 +16,7 @@
 
 #include "base/log.hpp"
 #include "node/group/execution.hpp"
+#include "node/runtime/lifetime_guard.hpp"
 #include "storage/ledger/ledger.hpp"
 
 namespace hanse::node {
@@ -85,6 +86,8 @@ class Writer {
 
   ledger::Ledger& ledger_;
   WriterCallbacks callbacks_;
+  // Shared with what waits for a standby, which may answer after the writer has gone.
+  const std::shared_ptr<LifetimeGuard<WriterCallbacks>> guard_ = std::make_shared<LifetimeGuard<WriterCallbacks>>();
   Log log_;
   std::optional<Batch> batch_;       // in hand
   std::mutex syncing_;               // one at a time, so that `durable` rises

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What joins the two computers of a node: their links, and an etcd. Each of the three lines can be cut alone. A put
+// may land long after its sender has given up, and the moment after one is when computers and lines like to fail.
+#pragma once
+
+#include "node/failover/election.hpp"
+#include "sim/whole/site_link.hpp"
+
+namespace hanse::whole {
+
+class Computer;
+class Node;
+class World;
+
+class Pairing {
+ public:
+  Pairing(World& world, Node& node);
+
+  failover::Etcd etcd_for(const Computer& computer);
+  bool names_primary(const Computer& computer) const;
+  void process_ends(const Computer& computer);
+  void cut_links();  // those that stand; new ones may be made
+  void cut_lines();  // some of the three, for a while
+  bool is_in_step();  // and the two disks hold the same rows
+
+ private:
+  static constexpr std::size_t kBetween = 2;  // the other lines are from each computer to etcd
+  struct Link {
+    std::shared_ptr<SiteLink> link;
+    std::size_t dialer = 0;
+  };
+
+  void dial_for_ever(std::size_t dialer);
+  void exchange(std::size_t from, std::optional<failover::Revision> swap, port::OneReply<failover::Revision> reply);
+  void after_put();
+  bool is_cut(std::size_t line) const;
+  TimeUs silence() const;
+  TimeUs time_to_etcd();
+
+  World& world_;
+  Node& node_;
+  failover::Revision revision_;
+  std::vector<Link> links_;
+  std::array<TimeUs, 3> cut_until_{};
+};
+
+}  // namespace hanse::whole

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// A pair's process that leads: it feeds the standby, and keeps etcd's row true to whether that one is in step.
+#include "base/plant.hpp"
+#include "node/failover/pair_private.hpp"
+
+namespace hanse::failover {
+namespace {
+
+constexpr std::size_t kLagBytesMax = 128u << 20;
+constexpr TimeMs kSilencesUntilResigning = 3;
+
+}  // namespace
+
+bool Pair::Impl::lead() {
+  if (!known.row || known.row->life != candidate.life)
+    return resign(fmt::format("{} has taken over", known.row ? known.row->primary : "nobody")), false;
+  bool has_more = false;
+  if (standby && !standby->is_lost) {
+    const auto sent = replicator->send_range();
+    if (!sent) lose_standby(sent.error().text);
+    has_more = sent.value_or(false);
+  }
+  if (standby && !standby->is_lost) watch_standby();
+  keep_row();
+  return has_more;
+}
+
+void Pair::Impl::watch_standby() {
+  const Replicator::Status status = replicator->status();
+  if (status.unacknowledged_bytes > kLagBytesMax) return lose_standby("the standby is too slow");
+  if (now_ms - standby->since_ms < tick_ms()) return;
+  if (status.acknowledged < standby->awaited) {
+    if (now_ms - standby->since_ms > patience_ms(status.counts)) lose_standby("the standby is silent or too slow");
+    return;
+  }
+  replicator->send_heartbeat();
+  standby->awaited = replicator->status().sent;
+  standby->since_ms = now_ms;
+}
+
+void Pair::Impl::keep_row() {
+  const Replicator::Status status = replicator->status();
+  const std::uint64_t in_step = status.is_in_step ? status.copy : 0;
+  const bool is_true = known.row->standby == in_step && (!doubtful || PLANTED(doubtful_put_forgotten));
+  if (standby && standby->is_lost) {
+    if (is_true || PLANTED(dropped_without_etcd)) {
+      replicator->release();
+      ReplicationWire::notify(*standby->channel, End{{standby->copy}, trouble});
+      standby.reset();
+    } else if (now_ms - standby->since_ms > kSilencesUntilResigning * config.silence_ms) {
+      // The standby may lead by now, and needs the services that are linked here.
+      return resign("it reaches neither its standby nor etcd");
+    }
+  }
+  if (!may_ask(is_true ? config.silence_ms : etcd_trouble.empty() ? 0 : tick_ms())) return;
+  PairRow next = *known.row;
+  next.standby = in_step;
+  ask_etcd(is_true ? std::nullopt : std::optional(std::move(next)));
+}
+
+// A copy begins only while the row names no standby and no put is under way: the asker cannot be taking over then.
+void Pair::Impl::take(Asked& asked) {
+  const Follow& follow = asked.follow;
+  const auto refuse = [&](std::string why) {
+    ReplicationWire::notify(*asked.channel, End{{follow.copy}, std::move(why)});
+  };
+  if (role != Role::primary || follow.primary != candidate.life) return refuse("it does not lead");
+  if (follow.identity != config.identity) {
+    trouble = "the two run different groups, or have different node keys, stores or stored forms";
+    return refuse(trouble);
+  }
+  if (standby) lose_standby("the standby begins again");
+  if (standby || follow.copy == 0) return refuse("it is still taking the last copy out of etcd");
+  log.info("the standby begins to copy");
+  replicator->begin(asked.channel, follow.copy);
+  standby = {.channel = std::move(asked.channel), .copy = follow.copy, .since_ms = now_ms};
+}
+
+void Pair::Impl::lose_standby(const std::string& why) {
+  if (standby->is_lost) return;
+  log.warn("goes on without its standby once etcd knows: {}", why);
+  replicator->end();
+  trouble = why;
+  standby->is_lost = true;
+  standby->since_ms = now_ms;
+}
+
+// What waits for the standby waits for ever.
+void Pair::Impl::resign(const std::string& why) {
+  log.warn("is not the primary any more: {}", why);
+  replicator->end();
+  role = Role::resigned;
+}
+
+}  // namespace hanse::failover

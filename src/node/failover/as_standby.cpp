@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// A pair's process that does not lead: it copies, keeps in step, and takes over.
+#include "base/plant.hpp"
+#include "node/failover/pair_private.hpp"
+
+namespace hanse::failover {
+
+void Pair::Impl::stand_by() {
+  if (following && now_ms - following->heard_ms > patience_ms(following->is_complete || following->sequence == 0))
+    lose_primary("the primary is silent", true);
+  if (following) {
+    if (std::exchange(following->acknowledged, following->sequence) < following->sequence)
+      ReplicationWire::notify(*dialed, Stored{{following->copy}, following->sequence});
+    const bool is_named = known.row && known.row->standby == following->copy;
+    if (may_ask(is_named || !following->is_complete ? config.silence_ms : tick_ms())) ask_etcd(std::nullopt);
+    return;
+  }
+  if (is_asking) return;
+  if (std::exchange(freshness, Freshness::stale) == Freshness::fresh) return act_on(decide(candidate, known.row));
+  if (may_ask(tick_ms())) ask_etcd(std::nullopt);
+}
+
+void Pair::Impl::act_on(Decision decision) {
+  const auto wait = [this](const std::string& why) {
+    if (std::exchange(trouble, why) != why) log.warn("neither leads nor follows: {}", why);
+    Role starting = Role::starting;
+    role.compare_exchange_strong(starting, Role::standby);
+  };
+  switch (decision.kind) {
+    case Decision::Kind::wait:
+      return wait(decision.trouble);
+    case Decision::Kind::follow: {
+      candidate.lost_copy = 0;
+      Role starting = Role::starting;
+      role.compare_exchange_strong(starting, Role::standby);
+      if (!dialed) return static_cast<void>(trouble = fmt::format("no link to {}, which led last", known.row->primary));
+      following = {.copy = prng.next() | 1, .heard_ms = now_ms};
+      return ReplicationWire::notify(*dialed, Follow{{following->copy}, known.row->life, config.identity});
+    }
+    case Decision::Kind::put:
+      // Once the row names these stores, a restart trusts them; what was acknowledged may be in memory alone so far.
+      for (const SharedStore& store : stores)
+        if (const auto synced = PLANTED(takeover_before_sync) ? Result<void>() : store->write({}, true); !synced)
+          return wait(synced.error().text);
+      return ask_etcd(std::move(decision.row));
+    case Decision::Kind::lead: {
+      if (const auto marked = write_marks(StoreMark::State::own, known.row->term); !marked)
+        return wait(marked.error().text);
+      log.info("is the primary in term {}", known.row->term);
+      trouble.clear();
+      if (Role before = role; before != Role::resigned) role.compare_exchange_strong(before, Role::primary);
+    }
+  }
+}
+
+void Pair::Impl::take(ReceivedRows& received) {
+  if (!following || received.head.copy != following->copy) {
+    if (PLANTED(acknowledges_after_takeover) && dialed)
+      ReplicationWire::notify(*dialed, Stored{{received.head.copy}, received.head.sequence});
+    return;
+  }
+  const auto applied = apply(received);
+  if (applied) return static_cast<void>(following->heard_ms = now_ms);
+  ReplicationWire::notify(*dialed, End{{following->copy}, applied.error().text});
+  lose_primary(applied.error().text, false);
+}
+
+Result<void> Pair::Impl::apply(const ReceivedRows& received) {
+  const Rows& head = received.head;
+  if (head.sequence != following->sequence + 1 || head.store >= stores.size())
+    return fail(Code::bad_frame, "rows of the primary were lost or too long");
+  if (head.sequence == 1) {
+    log.info("copies the stores of {}", known.row->primary);
+    if (auto marked = write_marks(StoreMark::State::incomplete, known.row->term); !marked) return marked;
+  }
+  if (auto written = apply_rows(*stores[head.store], received); !written) return written;
+  following->sequence = head.sequence;
+  if (!head.completes) return {};
+  log.info("has a complete copy");
+  following->is_complete = true;
+  return write_marks(StoreMark::State::copy, candidate.stores.begin()->second.term);
+}
+
+// From here on nothing of this copy is acknowledged, so its primary can send nothing new that needs a record.
+void Pair::Impl::lose_primary(const std::string& why, bool may_take_over) {
+  if (std::exchange(trouble, why) != why || following->sequence > 0) log.warn("does not follow: {}", why);
+  if (may_take_over && following->is_complete) {
+    candidate.lost_copy = following->copy;
+    asked_ms = now_ms - tick_ms();
+  }
+  following.reset();
+  freshness = Freshness::stale;
+}
+
+}  // namespace hanse::failover

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// A pair's row in etcd, through the JSON door of its v3 API (POST /v3/kv/txn). The row is JSON too, so that people can
+// read it with `etcdctl get`.
+#pragma once
+
+#include "access/net/http_client.hpp"
+#include "node/failover/election.hpp"
+
+namespace hanse::failover {
+
+std::string etcd_request(const std::string& key, const std::optional<Revision>& swap);
+Result<Revision> parse_etcd_answer(std::string_view body);  // errors: bad_encoding
+
+class EtcdClient {
+ public:
+  EtcdClient(const std::vector<net::HostPort>& endpoints, std::string key, std::uint32_t timeout_ms);
+  // As Etcd. After an error the next endpoint is asked.
+  void exchange(const std::optional<Revision>& swap, port::OneReply<Revision> reply);
+
+ private:
+  const std::string key_;
+  std::atomic<std::size_t> failures_ = 0;
+  net::IoPool io_{1};
+  std::vector<std::unique_ptr<net::HttpClient>> clients_;
+};
+
+}  // namespace hanse::failover

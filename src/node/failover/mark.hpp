@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What a store of a pair says of itself, in a row that is never replicated (docs/STORAGE.md).
+#pragma once
+
+#include "storage/kv/kv_store.hpp"
+
+namespace hanse::failover {
+
+struct StoreMark {
+  enum class State : std::uint8_t { own, copy, incomplete };  // a primary's, a standby's, or half overwritten
+  std::uint64_t id = 0;                                       // drawn once; 0: the store was never in a pair
+  std::uint64_t term = 0;                                     // of the last primary that wrote to it
+  State state = State::own;
+  static void fields(auto& self, auto&& field) { field(1, self.id), field(2, self.term), field(3, self.state); }
+};
+
+Result<StoreMark> read_mark(const kv::KvStore& store);  // errors: io, corrupt
+Result<void> write_mark(kv::KvStore& store, const StoreMark& mark);  // durable, with all that was written before
+
+}  // namespace hanse::failover

@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/failover/pair_private.hpp"
+
+namespace hanse::failover {
+namespace {
+
+constexpr std::size_t kInboxMax = 100'000;  // a primary gives its standby up long before
+
+class PairEnd final : public site::Endpoint {
+ public:
+  PairEnd(std::shared_ptr<Inbox> inbox, std::shared_ptr<Replicator> replicator, ChannelPtr channel)
+      : inbox_(std::move(inbox)), replicator_(std::move(replicator)), channel_(std::move(channel)) {}
+  ~PairEnd() override { inbox_->push_answer(Unlinked{channel_}); }
+
+  void serve(const port::Head& head, BytesView body, port::RawReply reply) override {
+    ReplicationWire::serve(*this, head, body, std::move(reply));
+  }
+  void handle(Follow follow) { push(Asked{channel_, std::move(follow)}); }
+  void handle(End end) { push(std::move(end)); }
+  void handle(Rows rows) {
+    if (auto received = receive_rows(std::move(rows))) push(std::move(*received));
+  }
+  // On this thread, because votes wait for it.
+  void handle(const Stored& stored) {
+    const bool was_in_step = replicator_->status().is_in_step;
+    replicator_->acknowledge(stored);
+    if (!was_in_step) push(Acknowledged());
+  }
+
+ private:
+  // What is dropped shows as a gap in the sequence, or as silence.
+  void push(Input input) { static_cast<void>(inbox_->push(std::move(input))); }
+
+  const std::shared_ptr<Inbox> inbox_;
+  const std::shared_ptr<Replicator> replicator_;
+  const ChannelPtr channel_;
+};
+
+std::vector<SharedStore> in_order(const Stores& stores) {
+  const auto all = std::views::values(stores);
+  return {all.begin(), all.end()};
+}
+
+}  // namespace
+
+Pair::Impl::Impl(PairConfig given, Stores opened, Etcd door, node::Runtime& threads, Registry& metrics, Log lines)
+    : config(std::move(given)),
+      stores(in_order(std::exchange(opened, {}))),
+      etcd(std::move(door)),
+      runtime(threads),
+      log(std::move(lines)),
+      term_metric(metrics.gauge("hanse_failover_term", "How many primaries this node has had, as etcd says.")),
+      primary_metric(metrics.gauge("hanse_failover_primary", "1 while this process is its node's primary.")),
+      in_step_metric(metrics.gauge("hanse_standby_in_step", "1 while the standby could take over.")),
+      lag_metric(metrics.gauge("hanse_standby_lag_bytes", "Rows that the standby has not acknowledged.")),
+      replicator(std::make_shared<Replicator>(stores, config.range_bytes)),
+      inbox(std::make_shared<Inbox>(kInboxMax)),
+      prng(config.seed),
+      candidate{.name = config.name, .life = prng.next() | 1, .founds = config.founds, .is_promoted = config.is_promoted},
+      asked_ms(runtime.steady_ms() - config.silence_ms) {}
+
+// What has arrived is taken before the clock is read: a process that was paused has not heard silence.
+std::chrono::milliseconds Pair::Impl::turn() {
+  std::vector<Input> inputs;
+  inbox->take_all(inputs);
+  now_ms = runtime.steady_ms();
+  if (role == Role::resigned) return node::kUntilWoken;
+  for (Input& input : inputs) std::visit([this](auto& one) { take(one); }, input);
+  if (role < Role::primary) stand_by();
+  const bool has_more = role == Role::primary && lead();
+  publish();
+  return has_more ? node::kAtOnce : std::chrono::milliseconds(tick_ms());
+}
+
+void Pair::Impl::take(Dialed& made) {
+  if (following) lose_primary("the link has ended", true);
+  dialed = std::move(made.channel);
+}
+
+void Pair::Impl::take(Unlinked& unlinked) {
+  if (standby && unlinked.channel == standby->channel) lose_standby("the link has ended");
+  if (unlinked.channel != dialed) return;
+  if (following) lose_primary("the link has ended", true);
+  dialed.reset();
+}
+
+void Pair::Impl::take(End& end) {
+  const std::string why = "it says: " + end.reason.substr(0, 500);
+  if (standby && end.copy == standby->copy) lose_standby(why);
+  if (following && end.copy == following->copy) lose_primary(why, false);
+}
+
+void Pair::Impl::ask_etcd(std::optional<PairRow> put) {
+  is_asking = true;
+  asked_ms = now_ms;
+  if (freshness == Freshness::stale) freshness = Freshness::asked;
+  if (put) doubtful = known.number;
+  etcd(put ? std::optional(Revision{known.number, std::move(put)}) : std::nullopt,
+       [inbox = inbox](Result<Revision> answer) { inbox->push_answer(std::move(answer)); });
+}
+
+void Pair::Impl::take(Result<Revision>& answer) {
+  is_asking = false;
+  const bool went_back = answer && role == Role::primary && answer->number < known.number;
+  const std::string why = !answer     ? "etcd does not answer: " + answer.error().text
+                          : went_back ? "etcd has lost its data or was restored"
+                                      : "";
+  if (why != etcd_trouble) why.empty() ? log.info("etcd answers again") : log.warn("{}", why);
+  etcd_trouble = why;
+  if (freshness == Freshness::asked) freshness = why.empty() ? Freshness::fresh : Freshness::stale;
+  if (!why.empty()) return;
+  known = std::move(*answer);
+  if (doubtful != known.number) doubtful.reset();
+}
+
+Result<void> Pair::Impl::write_marks(StoreMark::State state, std::uint64_t term) {
+  auto store = stores.begin();
+  for (auto& [group, mark] : candidate.stores) {
+    mark.state = state, mark.term = term;
+    if (auto written = write_mark(**store++, mark); !written) return written;
+  }
+  return {};
+}
+
+void Pair::Impl::publish() {
+  const Replicator::Status sent = replicator->status();
+  const std::uint64_t copy = following ? following->copy : sent.copy;
+  const bool is_in_step = copy != 0 && known.row && known.row->standby == copy, leads = role == Role::primary;
+  term_metric.set(known.row ? static_cast<double>(known.row->term) : 0);
+  primary_metric.set(leads ? 1 : 0);
+  in_step_metric.set(is_in_step ? 1 : 0);
+  lag_metric.set(static_cast<double>(sent.unacknowledged_bytes));
+
+  using port::Severity;
+  std::vector<port::Problem> found;
+  if (!etcd_trouble.empty())
+    found.push_back({port::ProblemKind::failover, Severity::error, etcd_trouble,
+                     "bring etcd back: without it nobody can take over, and a primary that loses its standby stops"});
+  if (!is_in_step) {
+    const bool copies = following ? following->sequence > 0 : copy != 0;
+    const std::string why = copies ? "it is still copying" : trouble.empty() ? "the two are not linked" : trouble;
+    found.push_back({port::ProblemKind::failover, leads ? Severity::warning : Severity::not_ready,
+                     "the standby could not take over: " + why,
+                     copies ? "wait" : "start the other process, or see docs/MAX.md, \"When neither leads\""});
+  }
+  const std::lock_guard lock(mutex);
+  problems = std::move(found);
+}
+
+Pair::Pair(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
+
+Pair::~Pair() { stop(); }
+
+// Resigned first: the last turn must not take over.
+void Pair::stop() {
+  impl_->role = Role::resigned;
+  impl_->inbox->stop();
+  impl_->replicator->end();
+}
+
+Result<std::unique_ptr<Pair>> Pair::open(PairConfig config, Stores stores, Etcd etcd, node::Runtime& runtime,
+                                         Registry& metrics, Log log) {
+  CHECK(!stores.empty());
+  auto impl = std::make_unique<Impl>(std::move(config), stores, std::move(etcd), runtime, metrics, std::move(log));
+  for (const auto& [group, store] : std::exchange(stores, {})) {
+    auto mark = read_mark(*store);
+    if (!mark) return pass(mark);
+    if (mark->id == 0) {
+      mark->id = impl->prng.next() | 1;
+      if (const auto written = write_mark(*store, *mark); !written) return pass(written);
+    }
+    impl->candidate.stores[group] = *mark;
+  }
+  impl->inbox->start(runtime, node::StrandKind::failover, [self = impl.get()] { return self->turn(); });
+  return std::unique_ptr<Pair>(new Pair(std::move(impl)));
+}
+
+std::unique_ptr<site::Endpoint> Pair::join(std::shared_ptr<port::Channel> channel, bool is_dialed) {
+  if (is_dialed) impl_->inbox->push_answer(Dialed{channel});
+  return std::make_unique<PairEnd>(impl_->inbox, impl_->replicator, std::move(channel));
+}
+
+Pair::Role Pair::role() const { return impl_->role; }
+
+std::unique_ptr<kv::KvStore> Pair::store(const std::string& group) {
+  const auto& all = impl_->candidate.stores;
+  CHECK(role() >= Role::primary && all.contains(group));
+  return impl_->replicator->store(static_cast<std::size_t>(std::distance(all.begin(), all.find(group))));
+}
+
+bool Pair::has_unsent_rows() const {
+  const Replicator::Status status = impl_->replicator->status();
+  return status.is_in_step && status.unacknowledged_bytes > 0;
+}
+
+std::vector<port::Problem> Pair::problems() const {
+  const std::lock_guard lock(impl_->mutex);
+  return impl_->problems;
+}
+
+}  // namespace hanse::failover

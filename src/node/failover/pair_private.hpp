@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The inside of a pair. pair.cpp has its strand and its questions to etcd; as_standby.cpp and as_primary.cpp have what
+// it does in each role.
+#pragma once
+
+#include "base/prng.hpp"
+#include "node/failover/apply_rows.hpp"
+#include "node/failover/pair.hpp"
+#include "node/failover/replicator.hpp"
+#include "node/runtime/strand_queue.hpp"
+
+namespace hanse::failover {
+
+using ChannelPtr = std::shared_ptr<port::Channel>;
+
+struct Dialed {
+  ChannelPtr channel;
+};
+struct Unlinked {
+  ChannelPtr channel;
+};
+struct Asked {
+  ChannelPtr channel;
+  Follow follow;
+};
+struct Acknowledged {};
+using Input = std::variant<Dialed, Unlinked, Asked, Acknowledged, ReceivedRows, End, Result<Revision>>;
+using Inbox = node::StrandQueue<Input>;
+
+struct Pair::Impl {
+  Impl(PairConfig given, Stores opened, Etcd door, node::Runtime& threads, Registry& metrics, Log lines);
+
+  // ---- pair.cpp
+  std::chrono::milliseconds turn();
+  void take(Dialed& dialed);
+  void take(Unlinked& unlinked);
+  void take(Acknowledged&) {}
+  void take(End& end);
+  void take(Result<Revision>& answer);
+  void ask_etcd(std::optional<PairRow> put);
+  bool may_ask(TimeMs every_ms) const { return !is_asking && now_ms - asked_ms >= every_ms; }
+  Result<void> write_marks(StoreMark::State state, std::uint64_t term);
+  void publish();
+  TimeMs tick_ms() const { return config.silence_ms / 8; }
+  // While it copies, a standby reads as much as it writes, and nothing waits for it.
+  TimeMs patience_ms(bool is_complete) const { return config.silence_ms * (is_complete ? 1 : 10); }
+
+  // ---- as_standby.cpp
+  void stand_by();
+  void act_on(Decision decision);
+  void take(ReceivedRows& received);
+  Result<void> apply(const ReceivedRows& received);
+  void lose_primary(const std::string& why, bool may_take_over);
+
+  // ---- as_primary.cpp
+  bool lead();  // true: there is more to do at once
+  void take(Asked& asked);
+  void watch_standby();
+  void keep_row();
+  void lose_standby(const std::string& why);
+  void resign(const std::string& why);
+
+  const PairConfig config;
+  const std::vector<SharedStore> stores;  // in the order of candidate.stores
+  const Etcd etcd;
+  node::Runtime& runtime;
+  const Log log;
+  Gauge &term_metric, &primary_metric, &in_step_metric, &lag_metric;
+  const std::shared_ptr<Replicator> replicator;
+  const std::shared_ptr<Inbox> inbox;  // shared with the links' ends and with etcd's answers
+
+  // ---- the strand's
+  Prng prng;
+  Candidate candidate;
+  TimeMs now_ms = 0, asked_ms = 0;
+  bool is_asking = false;
+  Revision known;                        // the newest row that was read
+  std::optional<std::int64_t> doubtful;  // the revision at which a put was tried: while it stands, that may still land
+  std::string etcd_trouble, trouble;
+
+  struct Following {
+    std::uint64_t copy = 0, sequence = 0, acknowledged = 0;
+    bool is_complete = false;
+    TimeMs heard_ms = 0;
+  };
+  ChannelPtr dialed;
+  std::optional<Following> following;
+  // A row counts for a decision only if it was asked for after the last copy had ended.
+  enum class Freshness : std::uint8_t { stale, asked, fresh } freshness = Freshness::stale;
+
+  struct Standby {
+    ChannelPtr channel;
+    std::uint64_t copy = 0;
+    std::uint64_t awaited = 0;  // a sequence, and when it had been sent
+    TimeMs since_ms = 0;
+    bool is_lost = false;  // from since_ms on
+  };
+  std::optional<Standby> standby;  // until etcd is known not to name it
+
+  // ---- for other threads
+  std::atomic<Role> role = Role::starting;
+  mutable std::mutex mutex;
+  std::vector<port::Problem> problems;
+};
+
+}  // namespace hanse::failover

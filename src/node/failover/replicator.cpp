@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/failover/replicator.hpp"
+
+#include "base/plant.hpp"
+#include "storage/kv/format.hpp"
+
+namespace hanse::failover {
+namespace {
+
+constexpr std::size_t kRangesOnTheirWay = 3;
+
+}  // namespace
+
+class Replicator::Store final : public kv::KvStore {
+ public:
+  Store(std::shared_ptr<Replicator> replicator, std::size_t index)
+      : replicator_(std::move(replicator)), index_(index), local_(*replicator_->stores_[index]) {}
+
+  Result<void> write(const kv::WriteBatch& batch, bool sync) override { return replicator_->write(index_, batch, sync); }
+  void when_replicated(std::move_only_function<void()> then) override { replicator_->when_replicated(std::move(then)); }
+  Result<std::optional<Bytes>> get(BytesView key) const override { return local_.get(key); }
+  std::unique_ptr<kv::Snapshot> snapshot() const override { return local_.snapshot(); }
+  std::optional<Error> broken() const override { return local_.broken(); }
+  kv::StoreMemory memory() const override { return local_.memory(); }
+  std::optional<kv::DiskRoom> disk_room() const override { return local_.disk_room(); }
+  void forget_below(std::uint64_t number) override { local_.forget_below(number); }
+  std::uint64_t forgotten_below() const override { return local_.forgotten_below(); }
+  Result<void> copy_to(const std::string& folder) const override { return local_.copy_to(folder); }
+  // settle() is left to the owner of the stores: the standby would have to wait for it.
+
+ private:
+  const std::shared_ptr<Replicator> replicator_;
+  const std::size_t index_;
+  kv::KvStore& local_;
+};
+
+std::unique_ptr<kv::KvStore> Replicator::store(std::size_t index) {
+  return std::make_unique<Store>(shared_from_this(), index);
+}
+
+Result<void> Replicator::write(std::size_t index, const kv::WriteBatch& batch, bool sync) {
+  if (!batch.empty()) {
+    const std::lock_guard writing(writing_[index]);
+    if (auto written = stores_[index]->write(batch, false); !written) return written;
+    const std::lock_guard lock(mutex_);
+    if (held_) held_->emplace_back(index, batch);
+    else send(index, batch);
+  }
+  return sync ? stores_[index]->write({}, true) : Result<void>();
+}
+
+void Replicator::send(std::size_t index, const kv::WriteBatch& batch, Rows message) {
+  if (!channel_) return;
+  message.copy = status_.copy;
+  message.sequence = ++status_.sent;
+  message.store = static_cast<std::uint16_t>(index);
+  message.forgotten_below = stores_[index]->forgotten_below();
+  message.rows.reserve(batch.count());
+  batch.for_each([&](BytesView key, const std::optional<BytesView>& value) { message.rows.push_back({key, value}); });
+  status_.unacknowledged_bytes += sizes_.emplace_back(batch.bytes());
+  ReplicationWire::notify(*channel_, message);
+}
+
+void Replicator::begin(std::shared_ptr<port::Channel> channel, std::uint64_t copy) {
+  next_store_ = 0;
+  next_key_.clear();
+  const std::lock_guard lock(mutex_);
+  CHECK(!status_.counts);
+  channel_ = std::move(channel);
+  status_ = {.copy = copy};
+  sizes_.clear();
+  complete_at_.reset();
+}
+
+Result<bool> Replicator::send_range() {
+  const Status now = status();
+  if (now.copy == 0 || next_store_ == stores_.size() || now.unacknowledged_bytes > kRangesOnTheirWay * range_bytes_)
+    return false;
+  const std::size_t index = next_store_;
+  std::unique_ptr<kv::Snapshot> snapshot;
+  {
+    const std::scoped_lock lock(writing_[index], mutex_);
+    held_.emplace();
+    snapshot = stores_[index]->snapshot();
+  }
+  kv::WriteBatch rows;
+  const Bytes last{kv::kFormatTag};
+  Bytes end = last;
+  std::size_t bytes = 0;
+  const auto scanned = snapshot->scan(next_key_, last, [&](BytesView key, BytesView value) {
+    if (bytes >= range_bytes_) return end = to_bytes(key), false;
+    bytes += key.size() + value.size();
+    return rows.put(key, value), true;
+  });
+
+  const std::lock_guard lock(mutex_);
+  const auto newer = std::move(*held_);
+  held_.reset();
+  if (!scanned) return channel_.reset(), pass(scanned);
+  Rows message{.range = std::pair(next_key_, end)};
+  if (end == last) ++next_store_, end.clear();
+  next_key_ = std::move(end);
+  message.completes = next_store_ == stores_.size();
+  // A batch that was written before the snapshot has been sent, so the stores are whole with this message.
+  if (message.completes) complete_at_ = status_.sent + 1;
+  send(index, rows, std::move(message));
+  for (const auto& [store, batch] : newer) send(store, batch);
+  return true;
+}
+
+void Replicator::send_heartbeat() {
+  const std::lock_guard lock(mutex_);
+  if (sizes_.empty()) send(0, {});
+}
+
+void Replicator::acknowledge(const Stored& stored) {
+  {
+    const std::lock_guard lock(mutex_);
+    if (!channel_ || stored.copy != status_.copy || stored.sequence > status_.sent) return;
+    for (; status_.acknowledged < stored.sequence; ++status_.acknowledged, sizes_.pop_front())
+      status_.unacknowledged_bytes -= sizes_.front();
+    if (!status_.counts && complete_at_ && status_.acknowledged >= *complete_at_)
+      status_.counts = true, in_step_at_ = status_.sent;
+    status_.is_in_step = status_.counts && (status_.acknowledged >= in_step_at_ || PLANTED(in_step_too_early));
+  }
+  call_waiters();
+}
+
+void Replicator::when_replicated(std::move_only_function<void()> then) {
+  {
+    const std::lock_guard lock(mutex_);
+    waiters_.push_back({channel_ ? status_.sent : std::numeric_limits<std::uint64_t>::max(), std::move(then)});
+  }
+  call_waiters();
+}
+
+void Replicator::call_waiters() {
+  const std::lock_guard calling(calling_);
+  for (;;) {
+    std::unique_lock lock(mutex_);
+    if (waiters_.empty()) return;
+    if (status_.counts && waiters_.front().sequence > status_.acknowledged && !PLANTED(sent_before_standby)) return;
+    Waiter waiter = std::move(waiters_.front());
+    waiters_.pop_front();
+    lock.unlock();
+    waiter.then();
+  }
+}
+
+void Replicator::end() {
+  const std::lock_guard lock(mutex_);
+  channel_.reset();
+  status_.copy = 0;
+  status_.is_in_step = false;
+  status_.unacknowledged_bytes = 0;
+}
+
+void Replicator::release() {
+  {
+    const std::lock_guard lock(mutex_);
+    CHECK(!channel_);
+    status_.counts = false;
+  }
+  call_waiters();
+}
+
+Replicator::Status Replicator::status() const {
+  const std::lock_guard lock(mutex_);
+  return status_;
+}
+
+}  // namespace hanse::failover
