@@ -38,9 +38,11 @@ void VoteWatch::check_successor(NodeNumber node, const DurableLog& disk, Epoch e
   for (const ordering::Message& message : remembered_[node]) check_successor(node, message, disk, epoch);
 }
 
-// Records of earlier views and epochs may be gone with good reason.
+// Records of earlier views and epochs may be gone with good reason. The record with which a node falls silent takes the
+// place of that of its view.
 void VoteWatch::check_successor(NodeNumber node, const ordering::Message& message, const DurableLog& disk,
                                 Epoch epoch) {
+  if (some_record<ordering::VotesLostRecord>(disk, [](const auto&) { return true; })) return;
   const auto position = std::visit([](const auto& one) { return position_of(one); }, message);
   if (position >= std::max(disk.view(), {epoch, 0})) leaves(node, message, disk);
 }

@@ -70,7 +70,8 @@ function noteEnded(chain) {
 
 export class Chain {
   // `room`: for so many nodes that join later, whose ports follow. Without `funded` nobody has coins, and a committee governs.
-  // With `--form pro` every program that makes a chain gives each node two RPC services and two gateways; `--consensus` is its kind.
+  // With `--form pro` every program that makes a chain gives each node two RPC services and two gateways, with `--form max`
+  // also two executors, a standby and TiKV; `--consensus` is its kind.
   static async make({ nodes = 4, room = 0, funded = true, args = [], form = option('form', 'air'), consensus = option('consensus', 'pbft') } = {}) {
     const chain = new Chain();
     chain.form = form;
@@ -79,11 +80,13 @@ export class Chain {
     const ports = from => freePorts(from, nodes + room);
     chain.ports = { p2p: await ports(25000), rpc: await ports(20500), web3: await ports(10100), console: await ports(15000) };
     if (consensus !== 'pbft') args = [...args, '--consensus', consensus];
-    if (form !== 'air') args = [...args, '--form', form, '--site-port', String(await freePorts(28500, 10 * (nodes + room)))];
+    if (form !== 'air') args = [...args, '--form', form, '--site-port', String(await freePorts(28500, (form === 'max' ? 20 : 10) * (nodes + room)))];
+    if (form === 'max') args = [...args, ...Object.entries(await chain.servers()).flatMap(([name, { address }]) => [`--${name}`, address])];
     chain.run('chain', 'new', chain.dir, '--nodes', String(nodes), ...(funded ? ['--fund-test-accounts'] : []),
       ...Object.entries(chain.ports).flatMap(([name, port]) => [`--${name}-port`, String(port)]), ...args);
     return chain;
   }
+  async servers() { return this.startedServers ??= await (await import('./site/servers.mjs')).startServers(join(this.dir, '..')); }
   run(...args) { return execFileSync(hanse, args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] }); }
   json(...args) { return JSON.parse(this.run(...args, '-o', 'json')); }
   // As json(), while this program goes on with the rest.
@@ -143,7 +146,10 @@ export class Chain {
     return leader;
   }
   stop() { this.run('chain', 'stop', this.dir); }
-  remove() { rmSync(join(this.dir, '..'), { recursive: true, force: true }); }
+  remove() {
+    for (const server of Object.values(this.startedServers ?? {})) server.kill?.();
+    rmSync(join(this.dir, '..'), { recursive: true, force: true, maxRetries: 5 });
+  }
   end() {
     noteEnded(this);
     try { this.stop(); } finally { this.remove(); }

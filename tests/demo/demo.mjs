@@ -90,6 +90,7 @@ async function checkBalances(providers, wallets, token, balances) {
 async function story(chain) {
   chain.start();
   say(`1  ${NODES} nodes run in ${chain.dir}${chain.form === "air" ? "" : ", each behind two RPC services and two gateways"}`);
+  if (chain.form === "max") say("   and each with two executors, a standby, and its ledger in a stand-in for TiKV");
   const urls = await chain.all((i) => chain.web3(i));
   const providers = urls.map((url) => new JsonRpcProvider(url, undefined, { pollingInterval: 50 }));
   const wallets = accounts.slice(0, ACCOUNTS);

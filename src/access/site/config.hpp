@@ -18,6 +18,10 @@ constexpr std::string_view name_of(Role role) {
   return kNames.at(static_cast<std::size_t>(role));
 }
 
+constexpr bool is_name_for(Role role, std::string_view name) {
+  return name.starts_with(name_of(role)) || (role >= Role::node && name.starts_with(name_of(Role::standby)));
+}
+
 struct LinkSettings {
   std::string ca_file, cert_file, key_file;  // PEM, of the site's own authority
   std::uint32_t silence_ms = 800;            // then a node gives up a gateway, and an RPC service a node

@@ -7,16 +7,18 @@ namespace {
 
 // A node is near and has few services, so asking often costs nothing. A refusal needs a person.
 constexpr std::chrono::milliseconds kRedialAfter{100}, kAfterRefusal{1'000};
+// A machine that is gone answers nothing, and each attempt there would keep its standby waiting.
+constexpr std::chrono::milliseconds kRedialPairAfter{15}, kAvoidSilentFor{3'000};
 
 }  // namespace
 
 NodeDialer::NodeDialer(net::HostPort node, std::size_t thread_count, LinkSide side, std::function<void()> on_ended)
-    : node_(std::move(node)),
-      address_(net::to_text(node_)),
+    : address_(net::to_text(node)),
       thread_count_(thread_count),
       side_(std::move(side)),
       on_ended_(std::move(on_ended)),
-      config_(side_.config) {
+      config_(side_.config),
+      targets_{{std::move(node)}} {
   link_up_metric(side_.metrics, address_);
   publish_expiry(*config_.tls, side_.metrics);
 }
@@ -31,6 +33,11 @@ void NodeDialer::stop() {
   io_.reset();
 }
 
+void NodeDialer::add_standby(net::HostPort standby) {
+  targets_.push_back({std::move(standby)});
+  config_.handshake_ms_max = config_.silence_ms_max;
+}
+
 void NodeDialer::start() {
   post([this] { dial(); });
 }
@@ -42,10 +49,11 @@ void NodeDialer::set_tls(std::shared_ptr<const net::TlsContext> tls) {
 
 void NodeDialer::dial() {
   io_ = std::make_shared<net::IoPool>(thread_count_);
-  net::Link::dial(io_->at(0), node_.host, node_.port, config_, [this](const Result<std::shared_ptr<net::Link>>& link) {
+  const net::HostPort& to = targets_.front().address;
+  net::Link::dial(io_->at(0), to.host, to.port, config_, [this, to](const Result<std::shared_ptr<net::Link>>& link) {
     if (link) return on_dialed(*link);
     Error why = link.error();
-    if (why.text.starts_with(address_ + ": ")) why.text.erase(0, address_.size() + 2);
+    if (const std::string start = net::to_text(to) + ": "; why.text.starts_with(start)) why.text.erase(0, start.size());
     post([this, why] { on_ended(why); });
   });
 }
@@ -68,10 +76,19 @@ void NodeDialer::on_ended(const Error& why) {
   has_tried_ = true;
   changed_.notify_all();
   if (is_stopping_) return;
-  if (std::exchange(trouble_, why.text) != why.text)
-    side_.log.warn("no link to the node at {}: {}; trying on", address_, why.text);
-  const bool is_away = why.code == Code::unreachable || why.code == Code::timeout;
-  control_.after(is_away ? kRedialAfter : kAfterRefusal, [this] { dial(); });
+  Target& tried = targets_.front();
+  const bool was_ready = !std::exchange(trouble_, why.text);
+  if (std::exchange(tried.trouble, why.text) != why.text || was_ready)
+    side_.log.warn("no link to the node at {}: {}; trying on", net::to_text(tried.address), why.text);
+  control_.after(choose_next(why), [this] { dial(); });
+}
+
+std::chrono::milliseconds NodeDialer::choose_next(const Error& why) {
+  const auto now = std::chrono::steady_clock::now();
+  if (why.code == Code::timeout) targets_.front().avoided_until = now + kAvoidSilentFor;
+  if (targets_.back().avoided_until <= std::max(now, targets_.front().avoided_until)) std::ranges::reverse(targets_);
+  if (why.code != Code::unreachable && why.code != Code::timeout) return kAfterRefusal;
+  return targets_.size() > 1 ? kRedialPairAfter : kRedialAfter;
 }
 
 void NodeDialer::close(const Error& why) {

@@ -17,6 +17,7 @@ class NodeDialer {
   NodeDialer(net::HostPort node, std::size_t thread_count, LinkSide side, std::function<void()> on_ended = [] {});
   ~NodeDialer() { stop(); }
 
+  void add_standby(net::HostPort standby);  // before start(): the two are dialed in turn, and the primary answers
   void start();
   void stop();  // ends the link and its endpoint
   void post(net::Task task) { control_.post(std::move(task)); }
@@ -32,16 +33,23 @@ class NodeDialer {
   void wait_for_first_attempt(std::chrono::steady_clock::time_point until) const;
 
  private:
+  struct Target {
+    net::HostPort address;
+    std::string trouble = {};  // as it was logged last
+    std::chrono::steady_clock::time_point avoided_until = {};
+  };
+
   void dial();
+  std::chrono::milliseconds choose_next(const Error& why);  // answers when to dial it
   void on_dialed(const std::shared_ptr<net::Link>& link);
   void on_ended(const Error& why);
 
-  const net::HostPort node_;
   const std::string address_;
   const std::size_t thread_count_;
   const LinkSide side_;
   const std::function<void()> on_ended_;
   net::LinkConfig config_;           // of the control loop
+  std::vector<Target> targets_;      // the same; the first is dialed next
   std::shared_ptr<net::IoPool> io_;  // the same; second owner: a gateway
 
   mutable std::mutex mutex_;  // of the next five

@@ -27,7 +27,7 @@ class SiteLink : public std::enable_shared_from_this<SiteLink> {
     Hello own = side_.hello;
     if (side_.groups) own.groups = side_.groups();
     groups_told_ = own.groups.size();
-    if (name.starts_with(name_of(side_.peer_role))) LinkWire::notify(*channel_, own);
+    if (is_name_for(side_.peer_role, name)) LinkWire::notify(*channel_, own);
     else refuse(fmt::format("{} has not the role {}, which is expected at this port", name, name_of(side_.peer_role)));
     tick_later();
     link_->start({[self = shared_from_this()](net::Frame frame) { self->receive(std::move(frame)); },
@@ -147,11 +147,11 @@ Result<net::LinkConfig> link_config(const LinkSettings& settings, Role own, Role
     return fail(Code::bad_certificate, "[site] certificate {}: {}", settings.cert_file, valid.error().text);
   const auto certificate = x509::parse_certificate((*tls)->files().certificate.text);
   if (!certificate) return pass(certificate);
-  if (!certificate->name.starts_with(name_of(own)))
+  if (!is_name_for(own, certificate->name))
     return fail(Code::bad_certificate,
                 "[site] certificate {} is that of {}; this process needs a name that begins with \"{}\"",
                 settings.cert_file, certificate->name, name_of(own));
-  const bool has_others = own == Role::rpc || peer == Role::gateway;
+  const bool has_others = own == Role::rpc || peer == Role::gateway || peer == Role::executor;
   return net::LinkConfig{
       .tls = std::move(*tls),
       .body_bytes_max = port::kBodyBytesMax,

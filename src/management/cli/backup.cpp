@@ -8,6 +8,7 @@
 #include "codec/json_writer.hpp"
 #include "management/cli/command.hpp"
 #include "management/cli/node_process.hpp"
+#include "node/folder/closed_group.hpp"
 #include "node/folder/copy_request.hpp"
 
 namespace hanse::cli {
@@ -41,6 +42,7 @@ Answer report(const node::BackedUpGroups& groups, std::string_view folder, std::
 Result<Answer> back_up(const std::string& node_folder, const std::string& to) {
   const auto config = node::load_node_config(node_folder);
   if (!config) return pass(config);
+  if (const auto local = node::check_ledger_is_local(*config); !local) return pass(local);
   if (config->storage == node::StorageEngine::memory)
     return fail(Code::not_supported, "{} keeps its blocks in memory: there is nothing to back up", node_folder);
   Result<node::BackedUpGroups> written;
@@ -60,6 +62,7 @@ Result<Answer> back_up(const std::string& node_folder, const std::string& to) {
 Result<Answer> restore(const std::string& from, const std::string& node_folder, bool votes) {
   const auto config = node::load_node_config(node_folder);
   if (!config) return pass(config);
+  if (const auto local = node::check_ledger_is_local(*config); !local) return pass(local);
   const auto lock = NodeLock::take(node_folder);
   if (!lock) return pass(lock);
   const auto restored = node::restore_backup(from, *config, votes);

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "management/cli/chain_config.hpp"
 
+#include "access/net/address.hpp"
 #include <algorithm>
 #include <set>
 
@@ -66,7 +67,14 @@ Result<void> check_plan(const ChainPlan& plan) {
 }
 
 Result<void> check_form(const SitePlan& plan) {
-  if (plan.form == Form::pro || plan.rpc_count + plan.gateway_count == 0) return {};
+  for (const auto* addresses : {&plan.etcd, &plan.tikv})
+    for (const std::string& address : *addresses)
+      if (!net::parse_host_port(address)) return fail(Code::bad_config, "{} is not HOST:PORT", address);
+  if (plan.form != Form::max && (plan.executor_count > 0 || !plan.tikv.empty()))
+    return fail(Code::bad_config, "--executors and --tikv need --form max");
+  if (!plan.has_services() && !plan.etcd.empty())
+    return fail(Code::bad_config, "an Air node has no standby: --etcd needs --form pro or max");
+  if (plan.has_services() || plan.rpc_count + plan.gateway_count == 0) return {};
   return fail(Code::bad_config, "an Air node has no services: --rpcs and --gateways need --form pro");
 }
 

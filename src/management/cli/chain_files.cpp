@@ -15,7 +15,7 @@
 #include "crypto/pem_file.hpp"
 #include "management/cli/chain_config.hpp"
 #include "management/cli/identity_files.hpp"
-#include "management/cli/site_plans.hpp"
+#include "management/cli/site_standby.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -65,8 +65,7 @@ Result<void> split_nodes(const std::string& chain_folder, SitePlan plan) {
   if (plan.first_port == 0) plan.first_port = default_site_port(nodes->front().config);
   std::vector<std::pair<std::string, std::string>> gateways;  // the site's name, and an address
   for (const LocalNode& air : *nodes) {
-    if (const auto made = apply_site_change(plan_split(air.folder, plan, PortAllocator::Busy::take)); !made)
-      return pass(made);
+    if (auto made = make_site(air.folder, plan, PortAllocator::Busy::take); !made) return made;
     const auto pro = node::load_node_config(air.folder);
     if (!pro) return pass(pro);
     for (const net::HostPort& listener : p2p_listeners(*pro)) gateways.emplace_back(air.name, dial_address(listener));
@@ -79,7 +78,11 @@ Result<void> split_nodes(const std::string& chain_folder, SitePlan plan) {
     if (auto edited = change.edit(one, {{"p2p", "peers", fmt::format("{}", fmt::join(peers, ", "))}}); !edited)
       return edited;
   }
-  return change.files.apply({});
+  if (auto written = change.files.apply({}); !written) return written;
+  for (const LocalNode& one : *nodes)
+    if (!plan.etcd.empty())
+      if (const auto synced = apply_site_change(plan_sync(one.folder)); !synced) return pass(synced);
+  return {};
 }
 
 Result<void> write_all(FolderWriter& writer, const ChainPlan& plan) {
@@ -98,7 +101,7 @@ Result<void> write_all(FolderWriter& writer, const ChainPlan& plan) {
   for (std::size_t i = 0; i < plan.node_count; ++i)
     writer.file(node_name(i) + "/config.ini", to_text(planned_config(plan, (writer.root() / node_name(i)).string(), i)),
                 kPublicMode);
-  if (plan.site.form != Form::pro || writer.error()) return {};
+  if (!plan.site.has_services() || writer.error()) return {};
   return split_nodes(writer.root().string(), plan.site);
 }
 

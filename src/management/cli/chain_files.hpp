@@ -32,17 +32,25 @@ struct GroupPlan {
   Suite suite = Suite::standard;
 };
 
-enum class Form : std::uint8_t { air, pro };
+enum class Form : std::uint8_t { air, pro, max };
+constexpr std::array<std::string_view, 3> kFormNames{"air", "pro", "max"};
 constexpr std::size_t kServiceCountMax = 64;  // of one role in a site
 
 // The form of a new node. None and 0 stand for what nobody chose.
 struct SitePlan {
   std::optional<Form> form;
-  std::size_t rpc_count = 0, gateway_count = 0;
+  std::size_t rpc_count = 0, gateway_count = 0, executor_count = 0;
   std::uint16_t first_port = 0;  // of those that an Air node does not have
+  std::vector<std::string> etcd;  // with it the node has a standby
+  std::vector<std::string> tikv;  // with it the ledger is there
+
+  bool has_services() const { return form > Form::air; }
 
   std::size_t count_of(site::Role role) const {
-    const std::size_t count = role == site::Role::rpc ? rpc_count : gateway_count;
+    if (role == site::Role::executor && form != Form::max) return 0;
+    const std::size_t count = role == site::Role::rpc       ? rpc_count
+                              : role == site::Role::gateway ? gateway_count
+                                                            : executor_count;
     return count == 0 ? 2 : count;
   }
 };

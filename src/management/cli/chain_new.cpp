@@ -21,7 +21,7 @@ std::string_view rules_of(const ChainPlan& plan) { return plan.native_rules ? "n
 std::string as_json(const Options& options, const ChainPlan& plan) {
   JsonWriter json;
   json.begin_object().key("folder").text(options.folder).key("chain").text(plan.chain_id);
-  json.key("form").text(plan.site.form == Form::pro ? "pro" : "air");
+  json.key("form").text(kFormNames.at(std::to_underlying(plan.site.form.value_or(Form::air))));
   json.key("governed").boolean(plan.governed).key("groups").begin_array();
   for (const GroupPlan& group : plan.groups) {
     json.begin_object().key("id").text(group.id);
@@ -48,10 +48,15 @@ std::string as_text(const Options& options, const ChainPlan& plan) {
   if (has_web3(plan)) text += fmt::format("Web3 {}+i, ", plan.web3_port);
   text +=
       fmt::format("FISCO BCOS {}+i, metrics {}+i, other nodes {}+i\n", plan.rpc_port, plan.console_port, plan.p2p_port);
-  if (plan.site.form == Form::pro)
+  if (plan.site.has_services())
     text += fmt::format(
         "  each node stands behind {} RPC and {} gateway service(s); all ports: hanse site status {} -o json\n",
         plan.site.count_of(site::Role::rpc), plan.site.count_of(site::Role::gateway), options.folder);
+  if (plan.site.form == Form::max)
+    text += fmt::format("  and has {} executor(s), and its ledger {}\n", plan.site.count_of(site::Role::executor),
+                        plan.site.tikv.empty() ? "on its own disk (--tikv)" : "in TiKV");
+  if (!plan.site.etcd.empty())
+    text += fmt::format("  each node has a standby, and needs etcd at {}\n", fmt::join(plan.site.etcd, ", "));
   text +=
       plan.governed
           ? fmt::format(
@@ -81,6 +86,7 @@ void add_chain_new(Commands& commands, CLI::App& chain) {
       commands.add(chain, "new", "make the files of a chain: authority, certificates, keys, genesis, configuration",
                    "hanse chain new /tmp/chain --nodes 4 --fund-test-accounts\n"
                    "  hanse chain new /tmp/sites --form pro --rpcs 2 --gateways 2\n"
+                   "  hanse chain new /tmp/max --form max --executors 2 --etcd 127.0.0.1:2379\n"
                    "  hanse chain new /tmp/two --group group0 --group group1:sm",
                    [options](Format) { return chain_new(*options); });
   ChainPlan& plan = options->plan;

@@ -92,12 +92,27 @@ void add_site_options(CLI::App& app, SitePlan& plan) {
   add_site_port_option(app, plan);
 }
 
+void add_etcd_option(CLI::App& app, SitePlan& plan) {
+  app.add_option("--etcd", plan.etcd, "gives the node a standby; these members of an etcd cluster say who leads")
+      ->type_name("HOST:PORT,…")
+      ->delimiter(',')
+      ->allow_extra_args(false);
+}
+
 void add_form_options(CLI::App& app, SitePlan& plan, const std::string& otherwise) {
   app.add_option_function<std::string>(
-         "--form", [&plan](const std::string& form) { plan.form = form == "pro" ? Form::pro : Form::air; },
-         "air: a node is one process; pro: it stands behind RPC and gateway services; without it " + otherwise)
-      ->transform(CLI::IsMember({"air", "pro"}, CLI::ignore_case));
+         "--form", [&plan](const std::string& form) { plan.form = static_cast<Form>(std::ranges::find(kFormNames, form) - kFormNames.begin()); },
+         "air: a node is one process; pro: it stands behind RPC and gateway services; max: it has executors too; without it " + otherwise)
+      ->transform(CLI::IsMember({"air", "pro", "max"}, CLI::ignore_case));
   add_site_options(app, plan);
+  app.add_option("--executors", plan.executor_count, "with max: executors of a site")
+      ->check(CLI::Range(std::size_t{1}, kServiceCountMax))
+      ->default_str("2");
+  add_etcd_option(app, plan);
+  app.add_option("--tikv", plan.tikv, "with max: the ledger is in the TiKV cluster with these placement drivers")
+      ->type_name("HOST:PORT,…")
+      ->delimiter(',')
+      ->allow_extra_args(false);
 }
 
 }  // namespace hanse::cli

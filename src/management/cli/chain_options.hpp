@@ -29,7 +29,8 @@ void add_port_options(CLI::App& app, ChainPlan& plan);
 
 void add_site_port_option(CLI::App& app, SitePlan& plan);  // --site-port
 void add_site_options(CLI::App& app, SitePlan& plan);      // that, --rpcs and --gateways
-// Those and --form; `otherwise` tells people which form they get without it.
+void add_etcd_option(CLI::App& app, SitePlan& plan);
+// Those, --form, --executors and --tikv; `otherwise` tells people which form they get without it.
 void add_form_options(CLI::App& app, SitePlan& plan, const std::string& otherwise);
 
 }  // namespace hanse::cli

@@ -64,6 +64,10 @@ Result<node::NodeConfig> config_for(const Configs& nodes, const std::string& fol
   node::NodeConfig own = nodes.front();
   own.folder = folder;
   own.site = {};
+  own.failover = {};
+  own.executors = {};
+  own.tikv = {};
+  if (own.storage == node::StorageEngine::tikv) own.storage = node::StorageEngine::rocksdb;
   own.name = name_beside(own.name, fs::path(folder).filename().string());
   for (node::GroupFolder& group : own.groups)
     group.genesis_file = fmt::format("{}/groups/{}/genesis", folder, group.id);
@@ -129,7 +133,8 @@ Result<std::string> write_new_node(const std::string& chain_folder, SitePlan pla
     std::erase_if(config->groups, [](const auto& group) { return group.status != node::GroupStatus::running; });
     nodes.push_back(std::move(*config));
   }
-  if (!plan.form) plan.form = nodes.front().site.has_services() ? Form::pro : Form::air;
+  if (!plan.form) 
+    plan.form = nodes.front().site.executor_port ? Form::max : nodes.front().site.has_services() ? Form::pro : Form::air;
   if (plan.first_port == 0) plan.first_port = default_site_port(nodes.front());
   if (const auto good = check_form(plan); !good) return pass(good);
   const fs::path folder = fs::path(folders->front()).parent_path() / node_name(index_of(folders->back()) + 1);
@@ -138,9 +143,8 @@ Result<std::string> write_new_node(const std::string& chain_folder, SitePlan pla
   own->joining = joining;
   const auto written = write_folder(folder.string(), true, [&](FolderWriter& writer) {
     auto air = write_all(writer, chain_folder, nodes.front(), *own);
-    if (!air || writer.error() || plan.form != Form::pro) return air;
-    const auto split = apply_site_change(plan_split(writer.root().string(), plan));
-    return split ? Result<void>() : pass(split);
+    if (!air || writer.error() || !plan.has_services()) return air;
+    return make_site(writer.root().string(), plan, PortAllocator::Busy::skip);
   });
   return written ? Result<std::string>(folder.string()) : pass(written);
 }

@@ -113,6 +113,7 @@ Result<void> NodeLock::tell_serving() {
   struct flock lock = serving_byte();
   if (::fcntl(descriptor_, F_SETLK, &lock) != 0)
     return fail(Code::io, "node.pid cannot be locked: {}", std::strerror(errno));
+  has_served_ = true;
   return {};
 }
 

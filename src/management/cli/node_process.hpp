@@ -23,10 +23,12 @@ class NodeLock {
   NodeLock(NodeLock&& other) noexcept;
   NodeLock& operator=(NodeLock&&) = delete;
   Result<void> tell_serving();  // is_serving() hears it. Errors: io
+  bool has_served() const { return has_served_; }
 
  private:
   explicit NodeLock(int descriptor) : descriptor_(descriptor) {}
   int descriptor_;
+  bool has_served_ = false;
 };
 
 // One that is being killed does not run.

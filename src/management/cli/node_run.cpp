@@ -9,6 +9,7 @@
 #include "management/cli/node_process.hpp"
 #include "management/cli/sd_notify.hpp"
 #include "management/cli/site_folder.hpp"
+#include "node/executors/executor_service.hpp"
 #include "node/folder/folder_access.hpp"
 #include "node/process/node_process.hpp"
 
@@ -22,13 +23,13 @@ void tell(std::string_view state) {
   if (const auto told = sd_notify(state); !told) fmt::print(stderr, "{}\n", told.error().text);
 }
 
-// Serves until a signal ends it (true), or until `goes_on`, which is asked from time to time, says no (false).
+// Serves until a signal ends it (true), or until `goes_on`, which answers when to ask it again, gives no time (false).
 Result<bool> serve_until_stopped(const StopSignals& stop, NodeLock& lock, const std::function<void()>& reload,
-                                 const std::function<bool()>& goes_on) {
+                                 const std::function<std::optional<std::chrono::milliseconds>()>& goes_on) {
   if (const auto told = lock.tell_serving(); !told) return pass(told);
   tell("READY=1");
-  while (goes_on()) {
-    const auto signal = stop.wait_for(kLookEvery);
+  while (const auto pause = goes_on()) {
+    const auto signal = stop.wait_for(*pause);
     if (signal == SIGHUP) reload();
     else if (signal) return tell("STOPPING=1"), true;
   }
@@ -40,25 +41,36 @@ Result<bool> run_once(node::NodeConfig& config, const StopSignals& stop, NodeLoc
   const auto process = node::NodeProcess::start(config);
   if (!process) return pass(process);
   (*process)->answer_group_request();
+  Result<void> followed;
   const auto goes_on = [&] {
+    followed = (*process)->follow_role();
+    if (!followed) return std::optional<std::chrono::milliseconds>();
     (*process)->answer_group_request();
     (*process)->answer_copy_requests();
-    return !(*process)->must_begin_again();
+    return (*process)->must_begin_again() ? std::nullopt : std::optional((*process)->look_every());
   };
   auto ended = serve_until_stopped(stop, lock, [&] { (*process)->reload(); }, goes_on);
   config = (*process)->config();
-  return ended;
+  return followed ? ended : pass(followed);
 }
 
+// One of a pair that has served does not give up for what may pass, such as a TiKV that is away: the other cannot
+// take over from it.
+bool tries_again(const node::NodeConfig& config, const Error& error) {
+  return config.failover.port && error.code == Code::io;
+}
+bool tries_again(const site::ServiceConfig&, const Error&) { return false; }
+
 Result<bool> run_once(const site::ServiceConfig& config, const StopSignals& stop, NodeLock& lock) {
-  const auto service = site::Service::start(config);
+  const auto service =
+      config.role == Role::executor ? node::start_executor_service(config) : site::Service::start(config);
   if (!service) return pass(service);
   const auto reload = [&] {
     (*service)->reload();
     if (const auto read = node::load_service_config(config.folder)) (*service)->add_groups(*read);
     else fmt::print(stderr, "the groups stay as they are: {}\n", read.error().text);
   };
-  return serve_until_stopped(stop, lock, reload, [] { return true; });
+  return serve_until_stopped(stop, lock, reload, [] { return std::optional(kLookEvery); });
 }
 
 template <class Config>
@@ -71,8 +83,9 @@ Result<Answer> run_folder(Result<Config> config, const std::string& folder) {
   std::signal(SIGPIPE, SIG_IGN);  // a peer that went away is an error of one write, not the end
   for (;;) {
     const auto ended = run_once(*config, stop, *lock);
-    if (!ended) return std::unexpected(node::explain(ended.error(), folder));
-    if (*ended) break;
+    if (!ended && !(lock->has_served() && tries_again(*config, ended.error())))
+      return std::unexpected(node::explain(ended.error(), folder));
+    if (ended ? *ended : stop.wait_for(kLookEvery).value_or(SIGHUP) != SIGHUP) break;
   }
   return Answer{};
 }
@@ -100,9 +113,10 @@ void add_node_run(Commands& commands, CLI::App& node) {
 
 void add_service_run(Commands& commands) {
   const auto folder = std::make_shared<std::string>();
-  for (const Role role : {Role::rpc, Role::gateway}) {
+  for (const Role role : {Role::rpc, Role::gateway, Role::executor}) {
     const std::string name(site::name_of(role));
     CLI::App& noun = commands.noun(name, role == Role::rpc ? "the service of a site that clients call"
+ : role == Role::executor ? "the service of a site that runs contracts for its node"
                                                            : "the service of a site that speaks with other members");
     CLI::App& app = commands.add(noun, "run",
                                  "run the service in the foreground until SIGINT or SIGTERM; SIGHUP reads its "

@@ -84,7 +84,7 @@ Result<pid_t> launch(const LocalProcess& process, const std::string& program) {
   std::error_code failed;
   fs::create_directories(process.folder + "/log", failed);
   return spawn({program.empty() ? fs::read_symlink("/proc/self/exe", failed).string() : program,
-                std::string(site::name_of(process.role)), "run", "--dir", process.folder},
+                std::string(site::name_of(is_node(process.role) ? Role::node : process.role)), "run", "--dir", process.folder},
                output_file(process.folder));
 }
 
@@ -128,7 +128,7 @@ void start_together(std::span<LocalProcess> all, bool nodes, const StartOptions&
                     std::vector<std::string>& problems) {
   std::set<std::size_t> waiting;
   for (std::size_t i = 0; i < all.size(); ++i) {
-    if ((all[i].role == Role::node) != nodes || !problems[i].empty()) continue;
+    if (is_node(all[i].role) != nodes || !problems[i].empty()) continue;
     if (const auto config = load_process_config(all[i])) waiting.insert(i);
     else problems[i] = config.error().text;
   }
@@ -171,9 +171,9 @@ std::vector<std::string> start_each(std::span<LocalProcess> processes, const Sta
   start_together(processes, true, options, problems);
   std::set<std::string> failed, running;  // sites, by their nodes
   for (const LocalProcess& one : processes)
-    if (one.role == Role::node) (one.pid == 0 ? failed : running).insert(site_of(one.folder));
+    if (is_node(one.role)) (one.pid == 0 ? failed : running).insert(site_of(one.folder));
   for (std::size_t i = 0; i < processes.size(); ++i) {
-    if (processes[i].role == Role::node || processes[i].pid != 0) continue;
+    if (is_node(processes[i].role) || processes[i].pid != 0) continue;
     const std::string home = site_of(processes[i].folder);
     if (failed.contains(home) && !running.contains(home)) problems[i] = "not started, because its node does not run";
   }
@@ -194,7 +194,7 @@ Result<void> start_all(std::span<LocalProcess> processes, const StartOptions& op
 
 Result<std::vector<std::string_view>> stop_all(std::span<const LocalProcess> processes) {
   std::vector<std::string_view> outcomes(processes.size(), "not running");
-  for (const Role role : {Role::rpc, Role::gateway, Role::node}) {
+  for (const Role role : {Role::rpc, Role::gateway, Role::executor, Role::standby, Role::node}) {
     std::vector<std::size_t> told;
     for (std::size_t i = 0; i < processes.size(); ++i) {
       const auto pid = processes[i].role == role ? running_process(processes[i].folder) : std::nullopt;
@@ -228,7 +228,7 @@ Result<void> restart_process(LocalProcess& process, const StartOptions& options)
 Result<void> check_restartable(const LocalProcess& process) {
   if (process.pid == 0) return {};
   const std::string groups = read_small_file(fmt::format("/proc/{}/cgroup", process.pid)).value_or("");
-  for (const char* unit : {"/hanse@", "/hanse-rpc@", "/hanse-gateway@"})
+  for (const char* unit : {"/hanse@", "/hanse-rpc@", "/hanse-gateway@", "/hanse-executor@"})
     if (const std::size_t at = groups.find(unit); at != groups.npos)
       return fail(Code::refused, "systemd runs {} as {}: stop and start it with systemctl", label_of(process),
                   groups.substr(at + 1, groups.find('\n', at) - at - 1));

@@ -35,8 +35,8 @@ std::vector<int> with_services(const std::vector<int>& pids) {
       const std::filesystem::path file = std::filesystem::read_symlink(entry.path(), ignored);
       const std::string folder = file.parent_path().string();
       if (file.filename() != "node.pid" || role_of_folder(folder) != Role::node) continue;
-      for (const LocalProcess& service : services_in(site_of(folder)))
-        if (service.pid != 0) all.insert(service.pid);
+      for (const LocalProcess& service : processes_of_site(site_of(folder)))
+        if (service.pid != 0 && service.role != Role::node) all.insert(service.pid);
     }
   return {all.begin(), all.end()};
 }

@@ -7,7 +7,7 @@
 #include "management/cli/identity_files.hpp"
 #include "management/cli/site_health.hpp"
 #include "management/cli/site_log.hpp"
-#include "management/cli/site_plans.hpp"
+#include "management/cli/site_standby.hpp"
 #include "management/cli/site_upgrade.hpp"
 
 namespace hanse::cli {
@@ -23,13 +23,17 @@ struct SiteOptions {
   StartOptions start{.within_s = 60};
   std::int64_t days = kCertificateDays;
   std::size_t line_count_max = 10'000;
+  bool has_votes = false;
 };
 
 Result<SiteChange> plan_addition(const SiteOptions& options) {
   if ((options.role == "node") == options.node_folder.empty())
     return fail(Code::bad_request, "--node FOLDER names the Air node for `hanse site add node`, and only for that");
   if (options.role == "node") return plan_add_node(options.folder, options.node_folder, options.plan.first_port);
-  return plan_add_service(options.folder, options.role == "rpc" ? Role::rpc : Role::gateway, options.plan.first_port);
+  if (options.role == "standby") return plan_add_standby(options.folder, options.plan);
+  if (!options.plan.etcd.empty()) return fail(Code::bad_request, "--etcd is only for `hanse site add standby`");
+  return plan_add_service(options.folder, service_role_in(options.role + "0").value_or(Role::rpc),
+                          options.plan.first_port);
 }
 
 void add_site_changes(Commands& commands, CLI::App& noun, const std::shared_ptr<SiteOptions>& options) {
@@ -51,17 +55,23 @@ void add_site_changes(Commands& commands, CLI::App& noun, const std::shared_ptr<
   merge.add_option("NODE", options->folder, "the node's folder")->required();
 
   CLI::App& more =
-      add("add", "make one more service and start it if the site runs, or put one more node behind the services",
-          "hanse site add rpc /tmp/chain/node0\n  hanse site add node /tmp/chain/node0 --node /tmp/chain/node4",
+      add("add", "make one more service or a standby and start it if the site runs, or put one more node behind the services",
+          "hanse site add rpc /tmp/chain/node0\n  hanse site add standby /tmp/chain/node0 --etcd 127.0.0.1:2379\n"
+          "  hanse site add node /tmp/chain/node0 --node /tmp/chain/node4",
           plan_addition);
-  more.add_option("ROLE", options->role, "rpc, gateway or node")
-      ->transform(CLI::IsMember({"rpc", "gateway", "node"}, CLI::ignore_case))
+  more.add_option("ROLE", options->role, "rpc, gateway, executor, standby or node")
+      ->transform(CLI::IsMember({"rpc", "gateway", "executor", "standby", "node"}, CLI::ignore_case))
       ->required();
   more.add_option("SITE", options->folder, kSiteHelp)->required();
   more.add_option("--node", options->node_folder, "the folder of the Air node that is added");
   add_site_port_option(more, options->plan);
+  add_etcd_option(more, options->plan);
 
-  CLI::App& less = add("remove", "stop a service and revoke its certificate; an added node becomes an Air node again",
+  CLI::App& sync = add("sync", "give the standby the node's present settings, certificates and groups",
+                       "hanse site sync /tmp/chain/node0", [](const SiteOptions& given) { return plan_sync(given.folder); });
+  sync.add_option("SITE", options->folder, kSiteHelp)->required();
+
+  CLI::App& less = add("remove", "stop a service or the standby and revoke its certificate; an added node becomes an Air node again",
                        "hanse site remove /tmp/chain/node0 rpc1",
                        [](const SiteOptions& given) { return plan_remove(given.folder, given.name); });
   less.add_option("SITE", options->folder, kSiteHelp)->required();
@@ -76,19 +86,35 @@ void add_site_changes(Commands& commands, CLI::App& noun, const std::shared_ptr<
       ->capture_default_str();
 }
 
+void add_site_failover(Commands& commands, CLI::App& noun, const std::shared_ptr<SiteOptions>& options) {
+  CLI::App& change = commands.add(
+      noun, "switch", "let the standby take over; the primary restarts and stands by", "hanse site switch /tmp/chain/node0",
+      [options](Format) {
+        return with_site_locked(options->folder, [&] { return site_switch(options->folder, options->start); });
+      });
+  change.add_option("SITE", options->folder, "the site's folder, or on a machine of its own the standby's")->required();
+
+  CLI::App& promote = commands.add(noun, "promote", "when etcd or the primary's disk is lost: make a stopped process the primary",
+                                   "hanse site promote /tmp/chain/node0/standby0",
+                                   [options](Format) { return site_promote(options->folder, options->has_votes); });
+  promote.add_option("DIR", options->folder, "the folder of the node or of its standby")->required();
+  promote.add_flag("--votes", options->has_votes, "let it vote at once: only for the process that was the primary last");
+}
+
 }  // namespace
 
 void add_site(Commands& commands) {
   const auto options = std::make_shared<SiteOptions>();
-  CLI::App& noun = commands.noun("site", "the Pro form: nodes behind RPC and gateway services");
+  CLI::App& noun = commands.noun("site", "the Pro and Max forms: a node with its services and its standby");
   CLI::App& status =
       commands.add(noun, "status", "a line for each process, the worst first; exit code 0: nothing is wrong",
                    "hanse site status /tmp/chain/node0", [options](Format) { return site_status(options->folder); });
   status.add_option("DIR", options->folder, kSitesHelp)->required();
   add_site_changes(commands, noun, options);
+  add_site_failover(commands, noun, options);
 
   CLI::App& upgrade = commands.add(
-      noun, "upgrade", "restart nodes, gateways and RPC services one at a time, each once the last is ready",
+      noun, "upgrade", "restart standbys, nodes and services one at a time, each once the last is ready",
       "hanse site upgrade /tmp/chain/node0\n  hanse site upgrade /tmp/chain/node0 rpc1 --program ./hanse-new",
       [options](Format) {
         return with_site_locked(options->folder,

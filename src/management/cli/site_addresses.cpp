@@ -42,11 +42,13 @@ std::vector<ListenPort> listen_ports(const node::NodeConfig& config) {
   add_rpc_ports(ports, config.rpc);
   add_listen_port(ports, "[site] rpc_port", config.site.listen_host, config.site.rpc_port);
   add_listen_port(ports, "[site] gateway_port", config.site.listen_host, config.site.gateway_port);
+  add_listen_port(ports, "[site] executor_port", config.site.listen_host, config.site.executor_port);
+  add_listen_port(ports, "[failover] port", config.site.listen_host, config.failover.port);
   return ports;
 }
 
 Result<ProcessConfig> load_process_config(const LocalProcess& process) {
-  if (process.role == Role::node) {
+  if (is_node(process.role)) {
     const auto config = node::load_node_config(process.folder);
     if (!config) return pass(config);
     ProcessConfig out{.rpc = config->rpc, .log = config->log, .ports = listen_ports(*config)};
@@ -69,7 +71,8 @@ std::string dial_address(const net::HostPort& listener) {
 }
 
 std::string site_address(const node::NodeConfig& node, Role role) {
-  const auto port = role == Role::rpc ? node.site.rpc_port : node.site.gateway_port;
+  const auto port = role == Role::rpc ? node.site.rpc_port
+                    : role == Role::gateway ? node.site.gateway_port : node.site.executor_port;
   return port ? dial_address({node.site.listen_host, *port}) : "";
 }
 

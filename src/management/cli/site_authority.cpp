@@ -112,7 +112,7 @@ Result<void> SiteAuthority::revoke(const std::string& name, SiteChange& change) 
     const auto link = link_files_of(process);
     if (!link) return pass(link);
     files.insert(net::revocation_file(link->ca_file));
-    if (process.role == Role::node) change.reloads.push_back(process);
+    if (is_node(process.role)) change.reloads.push_back(process);
   }
   for (const std::string& file : files) change.files.write(file, *list, kPublicMode);
   change.files.remove(issued_file(name));

@@ -70,7 +70,7 @@ Result<void> SiteChange::edit(const LocalProcess& process, const std::vector<Con
   if (!saved) return pass(saved);
   auto text = edit_config(*saved, file, edits);
   if (!text) return pass(text);
-  if (process.role == Role::node) {
+  if (is_node(process.role)) {
     if (const auto read = node::parse_node_config(*text, process.folder); !read) return pass(read);
   } else if (const auto read = node::parse_service_config(*text, process.folder); !read) {
     return pass(read);

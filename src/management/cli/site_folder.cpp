@@ -58,7 +58,9 @@ std::optional<std::size_t> number_in_name(std::string_view name, Role role) {
 
 Role role_of_folder(const std::string& folder) {
   auto file = ConfigFile::load(folder + "/config.ini");
-  for (const Role role : {Role::rpc, Role::gateway})
+  if (file ? file->text_or("failover", "begins_as", "") == "standby" : folder_name(folder) == kStandbyName)
+    return Role::standby;
+  for (const Role role : kServiceRoles)
     if (file ? file->text_or("service", "role", "") == site::name_of(role)
              : number_in_name(folder_name(folder), role).has_value())
       return role;
@@ -76,10 +78,22 @@ std::string site_of(const std::string& folder) {
 Processes services_in(const std::string& site_folder) {
   Processes services;
   const std::vector<std::string> names = entry_names(site_folder);
-  for (const Role role : {Role::gateway, Role::rpc})
+  for (const Role role : kServiceRoles)
     for (const std::string& name : names)
       if (number_in_name(name, role)) services.push_back(process_at((fs::path(site_folder) / name).string(), role));
   return services;
+}
+
+Processes standbys_in(const std::string& site_folder) {
+  const std::string folder = (fs::path(site_folder) / kStandbyName).string();
+  std::error_code ignored;
+  return fs::is_directory(folder, ignored) ? Processes{process_at(folder, Role::standby)} : Processes();
+}
+
+std::optional<Role> service_role_in(std::string_view name) {
+  for (const Role role : kServiceRoles)
+    if (number_in_name(name, role)) return role;
+  return std::nullopt;
 }
 
 Processes nodes_of_site(const std::string& site_folder) {
@@ -97,6 +111,7 @@ Processes nodes_of_site(const std::string& site_folder) {
 
 Processes processes_of_site(const std::string& site_folder) {
   Processes all = nodes_of_site(site_folder);
+  std::ranges::move(standbys_in(site_folder), std::back_inserter(all));
   std::ranges::move(services_in(site_folder), std::back_inserter(all));
   return all;
 }
@@ -114,6 +129,7 @@ Result<Processes> processes_in(const std::string& folder) {
   Processes all;
   for (const std::string& one : *folders) {
     all.push_back(process_at(one, role_of_folder(one)));
+    std::ranges::move(standbys_in(one), std::back_inserter(all));
     std::ranges::move(services_in(one), std::back_inserter(all));
   }
   return all;

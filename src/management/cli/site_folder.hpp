@@ -6,7 +6,8 @@
 //   site/tls.crt tls.key           the node's identity towards its services
 //   site/issued/NAME.crt           all certificates of a process, also of one whose folder is on another machine
 //   site/nodes/NAME                the path to a further node behind these services, whose site/home.ini leads back
-//   rpc<i>/ gateway<i>/            config.ini, site/ca.crt tls.crt tls.key, log/
+//   rpc<i>/ gateway<i>/ executor<i>/   config.ini, site/ca.crt tls.crt tls.key, log/
+//   standby0/                      the same, and copies of the node's conf/ and of its groups' files
 //   removed/                       folders that are out of use
 //
 // Processes are found by names alone, because one may run although its config.ini has been broken since.
@@ -22,6 +23,10 @@ namespace hanse::cli {
 using site::Role;
 
 constexpr const char* kHomeFile = "/site/home.ini";
+constexpr const char* kStandbyName = "standby0";
+constexpr std::array kServiceRoles{Role::gateway, Role::rpc, Role::executor};
+
+constexpr bool is_node(Role role) { return role == Role::node || role == Role::standby; }  // by its config.ini
 
 struct LocalProcess {
   std::string name;  // node0, rpc1
@@ -42,7 +47,9 @@ std::string site_of(const std::string& folder);
 
 Processes services_in(const std::string& site_folder);        // gateways first, each role by number
 Processes nodes_of_site(const std::string& site_folder);      // its own node first
-Processes processes_of_site(const std::string& site_folder);  // nodes, then services
+Processes standbys_in(const std::string& site_folder);        // none or one
+Processes processes_of_site(const std::string& site_folder);  // nodes, the standby, then services
+std::optional<Role> service_role_in(std::string_view name);   // rpc of "rpc1"
 std::vector<std::string> certified_names(const std::string& site_folder);
 
 // What lies in the folder of a chain, a node or a service: each node, followed by its services. Errors: io.

@@ -34,11 +34,13 @@ Result<void> put_behind_services(const LocalNode& air, const SiteAuthority& auth
   if (auto certified = authority.certify(air, change); !certified) return certified;
   change.stops.push_back(air);
   if (air.pid != 0) change.starts.insert(change.starts.begin(), air);
+  const auto executor_port = air.config.site.executor_port;
   return change.edit(air, {{"rpc", "native_port", std::nullopt},
                            {"rpc", "web3_port", std::nullopt},
                            {"site", "listen_host", air.config.site.listen_host},
                            {"site", "rpc_port", std::to_string(air.config.site.rpc_port.value_or(0))},
                            {"site", "gateway_port", std::to_string(air.config.site.gateway_port.value_or(0))},
+                           {"site", "executor_port", executor_port ? std::optional(std::to_string(*executor_port)) : std::nullopt},
                            {"site", "ca", "site/ca.crt"},
                            {"site", "certificate", "site/tls.crt"},
                            {"site", "key", "site/tls.key"}});
@@ -51,6 +53,7 @@ Result<void> add_node_to(ServiceConfig& service, const node::NodeConfig& config)
     service.p2p_ports.push_back(config.gateway.listen_port);
     return {};
   }
+  if (service.role != Role::rpc) return {};
   for (const node::GroupFolder& group : config.groups) {
     const auto key = load_key_file(group.key_file);
     if (!key) return pass(key);
@@ -73,6 +76,9 @@ Result<ServiceConfig> service_like(const std::vector<LocalNode>& nodes, Role rol
   service.rpc.ca_file = service.rpc.cert_file = service.rpc.key_file = "";
   for (const LocalNode& one : nodes)
     if (const auto added = add_node_to(service, one.config); !added) return pass(added);
+  for (const LocalProcess& standby : standbys_in(first.folder))
+    if (const auto config = node::load_node_config(standby.folder); config && !site_address(*config, role).empty())
+      service.standbys.push_back(site_address(*config, role));
   return service;
 }
 
@@ -120,6 +126,28 @@ Result<ServiceConfig> model_service(const std::vector<LocalNode>& nodes, Role ro
   service->rpc.native_port = 0;
   for (const auto& group : service->groups)
     if (group.second == Suite::standard) service->rpc.web3_port = 0;
+  return service;
+}
+
+// For the first executor, the nodes and the standby get a port, and restart one at a time.
+Result<ServiceConfig> open_executor_ports(std::vector<LocalNode> nodes, PortAllocator& ports, SiteChange& change) {
+  const auto open = [&](LocalNode& one) {
+    site::NodeSettings& settings = one.config.site;
+    if (settings.executor_port) return Result<void>();
+    change.restarts.push_back(one);
+    const std::uint16_t port = settings.executor_port.emplace(ports.take(settings.listen_host));
+    return change.edit(one, {{"site", "executor_port", std::to_string(port)}});
+  };
+  for (LocalNode& one : nodes)
+    if (const auto opened = open(one); !opened) return pass(opened);
+  auto service = service_like(nodes, Role::executor);
+  for (const LocalProcess& process : standbys_in(nodes.front().folder)) {
+    auto config = node::load_node_config(process.folder);
+    if (!config || !service) return config ? service : pass(config);
+    LocalNode standby{process, std::move(*config)};
+    if (const auto opened = open(standby); !opened) return pass(opened);
+    service->standbys = {site_address(standby.config, Role::executor)};
+  }
   return service;
 }
 
@@ -204,22 +232,24 @@ Result<SiteChange> plan_split(const std::string& node_folder, const SitePlan& pl
   return change;
 }
 
-Result<SiteChange> plan_add_service(const std::string& folder, Role role, std::uint16_t first_port) {
+Result<SiteChange> plan_add_service(const std::string& folder, Role role, std::uint16_t first_port,
+                                    PortAllocator::Busy busy) {
   const auto nodes = load_site_nodes(folder);
   if (!nodes) return pass(nodes);
   const LocalNode& home = nodes->front();
   const auto authority = SiteAuthority::open(home.folder);
   if (!authority) return pass(authority);
-  auto service = model_service(*nodes, role);
-  if (!service) return pass(service);
   std::size_t number = 0, count = 0;
   for (const std::string& name : certified_names(home.folder))
     if (const auto present = number_in_name(name, role)) number = std::max(number, *present + 1), ++count;
   if (count >= kServiceCountMax) return fail(Code::bad_config, "a node takes {} services of a role", kServiceCountMax);
   PortAllocator ports(first_port != 0 ? first_port : default_site_port(home.config), ports_beside(home.folder),
-                      PortAllocator::Busy::skip);
-  take_public_ports(*service, ports);
+                      busy);
   SiteChange change;
+  auto service = role == Role::executor && !home.config.site.executor_port ? open_executor_ports(*nodes, ports, change)
+                                                                           : model_service(*nodes, role);
+  if (!service) return pass(service);
+  take_public_ports(*service, ports);
   const auto process = add_service_folder(home.folder, number, *service, *authority, ports, change);
   if (!process) return pass(process);
   const auto runs_from_here = [](const LocalProcess& one) { return one.pid != 0 && check_restartable(one); };
@@ -249,6 +279,7 @@ Result<SiteChange> plan_add_node(const std::string& folder, const std::string& n
                       PortAllocator::Busy::skip);
   added->config.site.listen_host = home.config.site.listen_host;
   take_site_ports(added->config.site, ports);
+  if (home.config.site.executor_port) added->config.site.executor_port = ports.take(home.config.site.listen_host);
   SiteChange change;
   change.report.done.push_back(fmt::format("{} is {} of the site {}, whose RPC services take its clients",
                                            added->folder, added->name, home.name));

@@ -9,6 +9,8 @@
 #include "crypto/x509.hpp"
 #include "management/cli/certificate_files.hpp"
 #include "management/cli/node_process.hpp"
+#include "management/cli/name_list.hpp"
+#include "management/cli/site_standby.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -33,10 +35,11 @@ void add_expiry(const std::string& file, const std::string& fix, std::vector<Nod
 // A node's metrics remember services that were removed, and do not know those that never came.
 void complete_links_of_node(ProcessHealth& health) {
   std::erase_if(health.links, [](const auto& link) { return !link.second; });
+  if (health.leads == false) return;  // services link with the primary
   const std::string home = site_of(health.process.folder);
   const Processes here = services_in(home);
   for (const std::string& name : certified_names(home)) {
-    if (!number_in_name(name, Role::rpc) && !number_in_name(name, Role::gateway)) continue;
+    if (!service_role_in(name)) continue;
     const bool is_down = health.links.try_emplace(name, false).second;
     if (is_down && !health.build.empty() && std::ranges::count(here, name, &LocalProcess::name) == 0)
       health.problems.push_back({"", "site_link", "warning", name + ", whose folder is elsewhere, is not linked",
@@ -58,9 +61,12 @@ void ask_process(ProcessHealth& health) {
   std::ranges::copy(*problems, std::back_inserter(health.problems));
   if (const auto builds = samples_in(*page, "hanse_build_info"); !builds.empty()) health.build = builds.begin()->first;
   for (const auto& [to, count] : samples_in(*page, "hanse_link_up")) health.links[to] = count > 0;
+  if (const auto primary = samples_in(*page, "hanse_failover_primary"); !primary.empty())
+    health.leads = primary.begin()->second > 0;
+  health.is_in_step = samples_in(*page, "hanse_standby_in_step")[""] > 0;
   if (const auto blocks = samples_in(*page, "hanse_block_number"); !blocks.empty())
     health.block_number = blocks.begin()->second;
-  const auto peers = samples_in(*page, health.process.role == Role::node ? "hanse_peers" : "hanse_gateway_sessions");
+  const auto peers = samples_in(*page, is_node(health.process.role) ? "hanse_peers" : "hanse_gateway_sessions");
   if (!peers.empty()) health.peer_count = static_cast<std::uint64_t>(peers.begin()->second);
 }
 
@@ -81,8 +87,12 @@ ProcessHealth health_of_one(const LocalProcess& process) {
     for (const std::string& address : config->nodes) health.links[address] = false;
   const auto& link = config->link;
   if (!link) return health;
-  if (process.role == Role::node) complete_links_of_node(health);
+  if (is_node(process.role)) complete_links_of_node(health);
   const std::string home = site_of(process.folder);
+  if (const auto stale = process.role == Role::standby ? stale_files(process) : std::vector<std::string>();
+      !stale.empty())
+    health.problems.push_back({"", "failover", "warning",
+                               "its files differ from the node's: " + some_of(stale), "hanse site sync " + home});
   add_expiry(link->cert_file,
              role_of_folder(home) == Role::node
                  ? "hanse site renew " + home

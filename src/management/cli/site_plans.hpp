@@ -14,7 +14,8 @@ namespace hanse::cli {
 // site_grow.cpp
 Result<SiteChange> plan_split(const std::string& node_folder, const SitePlan& plan,
                               PortAllocator::Busy busy = PortAllocator::Busy::skip);
-Result<SiteChange> plan_add_service(const std::string& folder, Role role, std::uint16_t first_port);
+Result<SiteChange> plan_add_service(const std::string& folder, Role role, std::uint16_t first_port,
+                                    PortAllocator::Busy busy = PortAllocator::Busy::skip);
 Result<SiteChange> plan_add_node(const std::string& folder, const std::string& node_folder, std::uint16_t first_port);
 
 // site_shrink.cpp
@@ -22,6 +23,9 @@ Result<SiteChange> plan_merge(const std::string& node_folder);
 Result<SiteChange> plan_remove(const std::string& folder, const std::string& name);  // a service, or a further node
 
 Result<SiteChange> plan_renew(const std::string& folder, std::int64_t days);
+
+// Plans and makes all that `plan` asks of an Air node that has never run.
+Result<void> make_site(const std::string& node_folder, const SitePlan& plan, PortAllocator::Busy busy);
 
 // The nodes of the site that a node's folder belongs to, its own node first. Errors: bad_config (an Air node), io.
 Result<std::vector<LocalNode>> load_site_nodes(const std::string& folder);

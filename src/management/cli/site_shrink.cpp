@@ -6,7 +6,7 @@
 #include "base/config_file.hpp"
 #include "management/cli/name_list.hpp"
 #include "management/cli/site_authority.hpp"
-#include "management/cli/site_plans.hpp"
+#include "management/cli/site_standby.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -18,6 +18,8 @@ void note_lost_address(const net::HostPort& listener, SiteChange& change) {
 
 // The node takes its first gateway's address, and its settings for clients from `[rpc]` in `rpc_file`, if there is one.
 Result<void> return_to_air(const LocalNode& pro, const std::string& rpc_file, SiteChange& change) {
+  if (pro.config.failover.port)
+    return fail(Code::refused, "{0} has a standby: first `hanse site remove {0} {1}`", pro.folder, kStandbyName);
   const std::vector<net::HostPort> listeners = p2p_listeners(pro.config);
   std::vector<ConfigEdit> edits{{"p2p", "listen_host", listeners.front().host},
                                 {"p2p", "listen_port", std::to_string(listeners.front().port)}};
@@ -35,7 +37,7 @@ Result<void> return_to_air(const LocalNode& pro, const std::string& rpc_file, Si
           "{} has its own [rpc] ca, certificate and key: move them to the node first, or it would admit other clients",
           rpc_file);
   }
-  for (const char* key : {"listen_host", "rpc_port", "gateway_port", "ca", "certificate", "key", "silence_ms"})
+  for (const char* key : {"listen_host", "rpc_port", "gateway_port", "executor_port", "ca", "certificate", "key", "silence_ms"})
     edits.push_back({"site", key, std::nullopt});
   change.stops.insert(change.stops.begin(), pro);
   if (pro.pid != 0) change.starts.push_back(pro);
@@ -51,8 +53,8 @@ std::vector<ConfigEdit> edits_without(site::ServiceConfig service, std::size_t p
   if (service.role == Role::gateway) {
     service.p2p_ports.erase(service.p2p_ports.begin() + static_cast<std::ptrdiff_t>(place));
     edits.push_back({"p2p", "listen_port", fmt::format("{}", fmt::join(service.p2p_ports, ", "))});
-    return edits;
   }
+  if (service.role != Role::rpc) return edits;
   for (const node::GroupFolder& group : leaving.config.groups) {
     const auto hosts_it = [&](const LocalNode& one) {
       return std::ranges::count(one.config.groups, group.id, &node::GroupFolder::id) > 0;
@@ -78,9 +80,9 @@ Result<void> take_out_node(const std::vector<LocalNode>& nodes, const LocalNode&
 }
 
 Result<void> take_out_service(const std::string& home, const std::string& name, SiteChange& change) {
-  const Role role = number_in_name(name, Role::rpc) ? Role::rpc : Role::gateway;
+  const Role role = service_role_in(name).value_or(Role::gateway);
   const auto has_role = [role](const std::string& one) { return number_in_name(one, role).has_value(); };
-  if (std::ranges::count_if(certified_names(home), has_role) == 1)
+  if (role != Role::executor && std::ranges::count_if(certified_names(home), has_role) == 1)
     return fail(Code::refused,
                 "{0} is the site's last {1} service: first `hanse site add {1} {2}`, or `hanse site merge {2}`", name,
                 site::name_of(role), home);
@@ -111,6 +113,7 @@ Result<SiteChange> plan_remove(const std::string& folder, const std::string& nam
   if (!planned) return pass(planned);
   const auto leaving = std::ranges::find(*nodes, name, &LocalNode::name);
   if (leaving != nodes->end()) planned = take_out_node(*nodes, *leaving, change);
+  else if (name == kStandbyName) planned = take_out_standby(nodes->front(), change);
   else if (!number_in_name(name, Role::node)) planned = take_out_service(home, name, change);
   else
     change.report.next.push_back(name +

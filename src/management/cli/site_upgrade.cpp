@@ -7,6 +7,7 @@
 #include "base/text_encoding.hpp"
 #include "management/cli/name_list.hpp"
 #include "management/cli/site_health.hpp"
+#include "management/cli/site_standby.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -31,6 +32,12 @@ Result<Processes> choose_for_upgrade(const Processes& all, const std::vector<std
   if (!unknown.empty())
     return fail(Code::not_found, "there is no process \"{}\", but {}", unknown.front(), labels_of(all));
   if (chosen.empty()) return fail(Code::not_found, "no process runs; `hanse chain start` starts them");
+  // A primary restarts after the process that will take over from it.
+  for (auto standby = chosen.begin(); standby != chosen.end(); ++standby)
+    if (standby->role == Role::standby)
+      if (const auto home = std::ranges::find(chosen.begin(), standby, site_of(standby->folder), &LocalProcess::folder);
+          home != standby && leads(*home))
+        std::iter_swap(home, standby);
   return chosen;
 }
 

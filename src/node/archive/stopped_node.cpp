@@ -17,6 +17,7 @@ namespace {
 namespace fs = std::filesystem;
 
 Result<GroupFolder> chosen_group(const NodeConfig& config, const std::string& id) {
+  if (const auto local = check_ledger_is_local(config); !local) return pass(local);
   if (config.storage == StorageEngine::memory)
     return fail(Code::not_supported, "{} keeps its blocks in memory: it has no store to work on", config.folder);
   if (id.empty() && config.groups.size() == 1) return config.groups.front();

@@ -6,11 +6,6 @@
 #include "storage/kv/format.hpp"
 
 namespace hanse::failover {
-namespace {
-
-constexpr std::size_t kRangesOnTheirWay = 3;
-
-}  // namespace
 
 class Replicator::Store final : public kv::KvStore {
  public:
@@ -65,6 +60,7 @@ void Replicator::send(std::size_t index, const kv::WriteBatch& batch, Rows messa
 void Replicator::begin(std::shared_ptr<port::Channel> channel, std::uint64_t copy) {
   next_store_ = 0;
   next_key_.clear();
+  last_ranges_ = {};
   const std::lock_guard lock(mutex_);
   CHECK(!status_.counts);
   channel_ = std::move(channel);
@@ -75,12 +71,13 @@ void Replicator::begin(std::shared_ptr<port::Channel> channel, std::uint64_t cop
 
 Result<bool> Replicator::send_range() {
   const Status now = status();
-  if (now.copy == 0 || next_store_ == stores_.size() || now.unacknowledged_bytes > kRangesOnTheirWay * range_bytes_)
+  if (now.copy == 0 || next_store_ == stores_.size() || now.acknowledged < last_ranges_.front())
     return false;
   const std::size_t index = next_store_;
   std::unique_ptr<kv::Snapshot> snapshot;
   {
-    const std::scoped_lock lock(writing_[index], mutex_);
+    const std::lock_guard writing(writing_[index]);
+    const std::lock_guard lock(mutex_);
     held_.emplace();
     snapshot = stores_[index]->snapshot();
   }
@@ -105,6 +102,7 @@ Result<bool> Replicator::send_range() {
   // A batch that was written before the snapshot has been sent, so the stores are whole with this message.
   if (message.completes) complete_at_ = status_.sent + 1;
   send(index, rows, std::move(message));
+  last_ranges_ = {last_ranges_.back(), status_.sent};
   for (const auto& [store, batch] : newer) send(store, batch);
   return true;
 }

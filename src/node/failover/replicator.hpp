@@ -57,6 +57,7 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
   std::vector<std::mutex> writing_;  // of each store: a range sees no batch that is yet to be sent
   std::size_t next_store_ = 0;       // and the next key: where the copy stands
   Bytes next_key_;
+  std::array<std::uint64_t, 2> last_ranges_{};  // their sequences: so many may be on their way
   std::mutex calling_;
 
   mutable std::mutex mutex_;  // of all that follows

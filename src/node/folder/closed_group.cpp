@@ -21,4 +21,9 @@ Result<std::unique_ptr<ledger::Ledger>> open_ledger(const std::string& data, con
   return ledger::Ledger::open(std::move(*store), genesis, history_blocks);
 }
 
+Result<void> check_ledger_is_local(const NodeConfig& config) {
+  if (config.storage != StorageEngine::tikv) return {};
+  return fail(Code::not_supported, "{} keeps its ledger in TiKV, and this command works only on RocksDB", config.folder);
+}
+
 }  // namespace hanse::node

@@ -23,4 +23,7 @@ Result<GroupIdentity> identity_of(const GroupFolder& group, const std::string& g
 Result<std::unique_ptr<ledger::Ledger>> open_ledger(const std::string& data, const Genesis& genesis,
                                                     BlockNumber history_blocks);
 
+// For work on the files of a store. Errors: not_supported, where the ledger is in TiKV.
+Result<void> check_ledger_is_local(const NodeConfig& config);
+
 }  // namespace hanse::node

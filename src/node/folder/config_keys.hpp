@@ -78,6 +78,7 @@ struct List {
 };
 inline constexpr List kAddresses{"host:port",
                                  [](const std::string& item) { return net::parse_host_port(item).has_value(); }};
+inline constexpr List kRareAddresses{kAddresses.items, kAddresses.is_one, false};
 inline constexpr List kNodeIds{"node ids of 128 hex digits",
                                [](const std::string& item) { return fixed_from_hex<NodeId::kSize>(item).has_value(); }};
 
@@ -211,9 +212,9 @@ void rpc_keys(rpc::RpcConfig& rpc, const Path& path, auto&& key) {
 
 void link_keys(site::LinkSettings& link, const Path& path, auto&& key) {
   key("site", "ca", link.ca_file, path, "required in a site: the certificate of the site's own authority, which is not one of the chain");
-  key("site", "certificate", link.cert_file, path, "required in a site: this process's certificate from that authority; its name begins with `node`, `rpc` or `gateway`");
+  key("site", "certificate", link.cert_file, path, "required in a site: this process's certificate from that authority; its name begins with its role, such as `node` or `rpc`");
   key("site", "key", link.key_file, path, "required in a site: the key of that certificate");
-  key("site", "silence_ms", link.silence_ms, Number{400, 60'000, "ms"}, "after so long a silence a node gives up a gateway, and an RPC service a node");
+  key("site", "silence_ms", link.silence_ms, Number{400, 60'000, "ms"}, "after so long a silence a node gives up a gateway or an executor, a service a node for which it has another, and a primary and its standby each other");
 }
 
 void log_keys(LogConfig& log, const Path& path, auto&& key) {

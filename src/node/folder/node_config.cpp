@@ -32,6 +32,7 @@ void for_each_key(auto& config, auto&& key) {
   auto& p2p = config.gateway;
   auto& site = config.site;
   auto& console = config.console;
+  auto& failover = config.failover;
   auto& limits = config.limits;
   const Path path{config.folder};
   constexpr std::uint64_t kMiB = 1u << 20, kGiB = 1u << 30;
@@ -56,7 +57,15 @@ void for_each_key(auto& config, auto&& key) {
   key("site", "listen_host", site.listen_host, Text(), "the address on which the node listens for its own services");
   key("site", "rpc_port", site.rpc_port, kPort, "the port for RPC services; without this key the node has none");
   key("site", "gateway_port", site.gateway_port, kPort, "the port for gateway services, which then do all of `[p2p]` for the node; without this key it is its own gateway");
+  key("site", "executor_port", site.executor_port, kPort, "the port for executors (`MAX.md`); without this key the node has none");
   link_keys(site.link, path, key);
+  key("executors", "check", config.executors.check, Choice{"twice, once"}, "`twice`: a result counts when two executors agree on it; `once`: an executor is trusted like the node");
+  key("executors", "node_executes", config.executors.node_executes, Choice{"no, yes"}, "whether the node takes a share of the work that is worth sending away");
+  key("failover", "port", failover.port, Number{1, 65535}, "the port for the other process of a primary and its standby, at `[site] listen_host`; without this key the node has no standby");
+  key("failover", "peer", failover.peer, Text(), "required with `port`: the other process's host and port");
+  key("failover", "etcd", failover.etcd, kAddresses, "required with `port`: members of the etcd cluster that decides which of the two leads");
+  key("failover", "key", failover.key, Text(), "required with `port`: their key in etcd, which nothing else may use");
+  key("failover", "begins_as", failover.begins_as_standby, Choice{"primary, standby"}, "which of the two leads first; from then on etcd decides");
 
   key("console", "enabled", console.enabled, Choice{"no, yes"}, "whether `[rpc] console_port` serves the page and `/api/v1` (`CONSOLE.md`)");
   key("console", "local_role", console.local_role, Choice{kConsoleRoles}, "what every user of this machine may do without a login");
@@ -66,10 +75,14 @@ void for_each_key(auto& config, auto&& key) {
   key("console", "signers", console.signers, kOrigins, "signing services that the page may call");
   key("console", "index", console.index, Choice{kIndexDepths}, "what is indexed by address, with or without the page; `calls` runs each block again to find what contracts called");
 
-  key("storage", "engine", config.storage, Choice{"rocksdb, memory"}, "where the ledger is kept; `memory` forgets it when the process stops");
+  key("storage", "engine", config.storage, Choice{"rocksdb, memory, tikv"}, "where the ledger is kept; `memory` forgets it when the process stops. It cannot be changed once there is a ledger");
   key("storage", "history_blocks", config.history_blocks, Number{.min = 0, .max = kNoMax, .unit = "blocks", .max_name = "all"}, "how far back clients may ask for the state; 0 keeps only the latest");
   key("storage", "join", config.joining, Choice{"replay, snapshot"}, "how a group without blocks catches up: it runs all of them, or takes the state of a recent one from the members");
 
+  key("tikv", "endpoints", config.tikv.endpoints, kAddresses, "required with `engine = tikv`: the cluster's placement drivers");
+  key("tikv", "ca", config.tikv.ca_file, path, "the authority of the cluster, in PEM; without this key there is no TLS");
+  key("tikv", "certificate", config.tikv.cert_file, path, "required with `ca`: what the cluster is shown");
+  key("tikv", "key", config.tikv.key_file, path, "required with `ca`: the key of that certificate");
   log_keys(config.log, path, key);
 
   key("limits", "memory_budget_mb", config.memory_budget_mb, Number{memory_budget_mb_min(1), 1u << 24, "MiB"}, "the memory of the process; default and least value rise with the number of groups");
@@ -79,11 +92,35 @@ void for_each_key(auto& config, auto&& key) {
 }
 // clang-format on
 
+void check_failover(const NodeConfig& config, Reader& reader) {
+  const FailoverSettings& failover = config.failover;
+  if (!failover.port) {
+    if (!failover.peer.empty() || !failover.etcd.empty() || failover.begins_as_standby)
+      reader.refuse("failover", "port", "is missing");
+    return;
+  }
+  if (!net::parse_host_port(failover.peer)) reader.refuse("failover", "peer", "must be the other process's host:port");
+  if (failover.etcd.empty()) reader.refuse("failover", "etcd", "is missing");
+  if (failover.key.empty()) reader.refuse("failover", "key", "is missing");
+  if (config.storage == StorageEngine::memory) reader.refuse("storage", "engine", "= memory cannot have a standby");
+  reader.require_tls("site", config.site.link);
+}
+
+void check_storage(const NodeConfig& config, Reader& reader) {
+  const TikvSettings& tikv = config.tikv;
+  const bool is_on_tikv = config.storage == StorageEngine::tikv;
+  if (is_on_tikv == tikv.endpoints.empty())
+    reader.refuse("tikv", "endpoints", is_on_tikv ? "is missing" : "needs [storage] engine = tikv");
+  if (!(tikv.ca_file + tikv.cert_file + tikv.key_file).empty()) reader.require_tls("tikv", tikv);
+  if (config.joining == Joining::snapshot && (is_on_tikv || config.failover.port))
+    reader.refuse("storage", "join", "= snapshot is not possible on TiKV or with a standby");
+}
+
 Result<NodeConfig> read_config(ConfigFile& file, const std::string& folder) {
   NodeConfig config{.folder = folder};
   if (const auto role = file.find("service", "role")) {
-    if (*role != "rpc" && *role != "gateway")
-      return std::unexpected(file.error_at("service", "role", fmt::format("= {}: must be rpc, gateway", *role)));
+    if (*role != "rpc" && *role != "gateway" && *role != "executor")
+      return std::unexpected(file.error_at("service", "role", fmt::format("= {}: must be rpc, gateway, executor", *role)));
     return fail(Code::bad_config, "{} is the folder of a service, not of a node: `hanse {} run` starts it", folder,
                 *role);
   }
@@ -102,6 +139,10 @@ Result<NodeConfig> read_config(ConfigFile& file, const std::string& folder) {
     reader.refuse("groups", "", "no group is listed; write one line `<id> = <folder>` for each");
   reader.require_tls("p2p", config.gateway);
   if (config.site.has_services()) reader.require_tls("site", config.site.link);
+  check_failover(config, reader);
+  check_storage(config, reader);
+  if (config.storage == StorageEngine::tikv)
+    for (GroupFolder& group : config.groups) group.data_folder = folder_of(group) + "/journal";
   if (config.console.enabled && !config.rpc.console_port)
     reader.refuse("console", "enabled", "needs [rpc] console_port");
   if (config.console.cert_file.empty() != config.console.key_file.empty())
@@ -145,7 +186,10 @@ std::string to_text(NodeConfig config) {
     text += fmt::format("{} = {}\n", group.id, *path.write(fs::path(group.genesis_file).parent_path().string()));
   Writer writer{std::move(text)};
   // Earlier releases refuse these sections.
-  if (!config.site.has_services()) writer.left_out.insert("site");
+  if (!config.site.has_services() && !config.failover.port) writer.left_out.insert("site");
+  if (config.executors == site::ExecutorSettings()) writer.left_out.insert("executors");
+  if (!config.failover.port) writer.left_out.insert("failover");
+  if (config.storage != StorageEngine::tikv) writer.left_out.insert("tikv");
   if (config.console == ConsoleConfig()) writer.left_out.insert("console");
   for_each_key(config, writer);
   return writer.text;

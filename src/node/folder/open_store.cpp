@@ -17,6 +17,7 @@
 #include "scheduling/ordering/effects.hpp"
 #include "scheduling/ordering/sealer_set.hpp"
 #include "storage/kv/access_check.hpp"
+#include "storage/kv/tikv/open_tikv.hpp"
 
 namespace hanse::node {
 namespace {
@@ -58,6 +59,7 @@ Result<void> set_aside(const std::string& folder, const Log& log) {
 // A ledger of the genesis block alone, and the record that keeps this node silent.
 Result<void> begin_again(const StorePlace& place) {
   auto store = kv::open_rocksdb(place.folder, place.memory);
+  if (store) store = ledger_store(place, std::move(*store));
   if (!store) return pass(store);
   const auto ledger = ledger::Ledger::open(std::move(*store), place.genesis);
   if (!ledger) return pass(ledger);
@@ -93,6 +95,10 @@ Result<void> replace_lost(const StorePlace& place, const Log& log) {
 
 // The key decides whose votes the log holds: with another key they would be forgotten.
 Result<void> check_mark(const StorePlace& place) {
+  const std::string of_other_engine = fs::path(place.folder).replace_filename(place.tikv ? "data" : "journal");
+  if (exists(initialised(of_other_engine)))
+    return fail(Code::bad_config, "this node has voted with its ledger {}: put [storage] engine back",
+                place.tikv ? "in " + of_other_engine : "in TiKV");
   const std::string mark = initialised(place.folder);
   if (!exists(mark)) return {};
   const auto writer = read_small_file(mark);
@@ -129,6 +135,20 @@ Result<std::unique_ptr<kv::KvStore>> open_once(const StorePlace& place, const Lo
 }
 
 }  // namespace
+
+StorePlace place_of(const NodeConfig& config, const GroupFolder& group, const Genesis& genesis, const NodeId& self,
+                    const kv::StoreMemory& memory) {
+  if (config.storage != StorageEngine::tikv) return {group.data_folder, genesis, self, memory};
+  return {group.data_folder, genesis, self, {memory.cache_bytes / 4, memory.write_buffer_bytes / 4}, config.tikv};
+}
+
+// The journal has a quarter of the store's memory.
+Result<std::unique_ptr<kv::KvStore>> ledger_store(const StorePlace& place, std::unique_ptr<kv::KvStore> local) {
+  if (!place.tikv) return local;
+  const auto& [endpoints, ca_file, cert_file, key_file] = *place.tikv;
+  return kv::open_tikv({endpoints, ca_file, cert_file, key_file}, std::move(local),
+                       {3 * place.memory.cache_bytes, 3 * place.memory.write_buffer_bytes});
+}
 
 Result<void> sync_folder(const std::string& path) {
   const int descriptor = ::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);

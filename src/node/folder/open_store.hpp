@@ -15,6 +15,7 @@
 #include <string>
 
 #include "base/log.hpp"
+#include "node/folder/node_config.hpp"
 #include "protocol/genesis.hpp"
 #include "storage/kv/kv_store.hpp"
 #include "storage/ledger/ledger.hpp"
@@ -26,7 +27,14 @@ struct StorePlace {
   const Genesis& genesis;
   NodeId self;
   kv::StoreMemory memory = {};
+  std::optional<TikvSettings> tikv = {};  // with it the folder holds only a journal
 };
+
+StorePlace place_of(const NodeConfig& config, const GroupFolder& group, const Genesis& genesis, const NodeId& self,
+                    const kv::StoreMemory& memory);
+
+// Where the ledger is: in the store of the folder itself, or in TiKV with that as its journal. Errors: io, corrupt.
+Result<std::unique_ptr<kv::KvStore>> ledger_store(const StorePlace& place, std::unique_ptr<kv::KvStore> local);
 
 // Errors: bad_config (the folder is gone, or another key wrote it), in_use, newer_data, older_data, corrupt, io.
 Result<std::unique_ptr<kv::KvStore>> open_store(const StorePlace& place, const Log& log);

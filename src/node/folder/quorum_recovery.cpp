@@ -16,6 +16,7 @@ constexpr std::size_t kDigits = 16;
 std::string digits(const NodeId& node) { return to_hex(node).substr(0, kDigits); }
 
 Result<GroupIdentity> identify(const NodeConfig& config, const GroupFolder& group) {
+  if (const auto local = check_ledger_is_local(config); !local) return pass(local);
   if (config.storage != StorageEngine::memory) return identity_of(group, group.genesis_file);
   return fail(Code::not_supported, "{} keeps its blocks and votes in memory: it has none that others could need",
               config.folder);

@@ -29,14 +29,19 @@ struct Ports {
 };
 
 // clang-format off: tables
-void service_keys(ServiceConfig& config, auto&& key) {
-  key("service", "role", config.role, Choice{"rpc, gateway"}, "required: what the process is");
+void service_keys(ServiceConfig& config, auto&& key, bool of_all_roles = false) {
+  key("service", "role", config.role, Choice{"rpc, gateway, executor"}, "required: what the process is");
   key("service", "chain", config.chain_id, Text(), "the chain's id, as at its nodes");
-  if (config.role == Role::gateway) {
+  if (config.role == Role::executor || of_all_roles) {
+    key("executor", "threads", config.threads, Number{1, 1024}, "executors only: how many jobs it runs at a time; without this key one for each core");
+    key("executor", "cache_mb", config.cache_mb, Number{1, 1u << 20, "MiB"}, "executors only: the memory for rows of the state");
+  }
+  if (config.role == Role::gateway || of_all_roles) {
     key("p2p", "listen_host", config.p2p_host, Text(), "gateways only: the address on which it listens for other organisations");
     key("p2p", "listen_port", config.p2p_ports, Ports(), "gateways only, required: a port for each of `[site] nodes`, in their order");
   }
-  key("site", "nodes", config.nodes, kAddresses, "required: the nodes behind it, each at its `[site] rpc_port` or `gateway_port`; at most 64");
+  key("site", "nodes", config.nodes, kAddresses, "required: the nodes behind it, each at its `[site]` port for this role; at most 64");
+  key("site", "standbys", config.standbys, kRareAddresses, "the standbys of the first of these nodes, in their order");
 }
 // clang-format on
 
@@ -57,6 +62,7 @@ void check_service(const ServiceConfig& config, Reader& reader) {
                   fmt::format("names {} nodes; 1 to {} are possible", count, port::Balancer::kNodesMax));
   if (std::set(config.nodes.begin(), config.nodes.end()).size() != count)
     reader.refuse("site", "nodes", "names a node twice");
+  if (config.standbys.size() > count) reader.refuse("site", "standbys", "names more than `nodes` does");
   reader.require_tls("site", config.link);
   if (config.role == Role::gateway && config.p2p_ports.size() != count)
     reader.refuse(
@@ -108,7 +114,7 @@ std::string to_text(ServiceConfig config) {
 }
 
 std::string service_config_page() {
-  ServiceConfig config{.role = Role::gateway};
+  ServiceConfig config;
   Describer describer{
       "\n# config.ini of a service\n\nA service (`SITES.md`) has `[log]` and the last four keys of `[site]` as a node "
       "has them. "
@@ -116,9 +122,9 @@ std::string service_config_page() {
       "that "
       "is linked. Its `[groups]` has one line `<id> = standard` or `<id> = sm` for each group that it serves. Of "
       "`[rpc]` a "
-      "gateway has only `listen_host` and `console_port`.\n",
+      "gateway or an executor has only `listen_host` and `console_port`.\n",
       " of a service"};
-  service_keys(config, describer);
+  service_keys(config, describer, true);
   return describer.text;
 }
 

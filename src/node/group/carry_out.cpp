@@ -72,7 +72,7 @@ void GroupHost::Impl::send(Outgoing outgoing, std::uint64_t after_ticket) {
 }
 
 void GroupHost::Impl::leave(Outgoing outgoing) {
-  if (outgoing.own) own_votes.push_back(std::move(*outgoing.own));
+  if (outgoing.own) own_votes.push_back(std::move(*outgoing.own)), metrics.votes_sent.add();
   if (outgoing.to) peers.send(*outgoing.to, std::move(outgoing.bytes));
   else if (outgoing.to_sealers) peers.send_to_sealers(std::move(outgoing.bytes));
   else peers.broadcast(std::move(outgoing.bytes));

@@ -54,6 +54,7 @@ struct GroupMetrics {
         view_changes(registry.counter("hanse_view_changes_total", "Views that were entered.", labels)),
         block_seconds(registry.histogram("hanse_block_seconds", "From a proposal's time to its block in the ledger.",
                                          kSecondsBounds, labels)),
+        votes_sent(registry.counter("hanse_votes_sent_total", "Votes of this node that left for all sealers.", labels)),
         ready(registry.gauge("hanse_ready", "1 while a transaction that is sent here would be decided.", labels)),
         sealers_voting(
             registry.gauge("hanse_sealers_voting", "Sealers that this node sees vote, itself among them.", labels)),
@@ -82,6 +83,7 @@ struct GroupMetrics {
   Gauge &store_cache_bytes, &write_buffer_bytes, &pool_bytes, &spare_body_bytes, &latest_row_bytes, &trie_bytes,
       &code_bytes;
   Counter &transactions, &failed_transactions, &blocks_in_parts, &refused_transactions, &dropped_messages, &view_changes;
+  Counter& votes_sent;
   Histogram& block_seconds;
   Gauge &ready, &sealers_voting, &quorum_margin, &undecided_seconds, &last_block_time, &clock_ahead;
   Counter &gas, &peer_bytes_in, &peer_bytes_out;

@@ -34,6 +34,16 @@ Result<Genesis> read_genesis(const NodeConfig& config, const GroupFolder& group)
   return genesis;
 }
 
+// A standby's store may lack votes, or be half a copy.
+Result<std::unique_ptr<kv::KvStore>> open_unpaired(const StorePlace& place, const Log& log) {
+  auto store = open_store(place, log);
+  const auto mark = store ? failover::read_mark(**store) : pass(store);
+  if (!mark) return pass(mark);
+  if (mark->state == failover::StoreMark::State::own) return store;
+  return fail(Code::bad_config, "{} is a standby's copy, and may lack votes of this node: put [failover] back",
+              place.folder);
+}
+
 }  // namespace
 
 Result<GroupHostConfig> read_host_config(const NodeConfig& config, const GroupFolder& group,
@@ -90,29 +100,34 @@ GroupSlot::GroupSlot(port::GroupName name, Runtime& runtime, Registry& metrics, 
 GroupSlot::~GroupSlot() { close(); }
 
 // A store may open and still hold rows that cannot be read: it is given up like one that does not open.
-Result<std::unique_ptr<GroupHost>> GroupSlot::open_host(const std::string& data_folder, const GroupHostConfig& config) {
-  if (data_folder.empty()) return GroupHost::open(config, kv::open_memory(), runtime_, metrics_, log_);
-  const StorePlace place{data_folder, config.genesis, config.key.public_key, memory_.store};
-  if (const auto taken = take_fetched_store(data_folder); !taken) return pass(taken);
+// A pair's store is open still, so there the next start replaces it.
+Result<std::unique_ptr<GroupHost>> GroupSlot::open_host(const StorePlace& place, const GroupHostConfig& config,
+                                                        failover::Pair* pair) {
+  if (const auto taken = take_fetched_store(place.folder); !taken) return pass(taken);
   for (bool again = false;; again = true) {
-    auto store = open_store(place, log_);
+    auto store = pair ? pair->store(name_.id) : open_unpaired(place, log_);
     if (!store) return pass(store);
-    auto host = GroupHost::open(config, std::move(*store), runtime_, metrics_, log_);
+    store = ledger_store(place, std::move(*store));
+    auto host = store ? GroupHost::open(config, std::move(*store), runtime_, metrics_, log_) : pass(store);
     if (host || again || host.error().code != Code::corrupt || !can_fetch_again(place)) return host;
     log_.error("{}: {}", place.folder, host.error().text);
     if (const auto given = give_up_store(place.folder, host.error().text); !given) return pass(given);
+    if (pair) return host;
   }
 }
 
 Result<void> GroupSlot::start(const NodeConfig& config, const GroupFolder& group, const MemoryShare& memory,
-                              Network network) {
-  const auto of_host = read_host_config(config, group, memory);
+                              Network network, Executors* executors, failover::Pair* pair) {
+  auto of_host = read_host_config(config, group, memory);
   if (!of_host) return pass(of_host);
   if (of_host->key.suite != name_.suite)
     return fail(Code::bad_config, "this process has known a group {} of the other suite: restart the node", name_.id);
   memory_ = memory;
   const std::string data_folder = config.storage == StorageEngine::memory ? "" : group.data_folder;
-  auto host = open_host(data_folder, *of_host);
+  of_host->executors = executors;
+  const StorePlace place = place_of(config, group, of_host->genesis, of_host->key.public_key, memory.store);
+  auto host = data_folder.empty() ? GroupHost::open(*of_host, kv::open_memory(), runtime_, metrics_, log_)
+                                  : open_host(place, *of_host, pair);
   if (!host) return pass(host);
   if (!(*host)->view()->config().features.has(Feature::governance))
     log_.warn("{}; `hanse committee new` makes one", kOpenGroup);

@@ -6,8 +6,10 @@
 
 #include "access/site/gateway_hub.hpp"
 #include "access/site/rpc_hub.hpp"
+#include "node/failover/pair.hpp"
 #include "node/folder/memory_budget.hpp"
 #include "node/folder/node_config.hpp"
+#include "node/folder/open_store.hpp"
 #include "node/group/group_host.hpp"
 #include "node/index/group_index.hpp"
 #include "node/runtime/lifetime_guard.hpp"
@@ -24,7 +26,9 @@ class GroupSlot {
   ~GroupSlot();
 
   // On the thread that owns the process.
-  Result<void> start(const NodeConfig& config, const GroupFolder& group, const MemoryShare& memory, Network network);
+  // With a pair, which leads, the group's store is the pair's. Both it and the executors may be null.
+  Result<void> start(const NodeConfig& config, const GroupFolder& group, const MemoryShare& memory, Network network,
+                     Executors* executors, failover::Pair* pair);
   void dismiss_clients();   // as the process ends
   void close();             // likewise
   void stop();              // its threads, files and memory go, and waiting clients hear why
@@ -47,7 +51,8 @@ class GroupSlot {
 
  private:
   struct Running;
-  Result<std::unique_ptr<GroupHost>> open_host(const std::string& data_folder, const GroupHostConfig& config);
+  Result<std::unique_ptr<GroupHost>> open_host(const StorePlace& place, const GroupHostConfig& config,
+                                               failover::Pair* pair);
   template <class Value, class Ask>
   Value ask_or(Value otherwise, const Ask& ask);
 

@@ -7,9 +7,11 @@
 #include "crypto/x509.hpp"
 #include "management/console/console.hpp"
 #include "node/development/development.hpp"
+#include "node/executors/executors.hpp"
 #include "node/folder/certificates.hpp"
 #include "node/folder/folder_access.hpp"
 #include "node/folder/group_status.hpp"
+#include "node/process/failover.hpp"
 #include "node/process/group_slot.hpp"
 #include "node/process/site_ports.hpp"
 #include "node/runtime/threads.hpp"
@@ -30,11 +32,13 @@ struct NodeProcess::Impl {
     gateway.reset();
     amop.reset();
     for (GroupSlot& group : groups) group.close();
+    failover.reset();
     if (answered_token) remove_groups_report(settings.folder);
     log.info("stopped");
   }
 
   Result<void> open_all(const NodeConfig& config);
+  Result<void> serve(const NodeConfig& config);
   Result<void> divide_memory(const NodeConfig& config);
   Result<void> open_development(const GroupFolder& group);
   Result<GroupSlot*> slot_for(const GroupFolder& group);
@@ -54,6 +58,8 @@ struct NodeProcess::Impl {
   void reload_lists();
   void reload_certificates();
   Network network_of(std::string group_id);
+  std::vector<port::Problem> site_problems();
+  bool stands_by() const { return failover && !rpc; }
 
   NodeConfig settings;
   std::optional<DevelopmentPlan> development;
@@ -63,9 +69,11 @@ struct NodeProcess::Impl {
   std::vector<NetworkFacts::Certificate> certificates;  // as they were read last
   std::string certificates_refused;
   Registry metrics;
+  std::optional<Executors> executors;
   std::optional<SitePorts> site_ports;
   site::Hello hello{.build = kVersion};  // to its services
   Threads threads;
+  std::unique_ptr<Failover> failover;  // null: it has no standby
   std::mutex groups_mutex;  // for adding to the next one, and for reading it on other threads
   std::deque<GroupSlot> groups;
   std::vector<std::pair<port::GroupName, std::unique_ptr<Development>>> development_groups;  // instead of those
@@ -140,7 +148,8 @@ Result<void> NodeProcess::Impl::start_group(const GroupFolder& group) {
     return fail(Code::bad_config,
                 "the other groups hold the memory budget: raise [limits] memory_budget_mb, or restart the node, which "
                 "divides it anew");
-  auto started = slot.start(settings, group, *share, network_of(group.id));
+  auto started = slot.start(settings, group, *share, network_of(group.id), executors ? &*executors : nullptr,
+                            failover ? &failover->pair() : nullptr);
   if (started && own_gateway) started = own_gateway->add_group(slot.for_gateway());
   if (!started) return slot.stop(), started;
   site_ports->with_gateway_hub([&](site::GatewayHub& hub) { hub.start_group(group.id, slot.for_gateway().node_id); });
@@ -164,6 +173,13 @@ void NodeProcess::Impl::stop_group(GroupSlot& group) {
 Result<void> NodeProcess::Impl::follow_folder(GroupsReport& report) {
   auto read = load_node_config(settings.folder);
   if (!read) return pass(read);
+  if (failover) {
+    const auto runs_alike = [&](const GroupFolder& group) {
+      return runs_group(*read, group.id) == runs_group(settings, group.id);
+    };
+    if (std::ranges::all_of(read->groups, runs_alike) && std::ranges::all_of(settings.groups, runs_alike)) return {};
+    return fail(Code::not_supported, "a node with a standby changes its groups only while both processes are stopped");
+  }
   if (auto divided = divide_memory(*read); !divided) return divided;
   settings.groups = std::move(read->groups);
   settings.memory_budget_mb = read->memory_budget_mb;
@@ -230,8 +246,15 @@ Network NodeProcess::Impl::network_of(std::string id) {
             to_gateway.use([&](gateway::PeerNetwork& open) { outlook = open.outlook(id); });
             const std::lock_guard lock(certificates_mutex);
             return NetworkFacts{std::move(outlook.names), std::move(outlook.two_processes), certificates,
-                                certificates_refused, site_ports->missing_services()};
+                                certificates_refused, site_ports->missing_services(), {}, site_problems()};
           }};
+}
+
+std::vector<port::Problem> NodeProcess::Impl::site_problems() {
+  std::vector<port::Problem> found;
+  if (executors) found = executors->problems();
+  if (failover) std::ranges::move(failover->pair().problems(), std::back_inserter(found));
+  return found;
 }
 
 // Other nodes close a session on which a longer frame comes than they take: a client's message must not be one.
@@ -343,6 +366,18 @@ Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
   if (const auto divided = divide_memory(config); !divided) return divided;
   site_ports.emplace(settings, metrics, log);
   if (!development) look_at_certificates();
+  if (config.site.executor_port && !development) executors.emplace(config.executors, metrics, log.with("executors"));
+  if (!config.failover.port || development) return serve(config);
+  auto started = Failover::start(settings, memory.of_group, threads, metrics, log);
+  if (!started) return pass(started);
+  failover = std::move(*started);
+  if (failover->pair().role() == failover::Pair::Role::primary) return serve(config);
+  log.info("{} stands by with {}", config.name, config.rpc.client_version);
+  return failover->serve_console();
+}
+
+Result<void> NodeProcess::Impl::serve(const NodeConfig& config) {
+  if (auto begun = failover ? failover->begin_to_lead() : Result<void>(); !begun) return begun;
   for (const GroupFolder& group : config.groups) {
     if (group.status == GroupStatus::running) {
       if (auto opened = development ? open_development(group) : start_group(group); !opened) return opened;
@@ -357,9 +392,16 @@ Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
     if (const auto started = start_gateway(config); !started) return started;
   if (config.site.rpc_port && !development)
     if (auto served = serve_rpc_services(config); !served) return served;
+  if (executors)
+    if (auto served = site_ports->listen_for_executors(hello, *executors); !served) return served;
   if (config.console.enabled)
     if (auto started = start_console(config); !started) return started;
-  return start_rpc(config);
+  if (auto started = start_rpc(config); !started) return started;
+  log.info("{} serves {} group(s) with {}: web3 {}, native {}, console {}", config.name,
+                 std::ranges::count(config.groups, GroupStatus::running, &GroupFolder::status),
+                 config.rpc.client_version, rpc->web3_port(), rpc->native_port(),
+                 rpc->console_port());
+  return {};
 }
 
 Result<std::unique_ptr<NodeProcess>> NodeProcess::start(NodeConfig config, std::optional<DevelopmentPlan> development) {
@@ -374,10 +416,6 @@ Result<std::unique_ptr<NodeProcess>> NodeProcess::start(NodeConfig config, std::
     impl->log.error("cannot start: {}", why.text);
     return std::unexpected(why);
   }
-  impl->log.info("{} serves {} group(s) with {}: web3 {}, native {}, console {}", config.name,
-                 std::ranges::count(config.groups, GroupStatus::running, &GroupFolder::status),
-                 config.rpc.client_version, impl->rpc->web3_port(), impl->rpc->native_port(),
-                 impl->rpc->console_port());
   return std::unique_ptr<NodeProcess>(new NodeProcess(std::move(impl)));
 }
 
@@ -408,12 +446,29 @@ void NodeProcess::Impl::reload_certificates() {
 
 void NodeProcess::reload() {
   impl_->log.flush();
+  if (impl_->failover)
+    if (const auto taken = impl_->failover->reload_certificates(); !taken)
+      impl_->log.error("the certificates of the pair stay as they are: {}", taken.error().text);
+  if (impl_->stands_by()) return;
   impl_->reload_lists();
   impl_->reload_certificates();
 }
 
+Result<void> NodeProcess::follow_role() {
+  if (!impl_->stands_by() || impl_->failover->pair().role() != failover::Pair::Role::primary) return {};
+  // The lists may have changed since the start, and a standby does not read them.
+  if (const auto read = load_node_config(config().folder)) impl_->settings.gateway = read->gateway;
+  auto served = impl_->serve(config());
+  if (!served) impl_->log.error("cannot take over: {}", served.error().text);
+  return served;
+}
+
+std::chrono::milliseconds NodeProcess::look_every() const {
+  return std::chrono::milliseconds(impl_->stands_by() ? 5 : impl_->failover ? 50 : 500);
+}
+
 bool NodeProcess::must_begin_again() {
-  bool must = false;
+  bool must = impl_->failover && impl_->failover->must_begin_again();
   for (GroupSlot& group : impl_->groups) must |= group.must_begin_again();
   return must;
 }
@@ -423,6 +478,7 @@ void NodeProcess::answer_copy_requests() {
 }
 
 void NodeProcess::answer_group_request() {
+  if (impl_->stands_by()) return;
   GroupsReport report{.token = requested_token(config().folder)};
   if (std::exchange(impl_->answered_token, report.token) == report.token) return;
   if (const auto followed = impl_->follow_folder(report); !followed) report.error = followed.error().text;

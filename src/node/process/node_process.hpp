@@ -33,6 +33,10 @@ class NodeProcess {
   // a start needs to know of the group when its store cannot be read is kept on the way (open_store.hpp).
   bool must_begin_again();
 
+  // Of a process with [failover]: starts its groups and ports once it leads; until then the rest of this class does
+  // nothing. Errors: those of start(). To be called every look_every().
+  Result<void> follow_role();
+  std::chrono::milliseconds look_every() const;
   // Copies stores for who asked for it (copy_request.hpp). From time to time.
   void answer_copy_requests();
 

@@ -5,6 +5,7 @@
 #include "access/site/service_listener.hpp"
 #include "base/cores.hpp"
 #include "crypto/x509.hpp"
+#include "node/executors/executors.hpp"
 
 namespace hanse::node {
 namespace {
@@ -76,6 +77,11 @@ Result<void> SitePorts::listen_for_rpc(const site::Hello& hello, site::RpcOffer 
                   return rpc_hub_->join(peer.channel, peer.name,
                                         peer.hello.follows_groups ? std::nullopt : std::optional(peer.groups_told));
                 });
+}
+
+Result<void> SitePorts::listen_for_executors(const site::Hello& hello, Executors& executors) {
+  return listen(Role::executor, *config_.site.executor_port, std::clamp<std::size_t>(core_count() / 2, 2, 16), hello,
+                [&executors](const site::Peer& peer) { return executors.join(peer.channel, peer.name, peer.hello.build); });
 }
 
 void SitePorts::add_group(site::RelayedGroup relayed, site::ServedGroup served) {

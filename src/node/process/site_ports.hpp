@@ -14,15 +14,18 @@ struct Peer;
 
 namespace hanse::node {
 
+class Executors;
+
 class SitePorts {
  public:
   // `config` and `metrics` outlive it, and it outlives the last reply of the groups.
   SitePorts(const NodeConfig& config, Registry& metrics, const Log& log);
   ~SitePorts();
 
-  // Errors of both: bad_config, bad_certificate, io (a taken port, named). The hub is used until close().
+  // Errors of each: bad_config, bad_certificate, io (a taken port, named). The hub is used until close().
   Result<void> listen_for_gateways(const site::Hello& hello, site::GatewayHub& hub);
   Result<void> listen_for_rpc(const site::Hello& hello, site::RpcOffer offer);
+  Result<void> listen_for_executors(const site::Hello& hello, Executors& executors);
   void close();
 
   // A group keeps its place among those of the hello when it stops. Both may be called before it listens.

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Changing which process of a pair leads: in order, or by force.
+#include <thread>
+
+#include "management/cli/node_process.hpp"
+#include "management/cli/site_health.hpp"
+#include "management/cli/site_standby.hpp"
+#include "node/folder/promotion.hpp"
+
+namespace hanse::cli {
+namespace {
+
+// The old primary stays away so long, or it could name itself in etcd again before its standby does.
+constexpr auto kTakeoverWithin = std::chrono::seconds(5);
+
+}  // namespace
+
+bool leads(const LocalProcess& process) { return is_node(process.role) && health_of({process}).front().leads == true; }
+
+Result<Answer> site_switch(const std::string& folder, const StartOptions& options) {
+  const std::string home = site_of(folder);
+  Processes both = standbys_in(home);
+  both.push_back(process_at(home, role_of_folder(home)));
+  const std::vector<ProcessHealth> health = health_of(both);
+  const auto primary = std::ranges::find(health, std::optional(true), &ProcessHealth::leads);
+  if (primary == health.end())
+    return fail(Code::not_found, "no primary of a pair runs in {}; `hanse site status` says what does", home);
+  if (!primary->is_in_step)
+    return fail(Code::refused, "the standby of {} is not in step; `hanse site status {}` says why",
+                primary->process.name, home);
+  LocalProcess old = primary->process;
+  if (const auto ours = check_restartable(old); !ours) return pass(ours);
+  if (const auto stopped = stop_all(std::span(&old, 1)); !stopped) return pass(stopped);
+  const auto until = std::chrono::steady_clock::now() + kTakeoverWithin;
+  while (std::ranges::none_of(both, leads) && std::chrono::steady_clock::now() < until)
+    std::this_thread::sleep_for(std::chrono::milliseconds(20));
+  if (const auto started = restart_process(old, options); !started) return pass(started);
+  if (leads(old)) return fail(Code::timeout, "the standby did not take over, and {} leads again: see its log", old.name);
+  CertificateReport report;
+  report.done.push_back(fmt::format("{} has handed over, and stands by as process {}", old.name, old.pid));
+  return report.answer();
+}
+
+Result<Answer> site_promote(const std::string& folder, bool has_votes) {
+  const auto config = node::load_node_config(folder);
+  if (!config) return pass(config);
+  if (!config->failover.port) return fail(Code::bad_config, "{} has no [failover]: it needs no promotion", folder);
+  for (const LocalProcess& process : processes_of_site(site_of(folder)))
+    if (process.pid != 0 && (process.role == Role::standby || process.folder == site_of(folder)))
+      return fail(Code::in_use, "{} runs: stop both processes of the pair first", label_of(process));
+  const auto lock = NodeLock::take(folder);
+  if (!lock) return pass(lock);
+  const auto promotion = has_votes ? node::Promotion::with_votes : node::Promotion::without_votes;
+  if (const auto written = node::write_promotion(folder, promotion); !written) return pass(written);
+  CertificateReport report;
+  report.done.push_back(fmt::format("{} leads from its next start on{}", config->name,
+                                    has_votes ? "" : ", and votes again once the others have decided more blocks"));
+  report.next.push_back("start it before the other process, whose stores it will overwrite");
+  return report.answer();
+}
+
+}  // namespace hanse::cli

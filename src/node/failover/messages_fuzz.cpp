@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "base/fuzz_target.hpp"
+#include "node/failover/apply_rows.hpp"
+#include "node/failover/etcd.hpp"
+
+namespace hanse::failover {
+namespace {
+
+// No message reaches the store's mark, and after one with a range the store has exactly its rows there.
+FUZZ_TARGET(replication, .per_byte = 512) {
+  static_cast<void>(tars::decode<Follow>(input)), static_cast<void>(tars::decode<End>(input));
+  auto rows = tars::decode<Rows>(input);
+  const auto received = rows ? receive_rows(std::move(*rows)) : pass(rows);
+  if (!received) return;
+  const auto store = kv::open_memory();
+  kv::WriteBatch before;
+  for (std::uint8_t key = 0; key < 0xf0; key += 0x30) before.put(Bytes{key}, Bytes{key});
+  CHECK(store->write(before, false) && write_mark(*store, {.id = 7}) && apply_rows(*store, *received));
+  CHECK(read_mark(*store).value().id == 7);
+  if (const auto& range = received->head.range) {
+    std::size_t count = 0;
+    CHECK(store->snapshot()->scan(range->first, range->second, [&](BytesView, BytesView) { return ++count, true; }));
+    CHECK(count == received->rows.count());
+  }
+}
+
+FUZZ_TARGET(etcd_answer, .per_byte = 512) {
+  const auto revision = parse_etcd_answer(as_text(input));
+  if (revision && revision->row) CHECK(revision->number > 0 && !etcd_request("key", *revision).empty());
+}
+
+}  // namespace
+}  // namespace hanse::failover

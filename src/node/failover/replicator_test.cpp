@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/failover/replicator.hpp"
+
+#include <gtest/gtest.h>
+
+#include <thread>
+
+#include "base/prng.hpp"
+#include "node/failover/apply_rows.hpp"
+
+namespace hanse::failover {
+namespace {
+
+std::map<Bytes, Bytes> rows_in(const kv::KvStore& store) {
+  std::map<Bytes, Bytes> rows;
+  EXPECT_TRUE(store.snapshot()->scan({}, Bytes{0xff}, [&](BytesView key, BytesView value) {
+    return rows.emplace(to_bytes(key), to_bytes(value)).second;
+  }));
+  return rows;
+}
+
+kv::WriteBatch random_batch(Prng& prng) {
+  kv::WriteBatch batch;
+  for (int count = 0; count < 8; ++count) {
+    const Bytes key{static_cast<std::uint8_t>(prng.below(255)), static_cast<std::uint8_t>(prng.below(3))};
+    if (prng.chance(1, 4)) batch.erase(key);
+    else batch.put(key, Bytes(prng.below(20), static_cast<std::uint8_t>(prng.next())));
+  }
+  return batch;
+}
+
+// A standby that applies each message as it is sent, and acknowledges when the test says so.
+struct Replicated : testing::Test {
+  void handle(Rows rows) {
+    const ReceivedRows received = receive_rows(std::move(rows)).value();
+    EXPECT_EQ(received.head.sequence, sequence + 1);
+    EXPECT_TRUE(apply_rows(*copies[received.head.store], received));
+    sequence = received.head.sequence;
+  }
+  void handle(const auto&) {}
+  void acknowledge() { replicator->acknowledge({{1}, sequence}); }
+  void copy_all() {
+    replicator->begin(channel, 1);
+    while (replicator->send_range().value()) acknowledge();
+  }
+
+  std::vector<SharedStore> stores{kv::open_memory(), kv::open_memory()}, copies{kv::open_memory(), kv::open_memory()};
+  std::shared_ptr<Replicator> replicator = std::make_shared<Replicator>(stores, 200);
+  std::atomic<std::uint64_t> sequence = 0;
+  std::shared_ptr<port::Channel> channel =
+      std::make_shared<port::Channel>([this](BytesView head, const port::SharedBytes& body, port::Delivery) {
+        return ReplicationWire::serve(*this, tars::decode<port::Head>(head).value(), *body, {}), true;
+      });
+};
+
+TEST_F(Replicated, ACopyBesideWritersEndsWithTheSameRows) {
+  Prng prng(1);
+  for (std::uint64_t round = 0; round < 10; ++round) {
+    for (const SharedStore& store : {stores[0], stores[1], copies[0], copies[1]})
+      for (int count = 0; count < 50; ++count) ASSERT_TRUE(store->write(random_batch(prng), false));
+    {
+      const auto keep_writing = [&](const std::stop_token& stop, std::size_t index) {
+        Prng own(2 * round + index);
+        for (const auto store = replicator->store(index); !stop.stop_requested(); std::this_thread::sleep_for(std::chrono::microseconds(20)))
+          EXPECT_TRUE(store->write(random_batch(own), false));
+      };
+      const std::jthread first(keep_writing, 0), second(keep_writing, 1);
+      sequence = 0;
+      replicator->begin(channel, 1);
+      while (!replicator->status().is_in_step) EXPECT_TRUE(replicator->send_range()), acknowledge();
+    }
+    for (std::size_t index = 0; index < 2; ++index) ASSERT_EQ(rows_in(*copies[index]), rows_in(*stores[index]));
+    replicator->end();
+    replicator->release();
+  }
+}
+
+TEST_F(Replicated, AStandbyThatCountsIsWaitedForUntilItIsReleased) {
+  Prng prng(2);
+  const auto store = replicator->store(0);
+  int done = 0;
+  const auto write = [&] {
+    EXPECT_TRUE(store->write(random_batch(prng), true));
+    store->when_replicated([&] { ++done; });
+  };
+  write();
+  EXPECT_EQ(done, 1);
+  copy_all();
+  write();
+  replicator->acknowledge({{2}, sequence});
+  replicator->acknowledge({{1}, sequence + 1});
+  EXPECT_EQ(done, 1) << "of another copy, and of what was never sent";
+  acknowledge();
+  EXPECT_EQ(done, 2);
+  replicator->end();
+  write();
+  acknowledge();
+  EXPECT_EQ(done, 2);
+  replicator->release();
+  EXPECT_EQ(done, 3);
+}
+
+TEST(ReceiveRows, RefusesRowsOutOfPlace) {
+  const Bytes low{1}, high{2}, mark{0xff, 'p'};
+  const auto takes = [](std::vector<Row> rows, std::optional<std::pair<Bytes, Bytes>> range = {}) {
+    return receive_rows({.rows = std::move(rows), .range = std::move(range)}).has_value();
+  };
+  EXPECT_TRUE(takes({{high, low}, {low, {}}}));
+  EXPECT_FALSE(takes({{mark, low}}));
+  EXPECT_FALSE(takes({{{}, low}}));
+  EXPECT_TRUE(takes({{low, low}}, {{low, high}}));
+  EXPECT_FALSE(takes({{high, low}}, {{low, high}}));
+  EXPECT_FALSE(takes({{low, {}}}, {{low, high}}));
+  EXPECT_FALSE(takes({{low, low}, {low, low}}, {{low, high}}));
+  EXPECT_FALSE(takes({}, {{low, mark}}));
+}
+
+}  // namespace
+}  // namespace hanse::failover

@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/process/failover.hpp"
+
+#include <filesystem>
+#include <random>
+#include <thread>
+
+#include "access/rpc/monitoring.hpp"
+#include "access/site/node_dialer.hpp"
+#include "access/site/service_listener.hpp"
+#include "base/hex.hpp"
+#include "node/failover/etcd.hpp"
+#include "node/folder/open_store.hpp"
+#include "node/folder/promotion.hpp"
+#include "node/process/group_slot.hpp"
+
+namespace hanse::node {
+namespace {
+
+using failover::Pair;
+using failover::StoreMark;
+
+void wait_for(TimeMs limit_ms, const std::function<bool()>& holds) {
+  const auto until = std::chrono::steady_clock::now() + std::chrono::milliseconds(limit_ms);
+  while (!holds() && std::chrono::steady_clock::now() < until) std::this_thread::sleep_for(std::chrono::milliseconds(1));
+}
+
+Result<void> prepare_promotion(const StorePlace& place, Promotion promotion, BlockNumber history, const Log& log) {
+  auto local = open_store(place, log);
+  const auto mark = local ? failover::read_mark(**local) : pass(local);
+  if (!mark) return pass(mark);
+  if (mark->state == StoreMark::State::incomplete)
+    return fail(Code::bad_config, "{} is half a copy and cannot be promoted: promote the other process, and delete {}",
+                place.folder, kPromotionFile);
+  if (promotion == Promotion::with_votes) return {};
+  auto store = ledger_store(place, std::move(*local));
+  if (!store) return pass(store);
+  const auto ledger = ledger::Ledger::open(std::move(*store), place.genesis, history);
+  const auto noted = ledger ? note_votes_lost(**ledger) : pass(ledger);
+  return noted ? Result<void>() : pass(noted);
+}
+
+}  // namespace
+
+struct Failover::Impl {
+  Result<void> open_stores(const MemoryShare& memory, std::optional<Promotion> promotion);
+  Result<void> open_links();
+  void handle(port::GetProblems, port::ReplyTo<port::GetProblems> reply) const { reply(pair->problems()); }
+
+  const NodeConfig& config;
+  Registry& metrics;
+  const Log log;
+  failover::Stores stores = {};
+  std::map<std::string, std::string> folders = {};  // of the stores
+  std::string identity = {};
+  std::optional<failover::EtcdClient> etcd = {};
+  std::unique_ptr<Pair> pair = {};
+  std::unique_ptr<site::ServiceListener> listener = {};
+  std::unique_ptr<site::NodeDialer> dialer = {};
+  net::IoPool console_io{1};
+  std::unique_ptr<net::HttpServer> console = {};
+};
+
+Result<void> Failover::Impl::open_stores(const MemoryShare& memory, std::optional<Promotion> promotion) {
+  std::set<std::string> groups;
+  for (const GroupFolder& group : config.groups) {
+    if (group.status != GroupStatus::running) continue;
+    const auto host = read_host_config(config, group, memory);
+    if (!host) return pass(host);
+    const StorePlace place = place_of(config, group, host->genesis, host->key.public_key, memory.store);
+    if (promotion)
+      if (auto prepared = prepare_promotion(place, *promotion, config.history_blocks, log); !prepared) return prepared;
+    auto store = open_store(place, log);
+    if (!store) return pass(store);
+    stores[group.id] = std::move(*store);
+    folders[group.id] = place.folder;
+    groups.insert(fmt::format("{} {} {}", group.id, to_hex(place.self), to_hex(config_hash(host->genesis.config))));
+  }
+  if (stores.empty()) return fail(Code::bad_config, "a node with [failover] needs a group that runs");
+  identity = fmt::format("{} {} {}", kv::kFormatVersion, std::to_underlying(config.storage), fmt::join(groups, " "));
+  return {};
+}
+
+Result<void> Failover::Impl::open_links() {
+  const auto link = site::link_config(config.site.link, site::Role::node, site::Role::node);
+  const auto peer = link ? net::parse_host_port(config.failover.peer) : pass(link);
+  if (!peer) return pass(peer);
+  const auto side = [&](bool is_dialed) {
+    const auto join = [this, is_dialed](const site::Peer& other) {
+      if (is_dialed) dialer->set_ready();
+      return pair->join(other.channel, is_dialed);
+    };
+    return site::LinkSide{{.build = kVersion, .chain_id = config.chain_id}, site::Role::node, *link, metrics, log, join};
+  };
+  auto listening = site::ServiceListener::start(config.site.listen_host, *config.failover.port, 1, side(false));
+  if (!listening) return pass(listening);
+  listener = std::move(*listening);
+  dialer = std::make_unique<site::NodeDialer>(*peer, 1, side(true));
+  dialer->start();
+  return {};
+}
+
+Failover::Failover(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
+
+Result<std::unique_ptr<Failover>> Failover::start(const NodeConfig& config, const MemoryShare& memory,
+                                                  Runtime& runtime, Registry& metrics, const Log& log) {
+  std::unique_ptr<Impl> impl(new Impl{config, metrics, log.with("failover")});
+  const auto promotion = read_promotion(config.folder);
+  if (!promotion) return pass(promotion);
+  if (const auto opened = impl->open_stores(memory, *promotion); !opened) return pass(opened);
+  // A start that fails at this port must not have named itself in etcd.
+  if (const auto free = net::check_port_is_free(config.site.listen_host, *config.failover.port); !free)
+    return pass(free);
+  std::vector<net::HostPort> endpoints;
+  endpoints.reserve(config.failover.etcd.size());
+  for (const std::string& endpoint : config.failover.etcd) endpoints.push_back(net::parse_host_port(endpoint).value());
+  const std::uint32_t silence_ms = config.site.link.silence_ms;
+  failover::EtcdClient& etcd = impl->etcd.emplace(endpoints, config.failover.key, silence_ms);
+  std::random_device entropy;
+  auto pair = Pair::open({.name = config.name,
+                          .identity = impl->identity,
+                          .founds = !config.failover.begins_as_standby,
+                          .is_promoted = promotion->has_value(),
+                          .silence_ms = silence_ms,
+                          .seed = std::uint64_t{entropy()} << 32 | entropy()},
+                         impl->stores, std::bind_front(&failover::EtcdClient::exchange, &etcd), runtime, metrics,
+                         impl->log);
+  if (!pair) return pass(pair);
+  impl->pair = std::move(*pair);
+  if (const auto linked = impl->open_links(); !linked) return pass(linked);
+  wait_for(TimeMs{2} * silence_ms, [&] { return impl->pair->role() != Pair::Role::starting; });
+  return std::unique_ptr<Failover>(new Failover(std::move(impl)));
+}
+
+Failover::~Failover() {
+  wait_for(impl_->config.site.link.silence_ms, [this] { return !pair().has_unsent_rows(); });
+  impl_->console.reset();
+  pair().stop();
+  impl_->listener.reset();
+  impl_->dialer->stop();
+  for (const auto& [group, store] : impl_->stores) store->settle();
+}
+
+Pair& Failover::pair() { return *impl_->pair; }
+
+Result<void> Failover::serve_console() {
+  const rpc::RpcConfig& rpc = impl_->config.rpc;
+  if (!rpc.console_port) return {};
+  net::HttpServerConfig http{.host = rpc.listen_host, .port = *rpc.console_port};
+  http.limits.body_bytes_max = rpc::kConsoleBodyBytesMax;
+  const rpc::GroupEndpoint all{.group_id = "site", .health = port::local<port::HealthPort>(*impl_)};
+  auto console = net::HttpServer::start(impl_->console_io, http,
+                                        rpc::monitoring_handler([all] { return std::vector{all}; }, impl_->metrics));
+  if (!console) return pass(console);
+  impl_->console = std::move(*console);
+  return {};
+}
+
+Result<void> Failover::begin_to_lead() {
+  impl_->console.reset();
+  return remove_promotion(impl_->config.folder);
+}
+
+// A primary's groups look after their stores themselves.
+bool Failover::must_begin_again() {
+  if (pair().role() >= Pair::Role::primary) return pair().role() == Pair::Role::resigned;
+  return std::ranges::any_of(impl_->stores, [this](const auto& one) {
+    const auto broken = one.second->broken();
+    const std::string& folder = impl_->folders[one.first];
+    return broken && takes_writes(folder) && (broken->code != Code::corrupt || give_up_store(folder, broken->text));
+  });
+}
+
+Result<void> Failover::reload_certificates() {
+  const auto link = site::link_config(impl_->config.site.link, site::Role::node, site::Role::node);
+  if (!link) return pass(link);
+  impl_->listener->set_tls(link->tls);
+  impl_->dialer->set_tls(link->tls);
+  return {};
+}
+
+}  // namespace hanse::node

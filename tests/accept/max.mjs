@@ -1,0 +1,255 @@
+#!/usr/bin/env node
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Sites of the Max form lose primaries, standbys, executors, etcd and TiKV under load, grow and shrink, and agree with the other forms.
+//   --stages takeover,kills,growing,disasters,members   --tikv HOST:PORT: a real cluster instead of the stand-in
+//   --takeovers 10 --rate 500 --vote-ms 500: the bound   --rounds 1000   --txs 100000   --seed 1
+import { spawn, spawnSync } from 'node:child_process';
+import { readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { accept, accounts, assert, ethers, freePorts, hanse, now, option, rpc, setKey, sleep, transfer, until } from './chain.mjs';
+import { generator } from './history/faults.mjs';
+import { urlOf } from './site/clients.mjs';
+import { allReady, faults, page, pidOf } from './site/faults.mjs';
+import { deployHeavy, editFile, metric, signHeavy } from './site/heavy.mjs';
+
+const folderOf = (chain, i) => join(chain.dir, `node${i}`);
+const siteOf = (chain, i) => Object.fromEntries(chain.processes(folderOf(chain, i)).map(one => [one.role === 'node' ? 'node' : one.name, one]));
+const morePorts = async () => ['--site-port', String(await freePorts(6800, 32))];
+const said = (...args) => { const { stdout, stderr } = spawnSync(hanse, args, { encoding: 'utf8' }); return stdout + stderr; };
+const quantile = (times, q) => times.toSorted((a, b) => a - b)[Math.min(times.length - 1, Math.floor(q * times.length))].toFixed(0);
+const endings = [];   // of what a stage has started, also when it fails
+
+// A node of a chain that has not run becomes a Max site.
+async function makeMax(chain, i, { onTikv, hasStandby = true }) {
+  const folder = folderOf(chain, i), ports = await morePorts(), { etcd, tikv } = await chain.servers();
+  chain.run('site', 'split', folder, '--rpcs', '1', '--gateways', '1', ...ports);
+  if (onTikv) editFile(join(folder, 'config.ini'), text => `${setKey('engine', 'tikv')(text)}\n[tikv]\nendpoints = ${tikv.address}\n`);
+  for (let count = 0; count < 2; count++) chain.run('site', 'add', 'executor', folder, ...ports);
+  if (hasStandby) chain.run('site', 'add', 'standby', folder, '--etcd', etcd.address, ...ports);
+  return siteOf(chain, i);
+}
+
+// The primary and the standby, once that one could take over.
+async function inStep(site) {
+  let pair;
+  await until('the standby is in step', 120_000, async () => {
+    pair = await metric(site.node, 'hanse_failover_primary') ? [site.node, site.standby0] : [site.standby0, site.node];
+    return await metric(pair[0], 'hanse_failover_primary') && await metric(pair[0], 'hanse_standby_in_step') && await metric(pair[1], 'hanse_standby_in_step');
+  });
+  return pair;
+}
+
+// Sends until it has a receipt, as clients must whose node may lose its pool, and keeps what it was told.
+class Patient {
+  constructor(url, next) {
+    Object.assign(this, { url, receipts: [], longest: 0 });
+    this.running = this.run(next);
+    this.running.catch(() => {});   // end() throws it
+    endings.push(() => { this.over = true; });
+  }
+  async run(next) {
+    for (let count = 0; !this.over; count++) {
+      const began = now();
+      await Promise.all((await next(count)).map(raw => this.commit(raw)));
+      this.longest = Math.max(this.longest, now() - began);
+    }
+  }
+  commit(raw) {
+    let sentAt = -Infinity;
+    return until(`a receipt at ${this.url}`, 120_000, async () => {
+      if (now() - sentAt > 200) { sentAt = now(); await rpc(this.url, 'eth_sendRawTransaction', raw).catch(() => {}); }
+      const receipt = await rpc(this.url, 'eth_getTransactionReceipt', ethers.keccak256(raw));
+      return receipt && this.receipts.push(receipt);
+    });
+  }
+  async end(...urls) {
+    this.over = true;
+    await this.running;
+    assert(this.receipts.length > 0, 'a client was told nothing');
+    for (const told of this.receipts)
+      for (const url of urls) {
+        let found;
+        await until(`${url} has ${told.transactionHash}`, 60_000, async () => (found = await rpc(url, 'eth_getTransactionReceipt', told.transactionHash)));
+        assert(told.status === '0x1' && JSON.stringify(found) === JSON.stringify(told), `${JSON.stringify(told)} was told, ${url} has ${JSON.stringify(found)}`);
+      }
+  }
+}
+const payer = (url, account = accounts[8]) => new Patient(url, async nonce => [await transfer(account, nonce, accounts[9].address)]);
+async function burner(url) {
+  const contract = await deployHeavy(url);
+  return new Patient(url, async () => { await sleep(100); return Promise.all(Array.from({ length: 8 }, () => signHeavy(contract, 50_000))); });
+}
+const partsAway = async (...nodes) => (await Promise.all(nodes.map(one => metric(one, 'hanse_parts_total{where="executor"')))).reduce((a, b) => a + b);
+
+// No member has halted, fallen silent for lost votes, or seen a sealer contradict itself.
+async function nobodyComplains(chain) {
+  await chain.agree(120_000);
+  for (const { name, problems } of chain.processes())
+    for (const { problem, text } of problems) assert(!/halted|votes_lost|misconduct|executor/.test(problem), `${name}: ${text}`);
+}
+
+async function takeover(chain, onTikv) {
+  const site = await makeMax(chain, 3, { onTikv }), rate = option('rate', 500), count = option('takeovers', 10), times = [];
+  chain.start();
+  const load = spawn(hanse, ['bench', 'transfer', '--rpc', chain.web3(0), '--txs', String(rate * 12 * count), '--rate', String(rate)], { stdio: 'ignore' });
+  endings.push(() => load.kill('SIGKILL'));
+  await until('the load has begun', 120_000, async () => Number(await rpc(chain.web3(0), 'eth_blockNumber')) > 100);
+  const client = new Patient(urlOf(site.rpc0), async () => [await signHeavy(accounts[9].address, 1)]);
+  for (let round = 0; round < count; round++) {
+    const [primary, standby] = await inStep(site);
+    await sleep(500);
+    const votes = await metric(standby, 'hanse_votes_sent_total'), began = now();
+    process.kill(pidOf(primary), 'SIGKILL');
+    await until('the node votes again', 60_000, async () => await metric(standby, 'hanse_votes_sent_total') > votes);
+    times.push(now() - began);
+    await chain.jsonLater('chain', 'start', primary.folder);
+  }
+  const wasLoaded = load.exitCode === null;
+  load.kill('SIGKILL');
+  await client.end(chain.web3(0), urlOf(site.rpc0));
+  await nobodyComplains(chain);
+  console.log(`${count} primaries on ${onTikv ? 'TiKV' : 'RocksDB'} were killed at ${rate} tx/s: the node voted again after ${quantile(times, 0.5)} ms, at most ${quantile(times, 1)}; ` +
+    `its client waited at most ${client.longest.toFixed(0)} ms, and its ${client.receipts.length} receipts hold`);
+  assert(wasLoaded || option('vote-ms', 500) > 10_000, 'the load ended too early');
+  assert(Math.max(...times) <= option('vote-ms', 500), `later than ${option('vote-ms', 500)} ms: ${times.map(Math.round)}`);
+}
+
+// Of two sealers each needs the other, so no lost vote or block is made up for.
+async function kills(chain) {
+  const site = await makeMax(chain, 1, { onTikv: true }), { etcd, tikv } = await chain.servers();
+  const random = generator(option('seed', 1)), rounds = option('rounds', 1000), counts = {};
+  chain.start();
+  const url = urlOf(site.rpc0), clients = [payer(url), await burner(url)];
+  const restart = async (one, ms) => {
+    process.kill(pidOf(one), 'SIGKILL');
+    await sleep(ms);
+    await until(`${one.name} runs again`, 120_000, () => chain.jsonLater('chain', 'start', one.folder));
+  };
+  const revive = async (server, ms) => { await server.kill(); await sleep(ms); await server.start(); };
+  const victims = {
+    primary: ([primary], ms) => restart(primary, ms),
+    standby: ([, standby], ms) => restart(standby, ms),
+    executor: (_, ms) => restart(site[`executor${random.below(2)}`], ms),
+    etcd: (_, ms) => revive(etcd, ms),
+    ...(tikv.kill ? { TiKV: (_, ms) => revive(tikv, ms) } : {}),
+  };
+  for (let round = 1; round <= rounds; round++) {
+    const pair = await inStep(site), names = Object.keys(victims), told = clients[0].receipts.length;
+    const chosen = new Set(Array.from({ length: random.below(4) === 0 ? 3 : 1 }, () => names[random.below(names.length)]));
+    await Promise.all([...chosen].map(async name => {
+      counts[name] = (counts[name] ?? 0) + 1;
+      await sleep(random.below(30));
+      await victims[name](pair, random.below(100));
+    }));
+    await until(`the chain goes on after round ${round} (${[...chosen]})`, 120_000, () => clients[0].receipts.length > told + 1);
+    if (round % 100 === 0) console.log(`round ${round}`);
+  }
+  const [primary] = await inStep(site);
+  await until('executors run parts', 60_000, () => partsAway(primary));
+  for (const client of clients) await client.end(chain.web3(0), url);
+  await nobodyComplains(chain);
+  console.log(`${rounds} rounds of kills (${Object.entries(counts).map(one => one.join(' ')).join(', ')}), ${await metric(primary, 'hanse_failover_term')} terms: ` +
+    `${clients[0].receipts.length + clients[1].receipts.length} receipts hold at both members`);
+}
+
+async function growing(chain) {
+  const folder = folderOf(chain, 1), ports = await morePorts(), { etcd } = await chain.servers();
+  const site = (...args) => chain.jsonLater('site', ...args);
+  chain.start();
+  const clients = [payer(chain.web3(1)), await burner(chain.web3(1))];
+  await site('split', folder, '--rpcs', '1', '--gateways', '1', ...ports);
+  await site('add', 'standby', folder, '--etcd', etcd.address, ...ports);
+  for (let count = 0; count < 3; count++) await site('add', 'executor', folder, ...ports);
+  await site('remove', folder, 'executor0');
+  const all = siteOf(chain, 1), [first] = await inStep(all);
+  await until('executors run parts', 60_000, () => partsAway(first));
+  await site('switch', folder);
+  assert((await inStep(all))[0] !== first, 'the same process leads after a switch');
+  const pids = Object.values(all).map(pidOf);
+  await site('upgrade', folder);
+  assert(Object.values(all).every(one => !pids.includes(pidOf(one))), 'the upgrade left a process out');
+
+  const [frozen, waker] = await inStep(all);
+  await faults.frozen(chain, frozen, 1500);
+  assert((await inStep(all))[0] === waker, 'a primary that slept leads still');
+  await allReady(Object.values(all));
+  await until('nothing is wrong', 60_000, () => site('status', folder));
+
+  editFile(join(folder, 'config.ini'), setKey('view_timeout_ms', 700));
+  assert(/differ from the node's: config.ini/.test(said('site', 'status', folder)), 'the standby has old files, and nobody says so');
+  await site('sync', folder);
+  await until('nothing is wrong', 60_000, () => site('status', folder));
+  if (waker === all.node) await site('switch', folder);
+  await inStep(all);
+  assert(/must run and be the primary/.test(said('site', 'remove', folder, 'standby0')), 'the primary was removed');
+  await site('switch', folder);
+  await site('remove', folder, 'standby0');
+  await site('merge', folder);
+  for (const client of clients) await client.end(chain.web3(0), chain.web3(1));
+  await nobodyComplains(chain);
+  console.log('under load an Air node became a Max site, changed its executors and primaries, was upgraded, and is an Air node again');
+}
+
+async function disasters(chain) {
+  const site = await makeMax(chain, 0, { onTikv: false }), { etcd } = await chain.servers(), url = urlOf(site.rpc0);
+  chain.start();
+  const client = payer(url), goesOn = async () => {
+    const told = client.receipts.length;
+    await until('the chain goes on', 60_000, () => client.receipts.length > told + 1);
+  };
+  const says = (one, words) => until(`${one.name} says ${words}`, 60_000, async () => words.test(await (await page(one, 'problems')).text()));
+  const [primary, standby] = await inStep(site);
+  await etcd.kill();
+  await says(primary, /etcd does not answer/);
+  await goesOn();
+
+  await chain.jsonLater('chain', 'stop', site.node.folder);
+  const file = join(standby.folder, 'config.ini'), right = readFileSync(file, 'utf8');
+  editFile(file, text => text.replace(/\[failover\][^[]*/, ''));
+  assert(/is a standby's copy/.test(said('node', 'run', '--dir', standby.folder)), 'a standby ran alone');
+  editFile(file, () => right);
+  rmSync(join(chain.dir, '../etcd'), { recursive: true });
+  await etcd.start();
+  for (const one of [primary, standby]) spawn(hanse, ['node', 'run', '--dir', one.folder], { stdio: 'ignore' });
+  for (const one of [primary, standby]) await says(one, /etcd has lost its data/);
+  assert(/stop both processes/.test(said('site', 'promote', primary.folder, '--votes')), 'a running pair was promoted');
+  await chain.jsonLater('chain', 'stop', site.node.folder);
+  chain.run('site', 'promote', primary.folder, '--votes');
+  await chain.jsonLater('chain', 'start', chain.dir);
+  await inStep(site);
+  await goesOn();
+  await client.end(url);
+  console.log('without etcd the chain goes on; when its data are lost neither leads until one is promoted; a standby does not run alone');
+}
+
+async function members(chain) {
+  chain.run('site', 'split', folderOf(chain, 1), ...await morePorts());
+  const sites = [await makeMax(chain, 2, { onTikv: false }), await makeMax(chain, 3, { onTikv: true })], txs = option('txs', 100_000);
+  chain.start();
+  const heavy = await burner(chain.web3(3));
+  let committed = 0;
+  for (const [load, url, share] of [['erc20', chain.web3(2), 0.4], ['transfer', chain.web3(1), 0.4], ['native', chain.native(3), 0.2]])
+    committed += (await chain.jsonLater('bench', load, '--rpc', url, '--txs', String(share * txs), '--rate', '1000')).committed;
+  assert(committed === txs, `${committed} of ${txs} were committed`);
+  for (const site of sites) await until('executors run parts', 60_000, async () => partsAway((await inStep(site))[0]));
+  await heavy.end(chain.web3(0));
+  await nobodyComplains(chain);
+  const head = await chain.agree();
+  console.log(`Air, Pro, Max on RocksDB and Max on TiKV have the state root ${head.state_root.slice(0, 18)}… after ${txs} transfers, ` +
+    `token transfers and native calls, and ${heavy.receipts.length} heavy ones`);
+}
+
+const stages = {
+  takeover: [[chain => takeover(chain, false), 4], [chain => takeover(chain, true), 4]],
+  kills: [[kills, 2]],
+  growing: [[growing, 2]],
+  disasters: [[disasters, 1]],
+  members: [[members, 4]],
+};
+for (const name of option('stages', Object.keys(stages).join()).split(',')) {
+  assert(stages[name], `there is no stage ${name}`);
+  for (const [stage, nodes] of stages[name])
+    await accept(`max, ${name}`, { nodes, form: 'air' }, chain => stage(chain).finally(() => endings.splice(0).forEach(end => end())));
+}
+process.exit();
