@@ -27,7 +27,7 @@ enum { BRIDGE_WARM = 0, BRIDGE_COLD = 1, BRIDGE_SKIPPED = 2, BRIDGE_FAULT = 3 };
 enum { BRIDGE_SKIP_IF_COLD = 1, BRIDGE_WITH_CODE = 2 };
 /* Further bits that `selfdestruct` answers beside BRIDGE_COLD. */
 enum { BRIDGE_HAD_VALUE = 4, BRIDGE_HEIR_EXISTS = 8, BRIDGE_DESTROYED_BEFORE = 16 };
-enum { BRIDGE_ROUTE_EVM = 0, BRIDGE_ROUTE_NATIVE = 1, BRIDGE_ROUTE_SUSPEND = 2 };
+enum { BRIDGE_ROUTE_EVM = 0, BRIDGE_ROUTE_NATIVE = 1 };
 /* What `transfer` and `create` answer. */
 enum { BRIDGE_MOVED = 0, BRIDGE_OUT_OF_FUNDS = 1, BRIDGE_OVERFLOW = 2, BRIDGE_COLLISION = 3 };
 
@@ -206,17 +206,12 @@ struct bridge_result {
 bridge_vm* bridge_vm_new(const bridge_config*, const bridge_host*, void* host);
 void bridge_vm_free(bridge_vm*);
 
-/* Each of the three entries answers one of these. FAULTED: a callback answered BRIDGE_FAULT, or a bug; the outcome's
+/* Each of the two entries answers one of these. FAULTED: a callback answered BRIDGE_FAULT, or a bug; the outcome's
  * text says what. The host begins and ends the transaction in its journal, whatever the answer. */
-enum { BRIDGE_FAULTED = 0, BRIDGE_FINISHED = 1, BRIDGE_SUSPENDED = 2 };
+enum { BRIDGE_FAULTED = 0, BRIDGE_FINISHED = 1 };
 int32_t bridge_transact(bridge_vm*, const bridge_tx*);
 /* One call upon the journal as it stands, without a transaction's checks and fees. */
 int32_t bridge_call(bridge_vm*, const bridge_callee*);
-/* After BRIDGE_SUSPENDED: the answer of the contract that lives elsewhere. The value of the call has not moved. */
-int32_t bridge_resume(bridge_vm*, const bridge_answer*);
-
-int32_t bridge_pending(const bridge_vm*, bridge_callee*); /* 1, and the call it is suspended at; else 0 */
-void bridge_abandon(bridge_vm*);                          /* forgets a suspended run */
 void bridge_outcome(bridge_vm*, bridge_result*);
 
 const bridge_code* bridge_code_new(const uint8_t* bytes, size_t size); /* null only after a fault */

@@ -16,7 +16,6 @@ pub const SKIP_IF_COLD: u32 = 1;
 pub const WITH_CODE: u32 = 2;
 
 pub const ROUTE_NATIVE: i32 = 1;
-pub const ROUTE_SUSPEND: i32 = 2;
 
 #[repr(C)]
 #[derive(Clone, Copy)]

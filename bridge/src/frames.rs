@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-//! revm's transaction steps and frames, driven by a loop of our own that can stop at a call and go on later. The steps
+//! revm's transaction steps and frames, driven by a loop of our own in which the host has a say at each frame. The steps
 //! are those of `Handler::run_without_catch_error`, cut at the frame loop: compare them at each version of revm.
 use crate::abi::*;
 use crate::journal::{BlockHashes, HostFault, HostJournal};
@@ -108,15 +108,8 @@ pub enum Ended {
     Call(InterpreterResult),
 }
 
-pub enum Progress {
-    Finished(Ended),
-    Suspended,
-}
-
 /// What the frame loop does next.
 enum Step {
-    /// A frame that may live elsewhere.
-    Reach(FrameInit),
     Enter(FrameInit),
     Run,
     Back(FrameResult),
@@ -133,8 +126,6 @@ pub struct Vm {
     pub outcome: Option<Ended>,
     pub rejection: Option<InvalidTransaction>,
     pub text: String,
-    pending: Option<Box<CallInputs>>,
-    pending_input: Bytes,
     running: Option<RunningTx>,
 }
 
@@ -151,8 +142,6 @@ impl Vm {
             outcome: None,
             rejection: None,
             text: String::new(),
-            pending: None,
-            pending_input: Bytes::new(),
             running: None,
         }
     }
@@ -173,7 +162,6 @@ impl Vm {
     pub fn reset(&mut self) {
         self.outcome = None;
         self.rejection = None;
-        self.pending = None;
         self.running = None;
         self.text.clear();
         self.engine.ctx.error = Ok(());
@@ -182,7 +170,7 @@ impl Vm {
         self.engine.frame_stack.clear();
     }
 
-    pub fn transact(&mut self) -> Result<Progress, Fault> {
+    pub fn transact(&mut self) -> Result<Ended, Fault> {
         let engine = &mut self.engine;
         let intrinsic = Steps.validate(engine)?;
         let mut gas = Steps.tx_gas(engine, &intrinsic);
@@ -197,7 +185,7 @@ impl Vm {
             Some(frame) => {
                 engine.ctx.journal_mut().checkpoint_commit();
                 self.running = Some(tx);
-                self.drive(Step::Reach(frame))
+                self.drive(Step::Enter(frame))
             }
             None => {
                 if let Some(before) = before {
@@ -210,9 +198,8 @@ impl Vm {
         }
     }
 
-    /// One call without a transaction around it, on the journal as it stands. Whoever asks for it has decided that the
-    /// contract runs here.
-    pub fn call(&mut self, call: &Call, input: Bytes) -> Result<Progress, Fault> {
+    /// One call without a transaction around it, on the journal as it stands.
+    pub fn call(&mut self, call: &Call, input: Bytes) -> Result<Ended, Fault> {
         let ctx = &mut self.engine.ctx;
         let target = ctx.journal_mut().load_account_with_code(call.to)?.data;
         let known_bytecode = (target.info.code_hash, target.info.code.clone().unwrap_or_default());
@@ -235,37 +222,13 @@ impl Vm {
         self.drive(Step::Enter(FrameInit { depth: call.depth as usize, memory, frame_input }))
     }
 
-    /// The call at which the vm was suspended; None when it was not.
-    pub fn pending(&self) -> Option<Call> {
-        let inputs = self.pending.as_ref()?;
-        let depth = self.engine.frame_stack.index().map_or(0, |index| index as u32 + 1);
-        Some(call_of(inputs, &self.pending_input, depth))
-    }
-
-    pub fn resume(&mut self, status: i32, output: Bytes, gas_used: u64) -> Result<Progress, Fault> {
-        let Some(call) = self.pending.take() else {
-            return Err(EVMError::Custom("resumed without a suspended call".into()));
-        };
-        let result = answered(&call, status, output, gas_used);
-        let mut outcome = CallOutcome::new(result, call.return_memory_offset.clone());
-        outcome.charged_new_account_state_gas = call.charged_new_account_state_gas;
-        self.drive(Step::Back(FrameResult::Call(outcome)))
-    }
-
-    /// Runs frames until the last one ends or a call goes to a contract that lives elsewhere. A call is suspended before
-    /// its frame exists: gas is charged and the target is warm, but no value has moved.
-    fn drive(&mut self, mut step: Step) -> Result<Progress, Fault> {
+    /// Runs frames until the last one ends.
+    fn drive(&mut self, mut step: Step) -> Result<Ended, Fault> {
         loop {
             step = match step {
-                Step::Reach(frame) if self.suspends_at(&frame) => {
-                    if self.traces(trace::FRAMES) {
-                        self.tell_entered(trace::opcode_of(&frame), &frame)?;
-                    }
-                    return Ok(Progress::Suspended);
-                }
-                Step::Reach(frame) | Step::Enter(frame) => self.enter(frame)?,
+                Step::Enter(frame) => self.enter(frame)?,
                 Step::Run => match self.run()? {
-                    ItemOrResult::Item(frame) => Step::Reach(frame),
+                    ItemOrResult::Item(frame) => Step::Enter(frame),
                     ItemOrResult::Result(result) => Step::Back(result),
                 },
                 Step::Back(result) => match self.leave(result)? {
@@ -370,16 +333,6 @@ impl Vm {
         })
     }
 
-    fn suspends_at(&mut self, frame: &FrameInit) -> bool {
-        let FrameInput::Call(call) = &frame.frame_input else { return false };
-        if (self.at.table.route)(self.at.host, &call.bytecode_address) != ROUTE_SUSPEND {
-            return false;
-        }
-        self.pending_input = call.input.bytes(&self.engine.ctx);
-        self.pending = Some(call.clone());
-        true
-    }
-
     /// Addresses of created contracts are Ethereum's unless the transaction names its own or the suite hashes otherwise.
     fn choose_address(&mut self, frame: &mut FrameInit) -> Result<(), Fault> {
         let depth = frame.depth;
@@ -406,7 +359,7 @@ impl Vm {
         Ok(address)
     }
 
-    fn finish(&mut self, mut result: FrameResult) -> Result<Progress, Fault> {
+    fn finish(&mut self, mut result: FrameResult) -> Result<Ended, Fault> {
         match self.running.take() {
             Some(mut tx) => {
                 Steps.last_frame_result(&mut self.engine, &mut result, &mut tx.gas)?;
@@ -414,15 +367,15 @@ impl Vm {
             }
             None => {
                 core::mem::replace(&mut self.engine.ctx.error, Ok(())).map_err(Fault::from)?;
-                Ok(Progress::Finished(Ended::Call(result.interpreter_result().clone())))
+                Ok(Ended::Call(result.interpreter_result().clone()))
             }
         }
     }
 
-    fn settle(&mut self, mut result: FrameResult, tx: RunningTx) -> Result<Progress, Fault> {
+    fn settle(&mut self, mut result: FrameResult, tx: RunningTx) -> Result<Ended, Fault> {
         let gas = Steps.post_execution(&mut self.engine, &mut result, tx.intrinsic, tx.refund)?;
         let ended = Steps.execution_result(&mut self.engine, result, gas)?;
-        Ok(Progress::Finished(Ended::Transaction(ended)))
+        Ok(Ended::Transaction(ended))
     }
 }
 

@@ -23,7 +23,6 @@ use std::panic::{catch_unwind, AssertUnwindSafe};
 
 const FAULTED: i32 = 0;
 const FINISHED: i32 = 1;
-const SUSPENDED: i32 = 2;
 
 thread_local! {
     /// The last vm for short calls that this thread was done with: making one takes as long as such a call does. Others
@@ -100,10 +99,9 @@ pub unsafe extern "C" fn bridge_vm_free(vm: *mut Vm) {
     }
 }
 
-fn guard(vm: &mut Vm, run: impl FnOnce(&mut Vm) -> Result<Progress, Fault>) -> i32 {
+fn guard(vm: &mut Vm, run: impl FnOnce(&mut Vm) -> Result<Ended, Fault>) -> i32 {
     match catch_unwind(AssertUnwindSafe(|| run(vm))) {
-        Ok(Ok(Progress::Suspended)) => SUSPENDED,
-        Ok(Ok(Progress::Finished(ended))) => {
+        Ok(Ok(ended)) => {
             vm.outcome = Some(ended);
             FINISHED
         }
@@ -202,30 +200,6 @@ pub unsafe extern "C" fn bridge_call(vm: &mut Vm, call: &Call) -> i32 {
     vm.created = None;
     let input = Bytes::copy_from_slice(slice(call.input, call.input_size));
     guard(vm, |vm| vm.call(call, input))
-}
-
-#[no_mangle]
-pub extern "C" fn bridge_pending(vm: &Vm, call: &mut Call) -> i32 {
-    match vm.pending() {
-        Some(pending) => {
-            *call = pending;
-            1
-        }
-        None => 0,
-    }
-}
-
-/// # Safety
-/// `answer.output` is valid for its size.
-#[no_mangle]
-pub unsafe extern "C" fn bridge_resume(vm: &mut Vm, answer: &Answer) -> i32 {
-    let output = Bytes::copy_from_slice(slice(answer.output, answer.output_size));
-    guard(vm, |vm| vm.resume(answer.status, output, answer.gas_used))
-}
-
-#[no_mangle]
-pub extern "C" fn bridge_abandon(vm: &mut Vm) {
-    vm.reset()
 }
 
 pub fn halt_code(reason: &HaltReason) -> i32 {

@@ -54,8 +54,8 @@ void run_case(const Json& test, vm::Fork fork, const Json& post, bool is_traced,
   if (!is_rejected) {
     const auto ended = evm.transact(transaction.message);
     if (!ended) throw std::runtime_error(ended.error().text);
-    is_rejected = ended->value().ending == vm::Ending::rejected;
-    if (is_traced) lines.end(ended->value().gas_used, ended->value().text);
+    is_rejected = ended->ending == vm::Ending::rejected;
+    if (is_traced) lines.end(ended->gas_used, ended->text);
   }
   const auto logs = journal.take_logs();
   journal.end_transaction(!is_rejected);

@@ -39,11 +39,10 @@ Result<vm::Outcome> run(Workspace& workspace, const GroupConfig& config, const C
   if (tracer) tracer->begin(message, workspace.block, workspace.journal);
   auto ended = workspace.evm.transact(message);
   if (!ended) return pass(ended);
-  CHECK(ended->has_value());
-  if (request.is_native) refuse_unread(workspace.evm, config, message, **ended);
-  if (tracer) tracer->end((*ended)->gas_used, (*ended)->text);
+  if (request.is_native) refuse_unread(workspace.evm, config, message, *ended);
+  if (tracer) tracer->end(ended->gas_used, ended->text);
   workspace.journal.end_transaction(false);
-  return std::move(**ended);
+  return std::move(*ended);
 }
 
 std::unexpected<Error> failure(const vm::Outcome& outcome) {

@@ -187,8 +187,7 @@ Result<Receipt> run_transaction(Workspace& workspace, const GroupConfig& config,
   }
   auto ended = workspace.evm.transact(message);
   if (!ended) return pass(ended);
-  CHECK(ended->has_value());   // no contract is elsewhere
-  vm::Outcome& outcome = **ended;
+  vm::Outcome& outcome = *ended;
   if (tx.kind == TransactionKind::native) refuse_unread(workspace.evm, config, message, outcome);
   receipt.status = status_of(workspace.evm, tx.to, outcome);
   receipt.gas_used = outcome.gas_used;

@@ -182,8 +182,7 @@ class Simulation {
     if (request_.with_transfers) transfers_.begin(message, workspace.block, workspace.journal);
     auto ended = workspace.evm.transact(message);
     if (!ended) return pass(ended);
-    CHECK(ended->has_value());
-    vm::Outcome& outcome = **ended;
+    vm::Outcome& outcome = *ended;
     if (outcome.ending == vm::Ending::rejected) refuse(refusal_of(outcome.reason), outcome.text);
     Receipt receipt{.version = 1, .status = status_of(workspace.evm, tx.to, outcome), .gas_used = outcome.gas_used};
     receipt.contract_address = outcome.created;

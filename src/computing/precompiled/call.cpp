@@ -112,9 +112,8 @@ Result<Bytes> Call::ask(const Address& contract, std::string_view signature,
   const auto called = evm_.call(
       {.to = contract, .from = callee.to, .input = input, .gas = gas, .depth = callee.depth + 1, .is_static = true});
   if (!called) return pass(called);
-  CHECK(called->has_value());  // no contract is elsewhere
-  if (const auto paid = charge((*called)->gas_used); !paid) return pass(paid);
-  if ((*called)->ending == vm::Ending::success) return (*called)->output;
+  if (const auto paid = charge(called->gas_used); !paid) return pass(paid);
+  if (called->ending == vm::Ending::success) return called->output;
   return fail(Code::refused, "{} does not answer {}", to_hex0x(contract), signature);
 }
 

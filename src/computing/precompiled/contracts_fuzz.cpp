@@ -138,9 +138,9 @@ struct Ledger {
   vm::Ending call(const Address& to, const Bytes& input) {
     journal.begin_transaction();
     const auto ended = evm.transact({.keep_nonce = true, .from = kSender, .to = to, .gas_limit = kGas, .input = input});
-    CHECK(ended && *ended && (*ended)->gas_used <= kGas);
+    CHECK(ended && ended->gas_used <= kGas);
     journal.end_transaction(true);
-    return (*ended)->ending;
+    return ended->ending;
   }
   state::StateDiff diff() { return journal.diff().value(); }
 };

@@ -26,7 +26,7 @@ struct ScriptTracer : testing::Test, vm::EvmFixture {
     journal->begin_transaction();
     evm->trace(&tracer);
     tracer.begin(call, block, *journal);
-    if (const auto ended = evm->transact(call)) tracer.end((*ended)->gas_used, (*ended)->text);
+    if (const auto ended = evm->transact(call)) tracer.end(ended->gas_used, ended->text);
     journal->end_transaction(false);
   }
   Json trace(const port::TraceOptions& options, const vm::Message& call) {

@@ -38,7 +38,7 @@ struct TracersTest : testing::Test, vm::EvmFixture {
     evm->trace(tracer.get());
     tracer->begin(call, block, *journal);
     const auto ended = evm->transact(call);
-    if (ended) tracer->end((*ended)->gas_used, (*ended)->text);
+    if (ended) tracer->end(ended->gas_used, ended->text);
     stopped_by = budget.spent();
     return ended ? Json::parse(json.take()) : Json();
   }

@@ -62,7 +62,7 @@ std::uint8_t trace_bits(const Tracer* tracer) {
 static_assert(int(Reason::other_halt) == BRIDGE_OTHER_HALT && int(Reason::nonce_too_low) == BRIDGE_NONCE_TOO_LOW &&
               int(Reason::other_rejection) == BRIDGE_OTHER_REJECTION);
 static_assert(int(Fork::shanghai) == BRIDGE_SHANGHAI && int(Fork::osaka) == BRIDGE_OSAKA);
-static_assert(int(Ending::rejected) == BRIDGE_REJECTED && int(Route::suspend) == BRIDGE_ROUTE_SUSPEND);
+static_assert(int(Ending::rejected) == BRIDGE_REJECTED && int(Route::native) == BRIDGE_ROUTE_NATIVE);
 
 void Evm::Free::operator()(bridge_vm* vm) const { bridge_vm_free(vm); }
 
@@ -109,13 +109,12 @@ bridge_vm* Evm::push() {
 }
 
 // Takes a run that ended off the stack.
-Result<std::optional<Outcome>> Evm::settle(bridge_vm* vm, std::int32_t progress) {
-  if (progress == BRIDGE_SUSPENDED) return std::nullopt;
+Result<Outcome> Evm::settle(bridge_vm* vm, std::int32_t status) {
   --depth_;
   if (journal_.error()) return std::unexpected(*journal_.error());
   bridge_result result;
   bridge_outcome(vm, &result);
-  if (progress == BRIDGE_FAULTED)
+  if (status == BRIDGE_FAULTED)
     return fail(Code::internal, "the EVM failed: {}", std::string_view(result.text, result.text_size));
   Outcome outcome = outcome_of(result);
   if (depth_ > 0) return outcome;
@@ -124,7 +123,7 @@ Result<std::optional<Outcome>> Evm::settle(bridge_vm* vm, std::int32_t progress)
   return outcome;
 }
 
-Result<std::optional<Outcome>> Evm::transact(const Message& message) {
+Result<Outcome> Evm::transact(const Message& message) {
   CHECK(depth_ == 0);
   origin_ = message.from;
   is_question_ = message.is_question;
@@ -161,33 +160,13 @@ Result<std::optional<Outcome>> Evm::transact(const Message& message) {
   return settle(vm, bridge_transact(vm, &tx));
 }
 
-Result<std::optional<Outcome>> Evm::call(const Callee& callee) {
+Result<Outcome> Evm::call(const Callee& callee) {
   if (depth_ >= kRunsMax)
     return Outcome{.ending = Ending::halted, .reason = Reason::call_too_deep, .gas_used = callee.gas,
                    .text = "too many calls within calls of native contracts"};
   const bridge_callee form = bridge_form(callee);
   bridge_vm* vm = push();
   return settle(vm, bridge_call(vm, &form));
-}
-
-Result<std::optional<Outcome>> Evm::resume(const Answer& answer) {
-  CHECK(depth_ > 0);
-  const bridge_answer form{static_cast<std::int32_t>(answer.status), answer.gas_used, answer.output.data(),
-                           answer.output.size()};
-  bridge_vm* vm = vms_[depth_ - 1].get();
-  return settle(vm, bridge_resume(vm, &form));
-}
-
-Callee Evm::pending() const {
-  CHECK(depth_ > 0);
-  bridge_callee callee;
-  CHECK(bridge_pending(vms_[depth_ - 1].get(), &callee) == 1);
-  return callee_of(callee);
-}
-
-void Evm::abandon() {
-  CHECK(depth_ > 0);
-  bridge_abandon(vms_[--depth_].get());
 }
 
 std::shared_ptr<const void> analyse_code(BytesView code) {

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The EVM of one block: transactions and calls over a journal, one after the other, each of which can be suspended at a
-// call to a contract that lives elsewhere and be resumed with its answer.
+// The EVM of one block: transactions and calls over a journal, one after the other.
 //
-// Runs form a stack. A run that is suspended stays on it, and whoever fetches the answer may run further calls above it
-// (on the same journal) before resume() goes on with the topmost. A native contract may call back into the EVM in the
-// same way, but cannot itself be suspended: when its call is, it abandons it and fails.
+// Runs form a stack: a native contract may call back into the EVM, and that run stands above its caller's, on the same
+// journal.
 //
 // An Evm costs about a microsecond to make and belongs to one thread. An Error is this node's own trouble (a read that
 // failed, a fault of the interpreter): the journal is then worthless.
@@ -74,7 +72,7 @@ class Tracer;
 
 // Contracts that are not EVM code. An empty `route` sends every address to the EVM. Delegating to a native contract fails:
 // `from` would be the caller of the contract that delegates, which has not called the native one.
-enum class Route : std::int32_t { evm = 0, native = 1, suspend = 2 };
+enum class Route : std::int32_t { evm = 0, native = 1 };
 struct Contracts {
   std::function<Route(const Address&)> route;
   std::function<Answer(const Callee&, Evm&)> run;   // changes of a contract that does not answer ok are undone
@@ -154,15 +152,10 @@ class Evm {
   Evm(const Evm&) = delete;
   Evm& operator=(const Evm&) = delete;
 
-  // The caller begins and ends the transaction in the journal. None: suspended.
-  Result<std::optional<Outcome>> transact(const Message& message);
+  // The caller begins and ends the transaction in the journal.
+  Result<Outcome> transact(const Message& message);
   // A call within the transaction that runs, upon the journal as it stands. Halts when kRunsMax are on the stack.
-  Result<std::optional<Outcome>> call(const Callee& callee);
-  Result<std::optional<Outcome>> resume(const Answer& answer);
-  // The call at which the topmost run is suspended; `input` lives until it is resumed. Its value has not moved.
-  Callee pending() const;
-  // Forgets the topmost run, which is suspended. The caller takes the journal back to where the run began.
-  void abandon();
+  Result<Outcome> call(const Callee& callee);
 
   // Between transactions: what runs from now on is told to `tracer`, which outlives that; null: to nobody.
   void trace(Tracer* tracer);
@@ -175,7 +168,6 @@ class Evm {
   const Address& origin() const { return origin_; }
   bool is_question() const { return is_question_; }
   Fork fork() const { return block_.fork; }
-  std::size_t suspended_count() const { return depth_; }
 
  private:
   struct Free { void operator()(bridge_vm* vm) const; };
@@ -183,7 +175,7 @@ class Evm {
 
   Hash block_hash(BlockNumber number);                  // of one of the last 256
   bridge_vm* push();
-  Result<std::optional<Outcome>> settle(bridge_vm* vm, std::int32_t progress);
+  Result<Outcome> settle(bridge_vm* vm, std::int32_t status);
 
   const BlockInfo& block_;
   state::Journal& journal_;

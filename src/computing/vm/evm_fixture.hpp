@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// For tests: an EVM over an empty state, with native contracts that write a table and contracts that live elsewhere.
+// For tests: an EVM over an empty state, with native contracts that write a table.
 #pragma once
 
 #include <gtest/gtest.h>
 
 #include <map>
-#include <set>
 
 #include "computing/vm/assembler.hpp"
 #include "computing/vm/evm.hpp"
@@ -32,7 +31,6 @@ struct EvmFixture {
                   .number = 100,
                   .timestamp = 1'700'000'000};
   std::map<Address, std::function<Answer(const Callee&, Evm&)>> natives;
-  std::set<Address> elsewhere;
   Contracts contracts;
   std::optional<state::Journal> journal;
   std::optional<Evm> evm;
@@ -41,7 +39,7 @@ struct EvmFixture {
   explicit EvmFixture(Suite suite_of_group = Suite::standard) : suite(suite_of_group) {
     state.put(sender, {.balance = U256(1'000'000)});
     contracts.route = [this](const Address& at) {
-      return natives.contains(at) ? Route::native : elsewhere.contains(at) ? Route::suspend : Route::evm;
+      return natives.contains(at) ? Route::native : Route::evm;
     };
     contracts.run = [this](const Callee& callee, Evm& on) { return natives.at(callee.to)(callee, on); };
   }
@@ -56,11 +54,11 @@ struct EvmFixture {
   Message message(std::optional<Address> to, BytesView input = {}, std::uint64_t value = 0) const {
     return {.keep_nonce = true, .from = sender, .to = to, .gas_limit = 10'000'000, .value = value, .input = input};
   }
-  // None: suspended.
+  // None: an error, which fails the test.
   std::optional<Outcome> start(const Message& message) {
     auto ended = evm->transact(message);
     EXPECT_TRUE(ended) << ended.error().text;
-    return ended.value_or(std::nullopt);
+    return ended ? std::optional(std::move(*ended)) : std::nullopt;
   }
   Outcome run(const Message& message) {
     begin();
@@ -68,16 +66,11 @@ struct EvmFixture {
     EXPECT_TRUE(outcome.has_value());
     return outcome.value_or(Outcome{});
   }
-  std::optional<Outcome> resume(const Answer& answer) {
-    auto ended = evm->resume(answer);
-    EXPECT_TRUE(ended) << ended.error().text;
-    return ended.value_or(std::nullopt);
-  }
-  // A call of a remote contract, done here upon the same journal.
+  // A call without a transaction around it. None: an error, which fails the test.
   std::optional<Outcome> visit(const Callee& callee) {
     auto ended = evm->call(callee);
     EXPECT_TRUE(ended) << ended.error().text;
-    return ended.value_or(std::nullopt);
+    return ended ? std::optional(std::move(*ended)) : std::nullopt;
   }
 
   U256 slot(const Address& at, const U256& key) {
@@ -96,13 +89,6 @@ struct EvmFixture {
 inline Answer write_row(Evm& evm, std::string_view text, Answered status = Answered::ok) {
   EXPECT_TRUE(evm.journal().set_row("t", as_bytes("k"), to_bytes(text)));
   return {.status = status, .gas_used = 100, .output = to_bytes(U256(7).to_be())};
-}
-
-inline Answer answer_of(const Outcome& outcome) {
-  const auto status = outcome.ending == Ending::success    ? Answered::ok
-                      : outcome.ending == Ending::reverted ? Answered::reverted
-                                                           : Answered::failed;
-  return {status, outcome.gas_used, outcome.output};
 }
 
 }  // namespace hanse::vm

@@ -23,13 +23,13 @@ Ended run(const state::MapState& state, const Message& message) {
   state::Journal journal(Suite::standard, state, codes);
   Evm evm(block, journal, contracts);
   journal.begin_transaction();
-  const auto ended = evm.transact(message);
-  CHECK(ended && *ended);
-  journal.end_transaction((*ended)->ending == Ending::success);
+  auto ended = evm.transact(message);
+  CHECK(ended.has_value());
+  journal.end_transaction(ended->ending == Ending::success);
   auto diff = journal.diff();
   CHECK(diff.has_value());
-  CHECK((*ended)->gas_used <= kGas);
-  return {std::move(**ended), std::move(*diff)};
+  CHECK(ended->gas_used <= kGas);
+  return {std::move(*ended), std::move(*diff)};
 }
 
 void run_twice(const state::MapState& state, const Message& message) {
