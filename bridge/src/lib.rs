@@ -8,6 +8,7 @@ mod javascript;
 mod journal;
 mod secp256k1;
 mod sm2;
+mod tikv;
 mod trace;
 mod vm;
 mod vrf;
