@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include <pthread.h>
+
+#include "storage/kv/format.hpp"
+#include "storage/kv/tikv/tikv_store.hpp"
+
+namespace hanse::kv::tikv {
+namespace {
+
+constexpr std::size_t kFlushBytes = 16u << 20;
+constexpr std::size_t kRemovedTogether = 256;  // readers and the writer wait meanwhile
+constexpr std::chrono::milliseconds kRetryAfter{200};
+
+// In the cluster's order. A version that a later one of these batches replaces is left out unless a reader, one of the
+// rising `pins`, stands between the two.
+std::vector<NewVersion> versions_of(std::span<const Batch* const> batches, std::span<const Sequence> pins) {
+  std::vector<NewVersion> all;
+  for (const Batch* batch : batches)
+    for (const Change& change : batch->changes) all.push_back({change, batch->sequence});
+  std::ranges::reverse(all);
+  std::ranges::stable_sort(all, less, [](const NewVersion& version) { return version.change.key; });
+  std::vector<NewVersion> needed;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    const auto pin = std::ranges::lower_bound(pins, all[i].sequence);
+    if (i == 0 || !equal(all[i - 1].change.key, all[i].change.key) || (pin != pins.end() && *pin < all[i - 1].sequence))
+      needed.push_back(all[i]);
+  }
+  return needed;
+}
+
+bool is_apart(BytesView key) {
+  return !key.empty() && std::ranges::any_of(kApart, [&](const RowsOfTag& apart) { return apart.tag == key[0]; });
+}
+
+}  // namespace
+
+void TikvStore::run() {
+  pthread_setname_np(pthread_self(), "tikv-flush");
+  while (wait_for_work()) {
+    Result<void> done = flush();
+    if (done) done = trim_journal();
+    if (done) done = sweep();
+    if (!done) done = noted(done.error());
+    std::unique_lock lock(shared_->mutex);
+    shared_->failure = done ? std::nullopt : std::optional(done.error());
+    if (done)
+      shared_->settled = trimmed_;
+    else
+      ++shared_->failure_count;
+    shared_->changed.notify_all();
+    if (!done) shared_->changed.wait_for(lock, kRetryAfter, [&] { return shared_->stopped; });
+  }
+}
+
+bool TikvStore::wait_for_work() {
+  std::unique_lock lock(shared_->mutex);
+  shared_->changed.wait(lock, [&] { return shared_->stopped || shared_->settled < sequence_; });
+  if (flushed_ == replicated_ && !shared_->failure)
+    shared_->changed.wait_for(lock, tuning_.flush_interval, [&] { return shared_->stopped || shared_->hurried; });
+  return !shared_->stopped && !shared_->broken;
+}
+
+bool TikvStore::is_stopped() const {
+  const std::lock_guard lock(shared_->mutex);
+  return shared_->stopped;
+}
+
+// A writer that syncs does so often enough: the thread takes what it has synced, and adds no sync of its own.
+Result<void> TikvStore::await_replication() {
+  bool hurried = false;
+  {
+    const std::lock_guard lock(shared_->mutex);
+    hurried = std::exchange(shared_->hurried, false);
+  }
+  if (synced_ == replicated_ || (hurried && synced_ < sequence_))
+    if (auto synced = sync_journal(); !synced) return synced;
+  const Sequence sequence = synced_;
+  journal_->when_replicated([shared = shared_, sequence] {
+    const std::lock_guard lock(shared->mutex);
+    shared->replicated = sequence;
+    shared->changed.notify_all();
+  });
+  std::unique_lock lock(shared_->mutex);
+  shared_->changed.wait(lock, [&] { return shared_->stopped || shared_->replicated == sequence; });
+  if (shared_->stopped) return fail(Code::io, "the store is being closed");
+  replicated_ = sequence;
+  return {};
+}
+
+Result<void> TikvStore::flush() {
+  if (flushed_ == sequence_) return {};
+  if (flushed_ == replicated_)
+    if (auto replicated = await_replication(); !replicated) return replicated;
+  std::vector<const Batch*> batches;
+  {
+    const std::shared_lock lock(rows_mutex_);
+    batches = overlay_.oldest(replicated_, std::min(kFlushBytes, overlay_bytes_max_ / 4));
+  }
+  if (auto put = put_batches(batches); !put) return put;
+  const Horizon horizon{batches.back()->sequence, batches.back()->forgotten_below};
+  // Only a mark beyond the journal that was opened tells a predecessor that it is deposed.
+  if (horizon.sequence > opened_at_) horizons_.emplace_back(Clock::now(), horizon);
+  remove_from_overlay(batches);
+  return {};
+}
+
+Result<void> TikvStore::put_batches(std::span<const Batch* const> batches) {
+  const Sequence last = batches.back()->sequence;
+  if (auto checked = check_marks(); !checked) return checked;
+  announced_ = std::max<Sequence>(announced_, last);
+  if (auto put = put_mark(client_, Space::announced, last); !put) return put;
+  std::vector<Sequence> pins;  // whoever comes later stands at `last` or behind it
+  {
+    const std::lock_guard lock(pins_mutex_);
+    pins.assign(pins_.begin(), pins_.end());
+  }
+  const std::vector<NewVersion> versions = versions_of(batches, pins);
+  if (auto put = put_versions(client_, versions, [this] { return is_stopped(); }); !put) return put;
+  if (auto put = put_mark(client_, Space::completed, last); !put) return put;
+  unswept_count_ += 2;  // the marks
+  for (const NewVersion& version : versions) unswept_count_ += is_written_once(version.change.key) ? 0 : 1;
+  return {};
+}
+
+// Rows that change are read again soon; the others would only push them out of the cache.
+void TikvStore::remove_from_overlay(std::span<const Batch* const> batches) {
+  const Sequence last = batches.back()->sequence;
+  for (Sequence sequence = batches.front()->sequence; sequence <= last;) {
+    const auto keep = [&](const Change& row) { is_apart(row.key) ? cache_.erase(row.key) : cache_.put(row, sequence); };
+    const std::unique_lock lock(rows_mutex_);
+    flushed_ = last;
+    if (overlay_.remove_oldest(kRemovedTogether, keep)) ++sequence;
+    overlay_bytes_ = overlay_.bytes();
+  }
+}
+
+// It need not be synced: batches that come back are flushed once more.
+Result<void> TikvStore::trim_journal() {
+  const Sequence flushed = flushed_;
+  if (trimmed_ == flushed) return {};
+  WriteBatch batch;
+  for (Sequence sequence = trimmed_ + 1; sequence <= flushed; ++sequence) batch.erase(batch_key(sequence));
+  batch.put(Bytes{kProgressTag}, encode_progress({flushed, sweep_.position()}));
+  const std::lock_guard lock(write_mutex_);
+  if (auto written = journal_->write(batch, false); !written) return written;
+  trimmed_ = flushed;
+  return {};
+}
+
+Result<void> TikvStore::sweep() {
+  const std::size_t count = std::exchange(unswept_count_, 0) * tuning_.swept_per_written;
+  const Clock::time_point aged = Clock::now() - tuning_.grace;
+  while (horizons_.size() > 1 && horizons_[1].first <= aged) horizons_.pop_front();
+  if (horizons_.empty() || horizons_.front().first > aged) return {};
+  Horizon horizon = horizons_.front().second;
+  {
+    const std::lock_guard lock(pins_mutex_);
+    if (!pins_.empty()) horizon.sequence = std::min(horizon.sequence, *pins_.begin());
+  }
+  return sweep_.advance(count, horizon, [this] { return is_stopped(); });
+}
+
+}  // namespace hanse::kv::tikv

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "storage/kv/tikv/open_tikv.hpp"
+
+#include <sys/random.h>
+
+#include "storage/kv/format.hpp"
+#include "storage/kv/tikv/tikv_store.hpp"
+
+namespace hanse::kv {
+namespace tikv {
+namespace {
+
+struct Recovered {
+  StoreId id;
+  bool is_new = false;
+  Progress progress;
+  std::vector<std::unique_ptr<Batch>> batches;
+};
+
+std::unexpected<Error> of_journal(const Error& error) {
+  return fail(error.code, "the journal of the store on TiKV: {}", error.text);
+}
+
+Result<Recovered> begin_store(const Snapshot& journal) {
+  bool has_rows = false;
+  const auto scanned = journal.scan(Bytes{kFirstOrderedTag}, Bytes{kProgressTag + 1}, [&](BytesView, BytesView) {
+    has_rows = true;
+    return false;
+  });
+  if (!scanned) return pass(scanned);
+  if (has_rows) return fail(Code::corrupt, "it has rows but names no keys in TiKV: it may be a whole ledger on a disk");
+  Recovered recovered{.is_new = true};
+  if (::getentropy(recovered.id.bytes.data(), StoreId::kSize) != 0) return fail(Code::io, "there are no random bytes");
+  return recovered;
+}
+
+Result<void> read_batches(const Snapshot& journal, Recovered& recovered) {
+  Result<void> good;
+  const auto scanned = journal.scan(Bytes{kBatchTag}, Bytes{kBatchTag + 1}, [&](BytesView key, BytesView value) {
+    const Sequence sequence = recovered.progress.flushed + recovered.batches.size() + 1;
+    auto batch = Batch::decode(sequence, to_bytes(value));
+    if (!equal(key, batch_key(sequence)))
+      good = fail(Code::corrupt, "batch {} is not the next one in it", sequence);
+    else if (!batch)
+      good = pass(batch);
+    else
+      recovered.batches.push_back(std::move(*batch));
+    return good.has_value();
+  });
+  return scanned ? good : scanned;
+}
+
+Result<Recovered> recover(const Snapshot& journal) {
+  const auto identity = journal.get(Bytes{kIdentityTag});
+  if (!identity) return pass(identity);
+  if (!*identity) return begin_store(journal);
+  const auto id = decode_identity(**identity);
+  if (!id) return pass(id);
+  Recovered recovered{.id = *id};
+  const auto row = journal.get(Bytes{kProgressTag});
+  if (!row) return pass(row);
+  if (*row) {
+    auto progress = decode_progress(**row);
+    if (!progress) return pass(progress);
+    recovered.progress = std::move(*progress);
+  }
+  if (const auto read = read_batches(journal, recovered); !read) return pass(read);
+  return recovered;
+}
+
+}  // namespace
+
+Result<std::unique_ptr<KvStore>> open_tuned(const TikvCluster& cluster, std::unique_ptr<KvStore> journal,
+                                            const StoreMemory& most, const Tuning& tuning) {
+  auto recovered = recover(*journal->snapshot());
+  if (!recovered) return of_journal(recovered.error());
+  auto client = Client::make(cluster, prefix_of(recovered->id), tuning.timeout);
+  if (!client) return pass(client);
+  const auto marks = read_marks(*client);
+  if (!marks) return pass(marks);
+  if (const auto whole = check_completed(*client, *marks, recovered->progress.flushed); !whole) return pass(whole);
+  if (const Sequence last = recovered->progress.flushed + recovered->batches.size(); marks->announced > last)
+    return client->named({Code::corrupt, fmt::format("the journal is older than its rows under {}: it ends with batch {}, "
+                                                     "they with batch {}; open the journal that was written last",
+                                                     client->prefix(), last, marks->announced)});
+  if (recovered->is_new) {
+    WriteBatch batch;
+    batch.put(Bytes{kIdentityTag}, encode_identity(recovered->id));
+    if (const auto written = journal->write(batch, true); !written) return pass(written);
+  }
+  return std::make_unique<TikvStore>(std::move(*client), std::move(journal), std::move(recovered->progress),
+                                     std::move(recovered->batches), most, tuning);
+}
+
+}  // namespace tikv
+
+Result<std::unique_ptr<KvStore>> open_tikv(const TikvCluster& cluster, std::unique_ptr<KvStore> journal,
+                                           const StoreMemory& most) {
+  return tikv::open_tuned(cluster, std::move(journal), most, {});
+}
+
+}  // namespace hanse::kv

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The bytes that a store on TiKV keeps in the cluster and in its journal (docs/STORAGE.md §10). What does not decode is
+// Code::corrupt. Keys of the cluster stand here without the store's prefix.
+#pragma once
+
+#include "storage/kv/kv_store.hpp"
+
+namespace hanse::kv::tikv {
+
+using Sequence = std::uint64_t;  // of a batch; the first is 1
+
+constexpr std::size_t kPieceBytes = 256u << 10;  // TiKV refuses a write of several MiB
+constexpr std::size_t kKeyBytesMax = 3'500;      // escaped, it stays below the 4 KiB that every TiKV takes
+
+inline bool less(BytesView a, BytesView b) { return as_text(a) < as_text(b); }
+Bytes successor(BytesView key);  // the least key above it
+
+// The marks are versions of the empty key, without a value.
+enum class Space : std::uint8_t { announced = 'a', completed = 'c', rows = 'r' };
+
+// What a key of the cluster says: a batch gave `key` a value, or erased it.
+struct Version {
+  Space space = Space::rows;
+  Bytes key;
+  Sequence sequence = 0;
+  std::uint16_t piece_count = 0;  // of the value, which has one at least; 0: erased
+  bool operator==(const Version&) const = default;
+};
+
+// Versions stand in the order of their keys, and those of one key newest first.
+Bytes encode_version(const Version& version);
+Result<Version> decode_version(BytesView stored);
+Bytes before_versions(Space space, BytesView key);                   // below all of `key`, above all of lesser keys
+Bytes versions_from(Space space, BytesView key, Sequence sequence);  // just below those at or before `sequence`
+Bytes behind_versions(Space space, BytesView key);
+// The first piece is the value of the version's own row; this is the key of each further one.
+Bytes piece_key(const Version& version, std::uint16_t index);
+
+std::uint16_t piece_count_of(BytesView value);
+Bytes encode_piece(BytesView piece, Sequence sequence);
+Result<BytesView> decode_piece(BytesView stored, Sequence sequence);
+
+// Rows of the journal.
+constexpr std::uint8_t kBatchTag = 0x85, kLogTag = 0x8d, kIdentityTag = 0xa0, kProgressTag = 0xa1;
+bool stays_in_journal(BytesView key);  // the consensus log, and what describes one copy of a store
+
+struct Change {
+  BytesView key;
+  std::optional<BytesView> value;  // none: erased
+};
+Bytes batch_key(Sequence sequence);
+void append_change(Bytes& batch, const Change& change);
+Result<std::vector<Change>> decode_changes(BytesView batch);  // they point into it
+
+using StoreId = FixedBytes<16>;
+Bytes encode_identity(const StoreId& id);
+Result<StoreId> decode_identity(BytesView stored);  // also newer_data
+std::string prefix_of(const StoreId& id);
+
+struct Progress {
+  Sequence flushed = 0;  // the cluster has all batches up to it
+  Bytes swept_to;        // the key of the cluster at which the sweep goes on
+};
+Bytes encode_progress(const Progress& progress);
+Result<Progress> decode_progress(BytesView stored);
+
+}  // namespace hanse::kv::tikv

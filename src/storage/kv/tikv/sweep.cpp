@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "storage/kv/tikv/sweep.hpp"
+
+#include "storage/kv/format.hpp"
+
+namespace hanse::kv::tikv {
+namespace {
+
+constexpr std::uint32_t kPageRows = 512;
+
+// What is left of the first stretch at or behind `position` that the sweep covers; none: the round is over.
+std::optional<RawRange> stretch_from(const Bytes& position) {
+  static_assert(std::ranges::is_sorted(kApart, {}, &RowsOfTag::tag));
+  const auto before_tag = [](int tag) { return before_versions(Space::rows, Bytes{static_cast<std::uint8_t>(tag)}); };
+  Bytes first = std::max(position, before_versions(Space::announced, {}));
+  for (const RowsOfTag& apart : kApart) {
+    if (apart.rows == Rows::dated) continue;
+    if (less(first, before_tag(apart.tag))) return RawRange{first, before_tag(apart.tag)};
+    first = std::max(first, before_tag(apart.tag + 1));
+  }
+  if (less(first, before_tag(kFormatTag))) return RawRange{first, before_tag(kFormatTag)};
+  return std::nullopt;
+}
+
+}  // namespace
+
+bool is_written_once(BytesView key) {
+  return !key.empty() && std::ranges::any_of(kApart, [&](const RowsOfTag& apart) {
+    return apart.tag == key[0] && apart.rows != Rows::dated;
+  });
+}
+
+Result<void> Sweep::advance(std::size_t count, const Horizon& horizon, const std::function<bool()>& stopped) {
+  for (credit_ += count; credit_ >= kPageRows && !stopped(); credit_ -= kPageRows) {
+    const auto range = stretch_from(position_);
+    if (!range) {
+      position_.clear();
+      newest_.reset();
+      pager_.rewind();
+      break;
+    }
+    if (auto swept = sweep_page(*range, horizon); !swept) {
+      credit_ = 0;
+      return swept;
+    }
+  }
+  credit_ %= kPageRows;
+  return {};
+}
+
+Result<void> Sweep::sweep_page(const RawRange& range, const Horizon& horizon) {
+  const auto page = pager_.next(range, kPageRows);
+  if (!page) return pass(page);
+  std::vector<Bytes> versions;
+  for (const StoredVersion& stored : page->versions) {
+    const Version& version = stored.version;
+    if (version.sequence > horizon.sequence) continue;
+    const bool is_superseded = newest_ && newest_->space == version.space && newest_->key == version.key &&
+                               newest_->sequence > version.sequence;
+    if (!is_superseded) newest_ = version;
+    if (!is_superseded && (version.piece_count == 0 || !is_forgotten(version, horizon.forgotten_below))) continue;
+    // Pieces go first: without their version nothing would lead to them.
+    std::vector<Bytes> pieces;
+    for (std::uint16_t index = 1; index < version.piece_count; ++index) pieces.push_back(piece_key(version, index));
+    if (auto erased = client_.erase(pieces); !erased) return erased;
+    versions.push_back(encode_version(version));
+  }
+  if (auto erased = client_.erase(versions); !erased) return erased;
+  if (page->is_full)
+    position_ = successor(encode_version(page->versions.back().version));
+  else
+    position_ = page->end ? before_versions(page->end->space, page->end->key) : range.last;
+  return {};
+}
+
+}  // namespace hanse::kv::tikv

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// A store on TiKV. A write goes to the journal and the overlay; a thread of the store flushes it to the cluster once it is
+// durable and replicated. So no process ever puts a version that a successor would write differently.
+//
+// Invariants:
+// - flushed_ <= replicated_ <= synced_ <= sequence_. The overlay has every batch above flushed_.
+// - A reader at sequence S takes the overlay's newest change at or before S, else the cluster's at or before
+//   min(S, flushed_), which it reads under the same lock as the overlay.
+// - The cache has a key's newest version that has left the overlay.
+//
+// A process that took over sweeps away what its predecessor may still ask for. So an answer of the cluster counts only
+// within `lease` of having seen nobody else's mark, and the sweep stays `grace` behind its own marks.
+//
+// Locks, in this order: write_mutex_, then rows_mutex_ or pins_mutex_, then the cache's or that of Shared. None is held
+// across a sync or a call of the cluster. tikv_store.cpp writes, read.cpp reads, flush.cpp is the thread.
+#pragma once
+
+#include <atomic>
+#include <condition_variable>
+#include <set>
+#include <shared_mutex>
+#include <thread>
+
+#include "storage/kv/tikv/overlay.hpp"
+#include "storage/kv/tikv/row_cache.hpp"
+#include "storage/kv/tikv/sweep.hpp"
+
+namespace hanse::kv::tikv {
+
+struct Tuning {
+  std::chrono::milliseconds timeout{3'000};  // of one call of the cluster
+  std::chrono::milliseconds flush_interval{100};
+  std::chrono::milliseconds lease{2'000}, grace{10'000};
+  std::chrono::milliseconds settle_max{10'000};
+  std::size_t swept_per_written = 2;  // versions; the dead ones then stay fewer than the live ones
+};
+
+Result<std::unique_ptr<KvStore>> open_tuned(const TikvCluster& cluster, std::unique_ptr<KvStore> journal,
+                                            const StoreMemory& most, const Tuning& tuning);
+
+// The error of a cluster that has less than was flushed to it.
+Result<void> check_completed(const Client& client, const Marks& marks, Sequence flushed);
+
+class TikvStore final : public KvStore {
+ public:
+  using Visit = std::function<bool(BytesView, BytesView)>;
+
+  // `batches` are those of the journal, which follow `progress.flushed`.
+  TikvStore(Client client, std::unique_ptr<KvStore> journal, Progress progress,
+            std::vector<std::unique_ptr<Batch>> batches, const StoreMemory& most, const Tuning& tuning);
+  ~TikvStore() override;
+
+  Result<void> write(const WriteBatch& batch, bool sync) override;
+  void when_replicated(std::move_only_function<void()> then) override { journal_->when_replicated(std::move(then)); }
+  Result<std::optional<Bytes>> get(BytesView key) const override;
+  std::unique_ptr<Snapshot> snapshot() const override;
+  std::optional<Error> broken() const override;
+  void settle() override;
+  StoreMemory memory() const override;
+  std::optional<DiskRoom> disk_room() const override { return journal_->disk_room(); }
+  void forget_below(std::uint64_t number) override { forgotten_below_ = number; }
+  std::uint64_t forgotten_below() const override { return forgotten_below_; }
+  Result<void> copy_to(const std::string& folder) const override;
+
+ private:
+  using Clock = std::chrono::steady_clock;
+  class Pin;
+  class TikvSnapshot;
+  struct Fetched {
+    std::optional<Bytes> value;
+    Sequence since = 0;
+  };
+
+  // What the thread waits for. The journal's callback, which may outlive the store, is its second owner.
+  struct Shared {
+    std::mutex mutex;
+    std::condition_variable changed;
+    bool stopped = false;
+    bool hurried = false;     // the next flush does not wait for more batches
+    Sequence replicated = 0;  // the last batch for which the journal has called back
+    Sequence settled = 0;     // flushed, out of the journal and swept for
+    std::uint64_t failure_count = 0;
+    std::optional<Error> failure;  // of the last flush
+    std::optional<Error> broken;
+  };
+
+  Result<void> append(const WriteBatch& batch);
+  Result<void> check_room() const;
+  Result<void> sync_journal();
+
+  Result<Values> read(std::span<const BytesView> keys, Sequence sequence) const;
+  Result<std::optional<Bytes>> read_one(BytesView key, Sequence sequence) const;
+  Result<void> scan(BytesView first, BytesView last, Sequence sequence, const Visit& visit) const;
+  Result<void> fetch(std::span<const BytesView> keys, Sequence sequence, std::span<Fetched> fetched) const;
+  // Lowers keys.last to where the page ends.
+  Result<void> fetch_page(Pager& pager, RawRange& keys, Sequence sequence, std::uint32_t limit,
+                          std::vector<Overlay::Row>& rows) const;
+  Result<void> confirm(const Result<void>& answer) const;  // whether what a fetch brought counts
+  Result<void> check_marks() const;
+  std::unexpected<Error> noted(const Error& error) const;  // corrupt breaks the store
+  std::unexpected<Error> break_with(const Error& error) const;
+
+  void run();
+  bool wait_for_work();
+  Result<void> await_replication();
+  Result<void> flush();
+  Result<void> put_batches(std::span<const Batch* const> batches);
+  void remove_from_overlay(std::span<const Batch* const> batches);
+  Result<void> trim_journal();
+  Result<void> sweep();
+  bool is_stopped() const;
+
+  const Client client_;
+  const std::unique_ptr<KvStore> journal_;
+  const std::size_t overlay_bytes_max_;
+  const Tuning tuning_;
+  const std::shared_ptr<Shared> shared_ = std::make_shared<Shared>();
+
+  mutable std::mutex write_mutex_;        // one non-empty batch at a time goes to the journal
+  mutable std::shared_mutex rows_mutex_;  // overlay_, and changes of sequence_ and flushed_
+  Overlay overlay_;
+  mutable RowCache cache_;
+  mutable std::mutex pins_mutex_;
+  mutable std::multiset<Sequence> pins_;  // of the readers
+
+  const Sequence opened_at_;
+  std::atomic<Sequence> sequence_, synced_, flushed_;
+  std::atomic<Sequence> announced_;  // a higher mark is another process's
+  std::atomic<std::size_t> overlay_bytes_{0};
+  std::atomic<std::uint64_t> forgotten_below_{0};
+  mutable std::atomic<Clock::time_point> marks_seen_at_{Clock::time_point::min()};
+
+  // The thread's own.
+  Sequence replicated_, trimmed_;
+  std::deque<std::pair<Clock::time_point, Horizon>> horizons_;  // of the flushes within the grace, and one before
+  std::size_t unswept_count_ = 0;                               // versions put that the sweep has not been paid for
+  Sweep sweep_;
+  std::thread thread_;
+};
+
+}  // namespace hanse::kv::tikv
