@@ -39,3 +39,4 @@ include(cmake/room.cmake)        # one library, test and benchmark for each line
 include(cmake/page.cmake)        # the console's page, built from web/
 include(cmake/headers.cmake)     # what nearly every source includes, compiled once
 include(cmake/programs.cmake)    # the executables and the checks that run as tests
+include(cmake/tikv_double.cmake) # the server that the tests of the store on TiKV start

@@ -138,6 +138,18 @@ impl Tikv {
     }
 }
 
+/// Where the placement driver cannot say in which region a key is, the crate drops the rows from there on and reports
+/// success. Only reading them back tells.
+async fn put(client: Arc<RawClient>, rows: Vec<(Vec<u8>, Vec<u8>)>) -> Result<(), String> {
+    let keys: Vec<_> = rows.iter().map(|(key, _)| key.clone()).collect();
+    let count = keys.len();
+    client.batch_put(rows).await.map_err(text_of)?;
+    match client.batch_get(keys).await.map_err(text_of)?.len() {
+        found if found == count => Ok(()),
+        found => Err(format!("of {count} rows that were put, {found} are there")),
+    }
+}
+
 type Ranges = Vec<Range<Vec<u8>>>;
 
 async fn batch_scan(client: &RawClient, ranges: Ranges, limit: u32, keys_only: bool) -> Result<Vec<KvPair>, Error> {
@@ -213,7 +225,7 @@ pub extern "C" fn bridge_tikv_free(tikv: Box<Tikv>) {
 #[no_mangle]
 pub unsafe extern "C" fn bridge_tikv_put(tikv: &Tikv, rows: *const Pair, count: usize, reply: &Reply) -> i32 {
     let pairs = || slice(rows, count).iter().map(|row| (row.first.bytes(), row.second.bytes()));
-    guard(reply, || tikv.run(|client| async move { client.batch_put(pairs()).await.map_err(text_of) })).is_some().into()
+    guard(reply, || tikv.run(|client| put(client, pairs().collect()))).is_some().into()
 }
 
 /// # Safety

@@ -38,9 +38,7 @@ struct EvmFixture {
 
   explicit EvmFixture(Suite suite_of_group = Suite::standard) : suite(suite_of_group) {
     state.put(sender, {.balance = U256(1'000'000)});
-    contracts.route = [this](const Address& at) {
-      return natives.contains(at) ? Route::native : Route::evm;
-    };
+    contracts.route = [this](const Address& at) { return natives.contains(at) ? Route::native : Route::evm; };
     contracts.run = [this](const Callee& callee, Evm& on) { return natives.at(callee.to)(callee, on); };
   }
   void put(const Address& at, const Assembly& code) { state.put_code(suite, at, code.bytes); }

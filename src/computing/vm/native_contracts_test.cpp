@@ -81,8 +81,14 @@ TEST_F(CallsOutTest, NativeToEvmToNativeShareOneJournal) {
 
 TEST_F(CallsOutTest, ReEntranceSeesWhatTheOuterFrameWrote) {
   // First entry (no input): slot 1 = 1, call out; second entry (input): slot 2 = slot 1.
-  Assembly body = Assembly().op({CALLDATASIZE}).push(std::uint64_t{0x80}).op({JUMPI}).sstore(1, 1).call(kMiddle, 0, 32)
-                  .push(3).op({SSTORE, STOP});
+  Assembly body = Assembly()
+                      .op({CALLDATASIZE})
+                      .push(std::uint64_t{0x80})
+                      .op({JUMPI})
+                      .sstore(1, 1)
+                      .call(kMiddle, 0, 32)
+                      .push(3)
+                      .op({SSTORE, STOP});
   body.bytes.resize(0x80, 0);
   body.op({JUMPDEST}).push(1).op({SLOAD}).push(2).op({SSTORE});
   put(kCaller, body);
@@ -100,8 +106,14 @@ TEST_F(CallsOutTest, ANativeContractMayReEnterItsCaller) {
     EXPECT_TRUE(called && called->ending == Ending::success);
     return Answer{};
   };
-  Assembly body = Assembly().op({CALLDATASIZE}).push(std::uint64_t{0x80}).op({JUMPI}).sstore(1, 1).call(kNative)
-                  .push(3).op({SSTORE, STOP});
+  Assembly body = Assembly()
+                      .op({CALLDATASIZE})
+                      .push(std::uint64_t{0x80})
+                      .op({JUMPI})
+                      .sstore(1, 1)
+                      .call(kNative)
+                      .push(3)
+                      .op({SSTORE, STOP});
   body.bytes.resize(0x80, 0);
   body.op({JUMPDEST}).push(1).op({SLOAD}).push(2).op({SSTORE});
   put(kCaller, body);
@@ -127,8 +139,16 @@ TEST_F(CallsOutTest, CallsWithinCallsOfNativeContractsAreBounded) {
 
 TEST_F(CallsOutTest, DelegatingToANativeContractFails) {
   natives[kNative] = [](const Callee&, Evm& on) { return write_row(on, "written"); };
-  put(kCaller, Assembly().push(0).push(0).push(0).push(0).push(BytesView(kNative)).push(100'000).op({DELEGATECALL, ISZERO})
-                   .push(1).op({SSTORE}));
+  put(kCaller, Assembly()
+                   .push(0)
+                   .push(0)
+                   .push(0)
+                   .push(0)
+                   .push(BytesView(kNative))
+                   .push(100'000)
+                   .op({DELEGATECALL, ISZERO})
+                   .push(1)
+                   .op({SSTORE}));
   run(message(kCaller));
   EXPECT_EQ(slot(kCaller, 1), U256(1));
   EXPECT_EQ(row(), "");

@@ -14,6 +14,7 @@
 #include "base/temporary_folder.hpp"
 #include "storage/kv/format.hpp"
 #include "storage/kv/rocksdb/diagnosis.hpp"
+#include "storage/kv/tikv/test_store.hpp"
 
 namespace hanse::kv {
 namespace {
@@ -63,12 +64,13 @@ TEST(RocksStore, ACopyOfAnOpenStoreIsWholeUpToSomeRow) {
   EXPECT_EQ(open_memory()->copy_to(folder.data()).error().code, Code::not_supported);
 }
 
-// Every fact that both stores must show.
-class AnyStore : public testing::TestWithParam<bool> {
+// Every fact that all stores must show.
+class AnyStore : public testing::TestWithParam<std::string> {
  protected:
   std::unique_ptr<KvStore> open() {
-    if (!GetParam()) return open_memory();
+    if (GetParam() == "memory") return open_memory();
     auto store = open_rocksdb(folder_.data());
+    if (GetParam() != "rocksdb") store = tikv::open_settling(std::move(*store), GetParam() == "tikv_flushed" ? 1 : 2);
     EXPECT_TRUE(store.has_value()) << store.error().text;
     return std::move(*store);
   }
@@ -99,8 +101,8 @@ class AnyStore : public testing::TestWithParam<bool> {
   }
   Folder folder_;
 };
-INSTANTIATE_TEST_SUITE_P(Kv, AnyStore, testing::Values(false, true),
-                         [](const auto& info) { return info.param ? "rocksdb" : "memory"; });
+INSTANTIATE_TEST_SUITE_P(Kv, AnyStore, testing::Values("memory", "rocksdb", "tikv", "tikv_flushed"),
+                         [](const auto& info) { return info.param; });
 
 TEST_P(AnyStore, ReadsWhatWasWritten) {
   const auto store = open();

@@ -8,6 +8,7 @@
 
 #include "base/temporary_folder.hpp"
 #include "codec/tars.hpp"
+#include "storage/kv/tikv/test_store.hpp"
 #include "storage/ledger/log_filter.hpp"
 #include "storage/ledger/test_block.hpp"
 
@@ -22,13 +23,13 @@ struct Folder : TemporaryFolder {
 };
 
 std::unique_ptr<Ledger> open_memory_ledger() {
-  auto ledger = Ledger::open(kv::open_memory(), genesis_of());
+  auto ledger = Ledger::open(kv::tikv::store_under_test(kv::open_memory()).value(), genesis_of());
   EXPECT_TRUE(ledger.has_value()) << ledger.error().text;
   return std::move(*ledger);
 }
 Result<std::unique_ptr<Ledger>> open_on_disk(const std::string& folder, const Genesis& genesis = genesis_of(),
                                              BlockNumber history_blocks = 0) {
-  auto store = kv::open_rocksdb(folder);
+  auto store = kv::tikv::store_under_test(kv::open_rocksdb(folder));
   if (!store) return pass(store);
   return Ledger::open(std::move(*store), genesis, history_blocks);
 }
@@ -219,7 +220,8 @@ TEST(Recovery, AnotherGenesisIsRefusedByItsFirstDifferenceAndWritesNothing) {
   ASSERT_FALSE(refused);
   EXPECT_EQ(refused.error().code, Code::wrong_genesis);
   EXPECT_NE(refused.error().text.find("8"), std::string::npos) << refused.error().text;
-  EXPECT_EQ(*(*kv::open_rocksdb(folder.data()))->get(key_of(Tag::history_blocks)), std::nullopt);
+  EXPECT_EQ(*(*kv::tikv::store_under_test(kv::open_rocksdb(folder.data())))->get(key_of(Tag::history_blocks)),
+            std::nullopt);
 }
 
 TEST(Recovery, AFlippedBitInTheGenesisIsRefusedOrChangesNothing) {

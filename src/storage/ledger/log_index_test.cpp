@@ -4,13 +4,14 @@
 
 #include <gtest/gtest.h>
 
+#include "storage/kv/tikv/test_store.hpp"
 #include "storage/ledger/test_block.hpp"
 
 namespace hanse::ledger {
 namespace {
 
 std::unique_ptr<Ledger> chain_of(BlockNumber count) {
-  auto ledger = std::move(*Ledger::open(kv::open_memory(), genesis_of()));
+  auto ledger = std::move(*Ledger::open(kv::tikv::store_under_test(kv::open_memory()).value(), genesis_of()));
   for (BlockNumber number = 1; number <= count; ++number) TestBlock(number).append_to(*ledger, false);
   return ledger;
 }

@@ -4,6 +4,7 @@
 
 #include "base/prng.hpp"
 #include "base/temporary_folder.hpp"
+#include "storage/kv/tikv/test_store.hpp"
 #include "storage/ledger/test_block.hpp"
 
 namespace hanse::ledger {
@@ -67,7 +68,7 @@ class Chain {
 };
 
 std::unique_ptr<Ledger> ledger_on(const TemporaryFolder& folder, BlockNumber history_blocks) {
-  auto store = kv::open_rocksdb((folder.path() / "data").string());
+  auto store = kv::tikv::store_under_test(kv::open_rocksdb((folder.path() / "data").string()));
   EXPECT_TRUE(store) << store.error().text;
   return std::move(*Ledger::open(std::move(*store), genesis_of(), history_blocks));
 }
@@ -127,7 +128,7 @@ TEST(StateHistory, OfAStoreThatDoesNotSayHowMuchWasKeptTheBeginIsBelieved) {
   {
     kv::WriteBatch batch;
     batch.erase(key_of(Tag::history_blocks));
-    ASSERT_TRUE((*kv::open_rocksdb((folder.path() / "data").string()))->write(batch, true));
+    ASSERT_TRUE((*kv::tikv::store_under_test(kv::open_rocksdb((folder.path() / "data").string())))->write(batch, true));
   }
   const auto ledger = ledger_on(folder, 100);
   for (BlockNumber number = 1; number <= 5; ++number) chain.check(*ledger, number);

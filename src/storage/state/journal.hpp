@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The one journal of a block: accounts, slots, transient storage, code, logs and rows of native tables over the state of
-// the parent block, with undo at any depth. The EVM, native contracts and suspended calls all read and write here, so
-// that a revert undoes the same truth for all of them.
+// The one journal of a block: accounts, slots, transient storage, code, logs and rows of native tables over the state
+// of the parent block, with undo at any depth. The EVM and native contracts both read and write here, so that a revert
+// undoes the same truth for both.
 //
 // A journal lives for one block (or one call) and belongs to one thread. Transactions are marked by begin_transaction
 // and end_transaction; between them each change leaves an undo entry, and revert() takes back all that came after a
-// checkpoint. "Warm" (EIP-2929) and "original" (EIP-2200) are stamps with the number of the transaction, so that nothing
-// is cleared between two transactions. Rules: EIP-161 (an empty account does not exist), EIP-6780 (self-destruction
-// erases only what the same transaction created), EIP-7610 (no creation upon nonce, code or storage; an account with
-// storage has a nonce here, since creation gives it one before its code runs).
+// checkpoint. "Warm" (EIP-2929) and "original" (EIP-2200) are stamps with the number of the transaction, so that
+// nothing is cleared between two transactions. Rules: EIP-161 (an empty account does not exist), EIP-6780
+// (self-destruction erases only what the same transaction created), EIP-7610 (no creation upon nonce, code or storage;
+// an account with storage has a nonce here, since creation gives it one before its code runs).
 //
 // The first read error sticks: every later answer is a fault, and error() tells the owner to throw the run away.
 #pragma once

@@ -47,8 +47,7 @@ struct Collected {
     const BytesView key = view_of(row->first);
     if (as_text(key).starts_with(self.prefix))
       self.rows.push_back({to_bytes(key.subspan(self.prefix.size())), to_bytes(view_of(row->second))});
-    else
-      self.has_foreign_row = true;
+    else self.has_foreign_row = true;
   }
   static void on_failed(void* context, const bridge_tikv_bytes* text) noexcept {
     static_cast<Collected*>(context)->error.text = as_text(view_of(*text));

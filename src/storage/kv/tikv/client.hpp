@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The raw keys of a cluster that begin with one prefix, which callers never see. Any thread may call; a call that gets no
-// answer in time is Code::io. Writes are not atomic, and one that failed may still arrive later.
+// The raw keys of a cluster that begin with one prefix, which callers never see. Any thread may call; a call that gets
+// no answer in time is Code::io. Writes are not atomic, and one that failed may still arrive later.
 #pragma once
 
 #include <chrono>
@@ -27,8 +27,8 @@ class Client {
   // Connects to nothing yet. Errors: bad_config, io.
   static Result<Client> make(const TikvCluster& cluster, std::string prefix, std::chrono::milliseconds timeout);
 
-  Result<void> put(std::span<const RawRow> rows) const;
-  Result<void> erase(std::span<const Bytes> keys) const;
+  Result<void> put(std::span<const RawRow> rows) const;   // their keys differ
+  Result<void> erase(std::span<const Bytes> keys) const;  // may leave some without an error
   // In rising order: of each range, the first `limit` rows in each region that it crosses. The ranges rise.
   Result<std::vector<RawRow>> scan(std::span<const RawRange> ranges, std::uint32_t limit, Fetch fetch) const;
 

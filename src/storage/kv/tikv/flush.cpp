@@ -44,10 +44,8 @@ void TikvStore::run() {
     if (!done) done = noted(done.error());
     std::unique_lock lock(shared_->mutex);
     shared_->failure = done ? std::nullopt : std::optional(done.error());
-    if (done)
-      shared_->settled = trimmed_;
-    else
-      ++shared_->failure_count;
+    if (done) shared_->settled = trimmed_;
+    else ++shared_->failure_count;
     shared_->changed.notify_all();
     if (!done) shared_->changed.wait_for(lock, kRetryAfter, [&] { return shared_->stopped; });
   }
@@ -66,7 +64,7 @@ bool TikvStore::is_stopped() const {
   return shared_->stopped;
 }
 
-// A writer that syncs does so often enough: the thread takes what it has synced, and adds no sync of its own.
+// Where the writer has synced further batches, these are taken, and the disk is spared a sync.
 Result<void> TikvStore::await_replication() {
   bool hurried = false;
   {

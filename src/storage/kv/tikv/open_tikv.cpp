@@ -40,12 +40,9 @@ Result<void> read_batches(const Snapshot& journal, Recovered& recovered) {
   const auto scanned = journal.scan(Bytes{kBatchTag}, Bytes{kBatchTag + 1}, [&](BytesView key, BytesView value) {
     const Sequence sequence = recovered.progress.flushed + recovered.batches.size() + 1;
     auto batch = Batch::decode(sequence, to_bytes(value));
-    if (!equal(key, batch_key(sequence)))
-      good = fail(Code::corrupt, "batch {} is not the next one in it", sequence);
-    else if (!batch)
-      good = pass(batch);
-    else
-      recovered.batches.push_back(std::move(*batch));
+    if (!equal(key, batch_key(sequence))) good = fail(Code::corrupt, "batch {} is not the next one in it", sequence);
+    else if (!batch) good = pass(batch);
+    else recovered.batches.push_back(std::move(*batch));
     return good.has_value();
   });
   return scanned ? good : scanned;
@@ -81,9 +78,10 @@ Result<std::unique_ptr<KvStore>> open_tuned(const TikvCluster& cluster, std::uni
   if (!marks) return pass(marks);
   if (const auto whole = check_completed(*client, *marks, recovered->progress.flushed); !whole) return pass(whole);
   if (const Sequence last = recovered->progress.flushed + recovered->batches.size(); marks->announced > last)
-    return client->named({Code::corrupt, fmt::format("the journal is older than its rows under {}: it ends with batch {}, "
-                                                     "they with batch {}; open the journal that was written last",
-                                                     client->prefix(), last, marks->announced)});
+    return client->named(
+        {Code::corrupt, fmt::format("the journal is older than its rows under {}: it ends with batch {}, "
+                                    "they with batch {}; open the journal that was written last",
+                                    client->prefix(), last, marks->announced)});
   if (recovered->is_new) {
     WriteBatch batch;
     batch.put(Bytes{kIdentityTag}, encode_identity(recovered->id));

@@ -6,7 +6,7 @@
 namespace hanse::kv::tikv {
 namespace {
 
-constexpr std::uint32_t kFirstPageRows = 4;    // most scans want one row
+constexpr std::uint32_t kFirstPageRows = 4;   // most scans want one row
 constexpr std::size_t kPageBytes = 1u << 20;  // pages grow until they have this
 
 // Both rise; of equal keys the overlay's stands. Erased rows and those from `last` on are left out.

@@ -157,9 +157,10 @@ Bytes encode_identity(const StoreId& id) {
 
 Result<StoreId> decode_identity(BytesView stored) {
   if (!stored.empty() && stored[0] > kForm)
-    return fail(Code::newer_data,
-                "its rows in TiKV have form {}, this program reads form {}: run the newer version of hanse that wrote them",
-                stored[0], kForm);
+    return fail(
+        Code::newer_data,
+        "its rows in TiKV have form {}, this program reads form {}: run the newer version of hanse that wrote them",
+        stored[0], kForm);
   if (stored.size() != 1 + StoreId::kSize || stored[0] != kForm)
     return fail(Code::corrupt, "the row that names its keys in TiKV cannot be read");
   return StoreId::of(stored.subspan(1));

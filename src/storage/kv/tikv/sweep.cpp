@@ -8,6 +8,7 @@ namespace hanse::kv::tikv {
 namespace {
 
 constexpr std::uint32_t kPageRows = 512;
+constexpr std::size_t kRequestRows = 32;  // what a page costs that has fewer
 
 // What is left of the first stretch at or behind `position` that the sweep covers; none: the round is over.
 std::optional<RawRange> stretch_from(const Bytes& position) {
@@ -32,7 +33,7 @@ bool is_written_once(BytesView key) {
 }
 
 Result<void> Sweep::advance(std::size_t count, const Horizon& horizon, const std::function<bool()>& stopped) {
-  for (credit_ += count; credit_ >= kPageRows && !stopped(); credit_ -= kPageRows) {
+  for (credit_ += count; credit_ >= kPageRows && !stopped();) {
     const auto range = stretch_from(position_);
     if (!range) {
       position_.clear();
@@ -40,16 +41,15 @@ Result<void> Sweep::advance(std::size_t count, const Horizon& horizon, const std
       pager_.rewind();
       break;
     }
-    if (auto swept = sweep_page(*range, horizon); !swept) {
-      credit_ = 0;
-      return swept;
-    }
+    const auto seen = sweep_page(*range, horizon);
+    credit_ = seen ? credit_ - std::max(*seen, kRequestRows) : 0;
+    if (!seen) return pass(seen);
   }
   credit_ %= kPageRows;
   return {};
 }
 
-Result<void> Sweep::sweep_page(const RawRange& range, const Horizon& horizon) {
+Result<std::size_t> Sweep::sweep_page(const RawRange& range, const Horizon& horizon) {
   const auto page = pager_.next(range, kPageRows);
   if (!page) return pass(page);
   std::vector<Bytes> versions;
@@ -63,15 +63,13 @@ Result<void> Sweep::sweep_page(const RawRange& range, const Horizon& horizon) {
     // Pieces go first: without their version nothing would lead to them.
     std::vector<Bytes> pieces;
     for (std::uint16_t index = 1; index < version.piece_count; ++index) pieces.push_back(piece_key(version, index));
-    if (auto erased = client_.erase(pieces); !erased) return erased;
+    if (auto erased = client_.erase(pieces); !erased) return pass(erased);
     versions.push_back(encode_version(version));
   }
-  if (auto erased = client_.erase(versions); !erased) return erased;
-  if (page->is_full)
-    position_ = successor(encode_version(page->versions.back().version));
-  else
-    position_ = page->end ? before_versions(page->end->space, page->end->key) : range.last;
-  return {};
+  if (auto erased = client_.erase(versions); !erased) return pass(erased);
+  if (page->is_full) position_ = successor(encode_version(page->versions.back().version));
+  else position_ = page->end ? before_versions(page->end->space, page->end->key) : range.last;
+  return page->versions.size();
 }
 
 }  // namespace hanse::kv::tikv

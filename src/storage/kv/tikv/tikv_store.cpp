@@ -49,10 +49,8 @@ Result<void> TikvStore::append(const WriteBatch& batch) {
   std::size_t key_size_max = 0;
   batch.for_each([&](BytesView key, const std::optional<BytesView>& value) {
     key_size_max = std::max(key_size_max, key.size());
-    if (stays_in_journal(key))
-      value ? local.put(key, *value) : local.erase(key);
-    else if (key.size() <= kKeyBytesMax)
-      append_change(encoded, {key, value});
+    if (stays_in_journal(key)) value ? local.put(key, *value) : local.erase(key);
+    else if (key.size() <= kKeyBytesMax) append_change(encoded, {key, value});
   });
   if (key_size_max > kKeyBytesMax)
     return fail(Code::too_large, "a key of {} bytes: a store on TiKV takes {} at most", key_size_max, kKeyBytesMax);
@@ -82,8 +80,9 @@ Result<void> TikvStore::check_room() const {
   const std::size_t bytes = overlay_bytes_;
   if (bytes == 0 || bytes < overlay_bytes_max_) return {};
   const std::lock_guard lock(shared_->mutex);
-  return fail(Code::io, "{} KiB of writes wait for TiKV, and no more are taken until it has some: {}", bytes >> 10,
-              shared_->failure ? shared_->failure->text : "it is slower than they come, or the standby does not answer");
+  return fail(
+      Code::io, "{} KiB of writes wait for TiKV, and no more are taken until it has some: {}", bytes >> 10,
+      shared_->failure ? shared_->failure->text : "it is slower than they come, or the standby does not answer");
 }
 
 Result<void> TikvStore::sync_journal() {
@@ -113,9 +112,10 @@ std::unexpected<Error> TikvStore::noted(const Error& error) const {
 
 Result<void> check_completed(const Client& client, const Marks& marks, Sequence flushed) {
   if (marks.completed >= flushed) return {};
-  return client.named({Code::corrupt, fmt::format("it lacks what was flushed to it: under {} it has the batches up to {}, "
-                                                  "not up to {}; it is another cluster, or has lost data",
-                                                  client.prefix(), marks.completed, flushed)});
+  return client.named(
+      {Code::corrupt, fmt::format("it lacks what was flushed to it: under {} it has the batches up to {}, "
+                                  "not up to {}; it is another cluster, or has lost data",
+                                  client.prefix(), marks.completed, flushed)});
 }
 
 Result<void> TikvStore::check_marks() const {

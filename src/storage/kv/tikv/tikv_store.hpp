@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A store on TiKV. A write goes to the journal and the overlay; a thread of the store flushes it to the cluster once it is
-// durable and replicated. So no process ever puts a version that a successor would write differently.
+// A store on TiKV. A write goes to the journal and the overlay; a thread of the store flushes it to the cluster once it
+// is durable and replicated. So no process ever puts a version that a successor would write differently.
 //
 // Invariants:
 // - flushed_ <= replicated_ <= synced_ <= sequence_. The overlay has every batch above flushed_.

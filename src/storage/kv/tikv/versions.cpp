@@ -136,10 +136,8 @@ Result<Page> Pager::next(RawRange range, std::uint32_t limit) {
   for (std::size_t i = 0; i < rows->size(); i += i < limit ? 1 : limit) {
     auto stored = stored_version(client_, std::move((*rows)[i]));
     if (!stored) return pass(stored);
-    if (i < limit)
-      page.versions.push_back(std::move(*stored));
-    else
-      fences.push_back(std::move(stored->version));
+    if (i < limit) page.versions.push_back(std::move(*stored));
+    else fences.push_back(std::move(stored->version));
   }
   fences_.insert(fences_.begin(), fences.begin(), fences.end());
   return page;

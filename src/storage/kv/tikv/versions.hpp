@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Versions of rows in the cluster: writing them, and finding the one that a reader sees. A version's bytes depend on its
-// batch alone, so whoever writes it again, however late, changes nothing.
+// Versions of rows in the cluster: writing them, and finding the one that a reader sees. A version's bytes depend on
+// its batch alone, so whoever writes it again, however late, changes nothing.
 #pragma once
 
 #include <atomic>
@@ -47,8 +47,8 @@ struct Page {
   std::optional<Version> end;  // of a page that is not full: it has all below this one's key; none: all of the range
 };
 
-// Pages of a range, at rising places. A scan's limit holds for each region, so the first page of a long range brings rows
-// of every region. Their keys are kept as fences, and later pages ask only up to the next one.
+// Pages of a range, at rising places. A scan's limit holds for each region, so the first page of a long range brings
+// rows of every region. Their keys are kept as fences, and later pages ask only up to the next one.
 class Pager {
  public:
   Pager(const Client& client, Fetch fetch) : client_(client), fetch_(fetch) {}

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// For tests: a process of tests/tikv-double, which stands beside the test's program and ends with it at the latest.
+#pragma once
+
+#include <fcntl.h>
+#include <spawn.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <csignal>
+#include <filesystem>
+#include <sstream>
+
+#include "storage/kv/tikv/open_tikv.hpp"
+
+namespace hanse::kv::tikv {
+
+class TestCluster {
+ public:
+  explicit TestCluster(std::vector<std::string> flags = {}) { start(std::move(flags)); }
+  ~TestCluster() { kill(); }
+  TestCluster(const TestCluster&) = delete;
+  TestCluster& operator=(const TestCluster&) = delete;
+
+  // On the same ports each time; a process that still runs is killed first.
+  void start(std::vector<std::string> flags) {
+    kill();
+    const std::string program = std::filesystem::read_symlink("/proc/self/exe").replace_filename("tikv-double");
+    flags.insert(flags.begin(), {program, "-while-stdin", "-pd", pd_, "-kv", kv_});
+    std::vector<char*> arguments;
+    arguments.reserve(flags.size() + 1);
+    for (std::string& flag : flags) arguments.push_back(flag.data());
+    arguments.push_back(nullptr);
+    std::array<int, 2> input{}, output{};
+    CHECK(::pipe2(input.data(), O_CLOEXEC) == 0 && ::pipe2(output.data(), O_CLOEXEC) == 0);
+    posix_spawn_file_actions_t actions;
+    posix_spawn_file_actions_init(&actions);
+    posix_spawn_file_actions_adddup2(&actions, input[0], STDIN_FILENO);
+    posix_spawn_file_actions_adddup2(&actions, output[1], STDOUT_FILENO);
+    const bool tikv_double_is_built =
+        ::posix_spawn(&pid_, program.c_str(), &actions, nullptr, arguments.data(), environ) == 0;
+    CHECK(tikv_double_is_built);
+    posix_spawn_file_actions_destroy(&actions);
+    ::close(input[0]), ::close(output[1]);
+    input_ = input[1];
+    std::string line, word;
+    for (char next = 0; ::read(output[0], &next, 1) == 1 && next != '\n';) line += next;
+    ::close(output[0]);
+    CHECK(line.starts_with("pd "));
+    std::istringstream(line) >> word >> pd_ >> word >> kv_;
+  }
+
+  void kill() {
+    if (runs()) ::kill(pid_, SIGKILL), ::waitpid(pid_, nullptr, 0);
+    if (input_ >= 0) ::close(input_);
+    pid_ = 0, input_ = -1;
+  }
+  bool runs() {
+    if (pid_ != 0 && ::waitpid(pid_, nullptr, WNOHANG) != 0) pid_ = 0;
+    return pid_ != 0;
+  }
+  void signal(int number) { CHECK(runs() && ::kill(pid_, number) == 0); }
+  TikvCluster address() const { return {.endpoints = {pd_}}; }
+
+ private:
+  std::string pd_ = "127.0.0.1:0", kv_ = "127.0.0.1:0,127.0.0.1:0";
+  pid_t pid_ = 0;
+  int input_ = -1;
+};
+
+// For tests that leave the cluster alone: the one that HANSE_TIKV names, else one double for all of them.
+inline TikvCluster shared_cluster() {
+  if (const char* given = std::getenv("HANSE_TIKV")) return {.endpoints = {given}};
+  static const TestCluster cluster;
+  return cluster.address();
+}
+
+}  // namespace hanse::kv::tikv
