@@ -3,6 +3,7 @@
 #include "computing/executor/execute_block.hpp"
 
 #include <algorithm>
+#include <numeric>
 
 #include "computing/executor/begin_block.hpp"
 #include "computing/executor/make_header.hpp"
@@ -57,40 +58,76 @@ std::vector<Receipt> joined_receipts(std::span<PartResult> results, std::size_t 
   return receipts;
 }
 
-// Empty when the block is better run serially.
-std::vector<std::vector<std::uint32_t>> predict_parts(const BlockContext& context,
-                                                      std::span<const Transaction* const> transactions,
-                                                      const state::StateReader& parent, ParallelExecution& parallel) {
-  const BlockNumber number = context.head.number;
-  if (!parallel.pays_off(transactions.size()) || !parallel.contention.pays_off(number)) return {};
-  // Each part has to be worth an EVM and a journal of its own.
-  const std::size_t parts_max =
-      std::clamp<std::size_t>(transactions.size() / (parallel.few_transactions + 1), 2, parallel.threads);
-  const auto declared = [&, suite = context.config->suite](const Transaction& call) {
-    if (auto keys = precompiled::conflict_keys(suite, call)) return keys;
-    return parallel.conflict_fields.of(suite, call, parent);
-  };
-  return partition(transactions, parts_max, parallel.contention, parallel.gas_history, number, declared);
-}
+// One block on its way through the threads that it may use.
+struct ParallelRun {
+  const BlockContext& context;
+  std::span<const Transaction* const> transactions;
+  const state::StateReader& parent;
+  ParallelExecution& parallel;
+  const RemoteExecution* remote = nullptr;
 
-Result<ExecutedBlock> execute_in_parallel(const BlockContext& context, std::span<const Transaction* const> transactions,
-                                          const state::StateReader& parent, ParallelExecution& parallel) {
-  auto parts = predict_parts(context, transactions, parent, parallel);
-  if (parts.empty()) return execute_serially(context, transactions, parent, &parallel);
-  auto outcome = run_parts(context, transactions, parent, std::move(parts), parallel.for_each);
-  if (!outcome) return pass(outcome);
-  const BlockNumber number = context.head.number;
-  for (const Address& account : outcome->contended) parallel.contention.add_conflict(account, number);
-  if (outcome->results.empty()) {
-    parallel.contention.mispredicted(number);
-    return execute_serially(context, transactions, parent, &parallel);
+  Result<ExecutedBlock> run() const {
+    auto block = in_parts();
+    if (!block) return block;
+    for (std::size_t index = 0; index < block->receipts.size(); ++index)
+      parallel.gas_history.record(*transactions[index], block->receipts[index].gas_used);
+    return block;
   }
-  auto block = join_parts(context, transactions, std::move(outcome->results), &parallel);
-  if (!block) return block;
-  if (outcome->critical_path_gas > block->header.gas_used) parallel.contention.mispredicted(number);
-  else parallel.contention.predicted();
-  return block;
-}
+
+  Result<ExecutedBlock> in_parts() const {
+    const BlockNumber number = context.head.number;
+    if (remote != nullptr && remote->threads < 2) return in_order(SerialReason::one_thread);
+    if (remote != nullptr ? transactions.size() < 2 : !parallel.pays_off(transactions.size()))
+      return in_order(SerialReason::few);
+    if (!parallel.contention.pays_off(number)) return in_order(SerialReason::backing_off);
+    auto parts = predict_parts();
+    if (parts.empty()) return in_order(SerialReason::one_party);
+    auto outcome = remote != nullptr ? run_rounds(*context.config, transactions.size(), std::move(parts), remote->run)
+                                     : run_parts(context, transactions, parent, std::move(parts), parallel.for_each);
+    if (!outcome) return pass(outcome);
+    for (const Address& account : outcome->contended) parallel.contention.add_conflict(account, number);
+    if (outcome->results.empty()) {
+      parallel.contention.mispredicted(number);
+      return in_order(SerialReason::conflicts);
+    }
+    auto block = join_parts(context, transactions, std::move(outcome->results), &parallel);
+    if (!block) return block;
+    if (outcome->critical_path_gas > block->header.gas_used) parallel.contention.mispredicted(number);
+    else parallel.contention.predicted();
+    return block;
+  }
+
+  // Empty when the block is better run serially.
+  std::vector<std::vector<std::uint32_t>> predict_parts() const {
+    // Each part has to be worth an EVM and a journal of its own.
+    const std::size_t parts_max =
+        remote != nullptr
+            ? std::min(remote->threads, transactions.size())
+            : std::clamp<std::size_t>(transactions.size() / (parallel.few_transactions + 1), 2, parallel.threads);
+    const auto declared = [this, suite = context.config->suite](const Transaction& call) {
+      if (auto keys = precompiled::conflict_keys(suite, call)) return keys;
+      return parallel.conflict_fields.of(suite, call, parent);
+    };
+    return partition(transactions, parts_max, parallel.contention, parallel.gas_history, context.head.number, declared);
+  }
+
+  Result<ExecutedBlock> in_order(SerialReason reason) const {
+    auto block = remote != nullptr && remote->takes_whole_block
+                     ? as_one_part()
+                     : execute_serially(context, transactions, parent, &parallel);
+    if (block) block->serial_reason = reason;
+    return block;
+  }
+
+  Result<ExecutedBlock> as_one_part() const {
+    Part whole{.indices = std::vector<std::uint32_t>(transactions.size()), .begins_block = true, .is_whole = true};
+    std::iota(whole.indices.begin(), whole.indices.end(), 0u);
+    const Part* const parts[] = {&whole};
+    auto results = remote->run(parts, nullptr);
+    if (!results) return pass(results);
+    return join_parts(context, transactions, std::move(*results), &parallel);
+  }
+};
 
 }  // namespace
 
@@ -117,13 +154,18 @@ Result<ExecutedBlock> join_parts(const BlockContext& context, std::span<const Tr
 
 Result<ExecutedBlock> execute_block(const BlockContext& context, std::span<const Transaction* const> transactions,
                                     const state::StateReader& parent, ParallelExecution* parallel) {
-  if (parallel == nullptr || parallel->threads < 2 || context.tracer != nullptr)
-    return execute_serially(context, transactions, parent, parallel);
-  auto block = execute_in_parallel(context, transactions, parent, *parallel);
-  if (!block) return block;
-  for (std::size_t index = 0; index < block->receipts.size(); ++index)
-    parallel->gas_history.record(*transactions[index], block->receipts[index].gas_used);
+  if (parallel != nullptr && parallel->threads >= 2 && context.tracer == nullptr)
+    return ParallelRun{context, transactions, parent, *parallel}.run();
+  auto block = execute_serially(context, transactions, parent, parallel);
+  if (block) block->serial_reason = SerialReason::one_thread;
   return block;
+}
+
+Result<ExecutedBlock> execute_block(const BlockContext& context, std::span<const Transaction* const> transactions,
+                                    const state::StateReader& parent, ParallelExecution& parallel,
+                                    const RemoteExecution& remote) {
+  CHECK(context.tracer == nullptr);
+  return ParallelRun{context, transactions, parent, parallel, &remote}.run();
 }
 
 }  // namespace hanse::executor

@@ -54,6 +54,9 @@ struct ParallelExecution {
   bool pays_off(std::size_t count) const { return threads > 1 && count > few_transactions; }
 };
 
+// Why a block ran in serial order and not in parts.
+enum class SerialReason : std::uint8_t { one_thread, few, one_party, conflicts, backing_off };
+
 struct ExecutedBlock {
   BlockHeader header;
   Hash header_hash;
@@ -64,6 +67,7 @@ struct ExecutedBlock {
   std::size_t parts = 1;                        // that ran beside each other; no part of the result
   commitment::TrieDiffPtr tries;                // of BlockContext::commit
   std::optional<Hash> ethereum_hash;            // with Feature::ethereum_header
+  std::optional<SerialReason> serial_reason;    // no part of the result
 
   const Hash& web3_hash() const { return ethereum_hash ? *ethereum_hash : header_hash; }
 };
@@ -73,6 +77,12 @@ struct ExecutedBlock {
 // An Error is this node's own trouble (disk), never a verdict on the block.
 Result<ExecutedBlock> execute_block(const BlockContext& context, std::span<const Transaction* const> transactions,
                                     const state::StateReader& parent, ParallelExecution* parallel = nullptr);
+
+// The same with the threads of other processes, for a block that is heavy enough, however few its transactions are.
+struct RemoteExecution;
+Result<ExecutedBlock> execute_block(const BlockContext& context, std::span<const Transaction* const> transactions,
+                                    const state::StateReader& parent, ParallelExecution& parallel,
+                                    const RemoteExecution& remote);
 
 // The block that the results of run_parts add up to: they have no conflicts, and together they hold exactly the
 // transactions that the block keeps.

@@ -21,7 +21,8 @@ void read_ahead(state::Journal& journal, std::span<const Transaction* const> tra
 }
 
 Result<PartResult> run_part(const BlockContext& context, std::span<const Transaction* const> transactions,
-                            const state::StateReader& parent, const Part& part, SharedBudget* shared) {
+                            const state::StateReader& parent, const Part& part, SharedBudget* shared,
+                            const std::atomic<bool>* superseded) {
   Workspace workspace(context, parent);
   state::Journal& journal = workspace.journal;
   if (part.begins_block) begin_block(context, journal);
@@ -34,16 +35,17 @@ Result<PartResult> run_part(const BlockContext& context, std::span<const Transac
   result.receipts.reserve(own.size());
   BlockBudget budget(*context.config);
   for (const std::uint32_t index : part.indices) {
-    if (shared != nullptr && shared->is_exceeded()) break;
+    if ((shared != nullptr && shared->is_exceeded()) || (superseded != nullptr && *superseded)) break;
     journal.begin_transaction();
     auto receipt = run_transaction(workspace, *context.config, *transactions[index]);
     if (!receipt) return pass(receipt);
-    const bool is_dropped = part.drops_last && index == part.indices.back();
+    const bool fits = budget.admits(index, *receipt);
+    const bool is_dropped = part.is_whole ? !fits : part.drops_last && index == part.indices.back();
     journal.end_transaction(!is_dropped);
     if (is_dropped) break;
     if (shared != nullptr) shared->charge(*receipt);
     result.receipts.push_back(std::move(*receipt));
-    if (!budget.admits(index, result.receipts.back())) break;  // its receipt stays, to show where the block ends
+    if (!fits) break;  // its receipt stays, to show where the block ends
   }
   result.indices.resize(result.receipts.size());
   auto diff = journal.diff();

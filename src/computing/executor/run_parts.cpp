@@ -16,28 +16,21 @@ struct Task {
 };
 
 // Runs the tasks that have no result, and returns the gas of the heaviest.
-Result<std::uint64_t> run_round(const BlockContext& context, std::span<const Transaction* const> transactions,
-                                const state::StateReader& parent, const ForEach& for_each, SharedBudget* shared,
-                                std::span<Task> tasks) {
-  std::vector<Task*> pending;
-  for (Task& task : tasks)
-    if (!task.result) pending.push_back(&task);
-  std::vector<Result<std::uint64_t>> gas(pending.size());
-  for_each(pending.size(), [&](std::size_t i) {
-    auto result = run_part(context, transactions, parent, pending[i]->part, shared);
-    if (!result) {
-      gas[i] = pass(result);
-      return;
-    }
-    std::uint64_t sum = 0;
-    for (const Receipt& receipt : result->receipts) sum += receipt.gas_used;
-    gas[i] = sum;
-    pending[i]->result = std::move(*result);
-  });
+Result<std::uint64_t> run_round(const RunRound& run, SharedBudget* shared, std::span<Task> tasks) {
+  std::vector<const Part*> pending;
+  for (const Task& task : tasks)
+    if (!task.result) pending.push_back(&task.part);
+  auto results = run(pending, shared);
+  if (!results) return pass(results);
+  CHECK(results->size() == pending.size());
   std::uint64_t heaviest = 0;
-  for (const auto& one : gas) {
-    if (!one) return one;
-    heaviest = std::max(heaviest, *one);
+  auto next = results->begin();
+  for (Task& task : tasks) {
+    if (task.result) continue;
+    task.result = std::move(*next++);
+    std::uint64_t sum = 0;
+    for (const Receipt& receipt : task.result->receipts) sum += receipt.gas_used;
+    heaviest = std::max(heaviest, sum);
   }
   return heaviest;
 }
@@ -93,21 +86,47 @@ void cut_at(std::size_t cut, std::span<Task> tasks) {
   }
 }
 
+// Only a process that does not run its part as run_part does can make this false.
+bool hold_exactly(std::span<const Task> tasks, std::size_t kept) {
+  std::size_t count = 0;
+  for (const auto& [part, result] : tasks) {
+    if (!result->indices.empty() && result->indices.back() >= kept) return false;
+    count += result->indices.size();
+  }
+  return count == kept;
+}
+
 }  // namespace
 
 Result<PartsOutcome> run_parts(const BlockContext& context, std::span<const Transaction* const> transactions,
                                const state::StateReader& parent, std::vector<std::vector<std::uint32_t>> partition,
                                const ForEach& for_each) {
+  const auto run = [&](std::span<const Part* const> parts, SharedBudget* shared) -> Result<std::vector<PartResult>> {
+    std::vector<Result<PartResult>> ran(parts.size());
+    for_each(parts.size(), [&](std::size_t i) { ran[i] = run_part(context, transactions, parent, *parts[i], shared); });
+    std::vector<PartResult> results;
+    results.reserve(ran.size());
+    for (auto& one : ran) {
+      if (!one) return pass(one);
+      results.push_back(std::move(*one));
+    }
+    return results;
+  };
+  return run_rounds(*context.config, transactions.size(), std::move(partition), run);
+}
+
+Result<PartsOutcome> run_rounds(const GroupConfig& config, std::size_t count,
+                                std::vector<std::vector<std::uint32_t>> partition, const RunRound& run) {
   std::vector<Task> tasks;
   tasks.reserve(partition.size());
   for (auto& indices : partition) tasks.push_back({.part = {.indices = std::move(indices)}});
   tasks.push_back({.part = {.begins_block = true}});  // on its own, so that a conflict with it repeats one part only
 
   PartsOutcome outcome;
-  SharedBudget speculation(*context.config, kSpeculatedBlocksMax);
+  SharedBudget speculation(config, kSpeculatedBlocksMax);
   std::size_t repeats = 0;
   for (int round = 0;; ++round) {
-    const auto gas = run_round(context, transactions, parent, for_each, &speculation, tasks);
+    const auto gas = run_round(run, &speculation, tasks);
     if (!gas) return pass(gas);
     outcome.critical_path_gas += *gas;
     const state::Conflicts conflicts = conflicts_of(tasks);
@@ -115,19 +134,20 @@ Result<PartsOutcome> run_parts(const BlockContext& context, std::span<const Tran
     outcome.contended.insert(outcome.contended.end(), conflicts.accounts.begin(), conflicts.accounts.end());
     tasks = merged(std::move(tasks), conflicts);
     for (const auto& [part, result] : tasks) {
-      if (part.indices.size() == transactions.size()) return outcome;
+      if (part.indices.size() == count) return outcome;
       if (!result) repeats += part.indices.size();
     }
-    if (round == kConflictRoundsMax || repeats > transactions.size() || speculation.is_exceeded()) return outcome;
+    if (round == kConflictRoundsMax || repeats > count || speculation.is_exceeded()) return outcome;
   }
 
-  const auto kept = kept_count(*context.config, tasks, transactions.size());
+  const auto kept = kept_count(config, tasks, count);
   if (!kept) return outcome;
-  if (*kept < transactions.size()) {
+  if (*kept < count) {
     cut_at(*kept, tasks);
-    const auto gas = run_round(context, transactions, parent, for_each, nullptr, tasks);
+    const auto gas = run_round(run, nullptr, tasks);
     if (!gas) return pass(gas);
     outcome.critical_path_gas += *gas;
+    if (!hold_exactly(tasks, *kept)) return outcome;
   }
   for (Task& task : tasks) outcome.results.push_back(std::move(*task.result));
   return outcome;

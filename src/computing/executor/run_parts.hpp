@@ -11,7 +11,8 @@
 // What it costs at worst: conflicts get two more rounds, which together repeat no more transactions than the block has.
 // Then comes either one round for the cut or the caller's serial run. So n transactions take at most 3n runs, and none
 // runs more than four times. A transaction may use more gas in a part than in serial order; therefore all rounds before
-// that last one share the limits of two blocks, which each thread can overrun by one transaction.
+// that last one share the limits of two blocks, which each thread can overrun by one transaction. A part in another
+// process is charged when it is over, and stops at the limits of one block by itself.
 #pragma once
 
 #include "computing/executor/run_part.hpp"
@@ -28,5 +29,20 @@ struct PartsOutcome {
 Result<PartsOutcome> run_parts(const BlockContext& context, std::span<const Transaction* const> transactions,
                                const state::StateReader& parent, std::vector<std::vector<std::uint32_t>> partition,
                                const ForEach& for_each);
+
+// Runs the parts of one round wherever it likes, as run_part does, and gives their results in their order. It charges
+// `shared`, if there is one. Results from elsewhere must have passed decode_part_result.
+using RunRound = std::function<Result<std::vector<PartResult>>(std::span<const Part* const>, SharedBudget* shared)>;
+
+// run_parts for a block of `count` transactions whose rounds `run` runs.
+Result<PartsOutcome> run_rounds(const GroupConfig& config, std::size_t count,
+                                std::vector<std::vector<std::uint32_t>> partition, const RunRound& run);
+
+// What other processes offer to one block.
+struct RemoteExecution {
+  std::size_t threads = 1;         // how many parts can run at once, here and there
+  bool takes_whole_block = false;  // a block that cannot be divided goes to `run` as one part
+  RunRound run;
+};
 
 }  // namespace hanse::executor
