@@ -5,6 +5,16 @@
 namespace hanse::trace_process {
 namespace {
 
+Result<Bytes> rows_of(const ReadRows& question, const state::StateReader& state) {
+  auto found = state.get_all(question.keys);
+  if (!found) return pass(found);
+  Rows rows;
+  for (auto& value : *found) rows.push_back({std::move(value)});
+  return tars::encode(rows);
+}
+
+}  // namespace
+
 Call message_of(const executor::CallRequest& request) {
   Call call{.from = request.from,
             .to = request.to,
@@ -18,16 +28,6 @@ Call message_of(const executor::CallRequest& request) {
   for (const AccessListEntry& entry : request.access_list) call.access_list.emplace_back(entry.address, entry.slots);
   return call;
 }
-
-Result<Bytes> rows_of(const ReadRows& question, const state::StateReader& state) {
-  auto found = state.get_all(question.keys);
-  if (!found) return pass(found);
-  Rows rows;
-  for (auto& value : *found) rows.push_back({std::move(value)});
-  return tars::encode(rows);
-}
-
-}  // namespace
 
 Job message_of(const executor::TraceJob& job) {
   const executor::BlockContext& context = job.context;

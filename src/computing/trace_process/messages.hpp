@@ -42,6 +42,7 @@ struct Job {  // executor::TraceJob, and what it points to
   }
 };
 Job message_of(const executor::TraceJob& job);
+Call message_of(const executor::CallRequest& request);
 executor::CallRequest request_of(const Call& call);
 
 struct ReadRows {  // answered with Rows

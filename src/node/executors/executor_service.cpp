@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/executors/executor_service.hpp"
+
+#include "access/rpc/monitoring.hpp"
+#include "access/site/node_links.hpp"
+#include "base/cores.hpp"
+#include "node/executors/executors.hpp"
+#include "node/executors/worker.hpp"
+
+namespace hanse::node {
+namespace {
+
+executors::WorkerConfig worker_config(const site::ServiceConfig& config) {
+  return {.threads = std::clamp<std::size_t>(config.threads.value_or(core_count()), 1, executors::kThreadsMax),
+          .cache_bytes = (config.cache_mb << 20) / std::max<std::size_t>(1, config.nodes.size()),
+          .machine = executors::this_machine()};
+}
+
+class ExecutorService final : public site::Service {
+ public:
+  ExecutorService(const site::ServiceConfig& config, Log log)
+      : config_(config), log_(std::move(log)), worker_(worker_config(config), metrics_) {}
+  ~ExecutorService() override {
+    links_.stop();
+    log_.info("stopped");
+  }
+
+  Result<void> start() {
+    const auto on_open = [this](std::size_t, site::NodeDialer& dialer, const site::Peer& peer) {
+      if (peer.hello.build != kVersion)
+        log_.warn("{} will give no work: its build is {}, ours {}", peer.name, peer.hello.build, kVersion);
+      auto end = worker_.join(peer.channel);
+      dialer.set_ready();
+      return end;
+    };
+    auto opened = links_.open(config_, 1, metrics_, log_, {on_open});
+    if (opened && config_.rpc.console_port) opened = start_console();
+    if (opened) links_.start();
+    return opened;
+  }
+
+  void reload() override {
+    log_.flush();
+    if (const auto taken = links_.reload_certificates(config_)) log_.info("certificates read again");
+    else log_.error("the certificates stay as they are: {}", taken.error().text);
+  }
+
+  void handle(port::GetProblems, port::ReplyTo<port::GetProblems> reply) {
+    reply(links_.problems(port::Severity::not_ready));
+  }
+
+ private:
+  Result<void> start_console() {
+    net::HttpServerConfig http{.host = config_.rpc.listen_host, .port = *config_.rpc.console_port};
+    http.limits.body_bytes_max = rpc::kConsoleBodyBytesMax;
+    const rpc::GroupEndpoint all{.group_id = "site", .health = port::local<port::HealthPort>(*this)};
+    auto console = net::HttpServer::start(console_io_, http,
+                                          rpc::monitoring_handler([all] { return std::vector{all}; }, metrics_));
+    if (!console) return pass(console);
+    console_ = std::move(*console);
+    return {};
+  }
+
+  const site::ServiceConfig config_;
+  const Log log_;
+  Registry metrics_;
+  executors::Worker worker_;
+  site::NodeLinks links_;
+  net::IoPool console_io_{1};
+  std::unique_ptr<net::HttpServer> console_;
+};
+
+}  // namespace
+
+Result<std::unique_ptr<site::Service>> start_executor_service(const site::ServiceConfig& config) {
+  const auto opened = Log::open(config.log);
+  if (!opened) return pass(opened);
+  const Log log = opened->with(site::name_of(config.role));
+  auto service = std::make_unique<ExecutorService>(config, log);
+  if (const auto started = service->start(); !started) {
+    log.error("cannot start: {}", started.error().text);
+    return pass(started);
+  }
+  log.info("serves {} node(s) with {}", config.nodes.size(), config.rpc.client_version);
+  return service;
+}
+
+}  // namespace hanse::node

@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/executors/executors.hpp"
+
+#include <fstream>
+
+#include "access/rpc/version.hpp"
+
+namespace hanse::node {
+
+using executors::Clock;
+using executors::JobKind;
+using executors::JobOutcome;
+using executors::Link;
+
+namespace {
+
+constexpr int kRestDoublingsMax = 6;
+constexpr std::size_t kBuildSizeMax = 100;
+
+Counter& parts_at(Registry& metrics, const char* where) {
+  return metrics.counter("hanse_parts_total", "Parts of the blocks that went to executors, by whose result counted.",
+                         {{"where", where}});
+}
+Counter& blocks_that(Registry& metrics, const char* outcome) {
+  return metrics.counter("hanse_executor_blocks_total", "Blocks that went to executors, or why they did not.",
+                         {{"outcome", outcome}});
+}
+
+const char* name_of(JobKind kind) { return executors::kJobKinds.at(static_cast<std::size_t>(kind)); }
+
+}  // namespace
+
+std::string executors::this_machine() {
+  std::string id;
+  std::ifstream("/proc/sys/kernel/random/boot_id") >> id;
+  return id;
+}
+
+class Executors::End final : public site::Endpoint {
+ public:
+  End(Executors& all, executors::LinkPtr link) : all_(all), link_(std::move(link)) {}
+  ~End() override {
+    const std::lock_guard lock(all_.mutex_);
+    std::erase(all_.links_, link_);
+    all_.count_threads();
+  }
+
+  // The messages of another build may mean something else.
+  void serve(const port::Head& head, BytesView body, port::RawReply reply) override {
+    if (link_->build != kVersion) return port::refuse(reply, {Code::refused, "the node is of another build"});
+    executors::FromExecutor::serve(*this, head, body, std::move(reply));
+  }
+
+  void handle(const executors::Ready& ready) {
+    const std::lock_guard lock(all_.mutex_);
+    if (std::exchange(link_->is_ready, true)) return;
+    link_->threads = std::min<std::size_t>(ready.threads, executors::kThreadsMax);
+    link_->is_on_this_machine = !ready.machine.empty() && ready.machine == all_.machine_;
+    all_.count_threads();
+  }
+  void handle(const executors::GetRows& request, port::ReplyTo<executors::GetRows> reply) {
+    const auto state = state_of(request.token);
+    reply(state ? (*state)->rows(request.keys) : pass(state));
+  }
+  void handle(const executors::GetBlockHash& request, port::ReplyTo<executors::GetBlockHash> reply) {
+    const auto state = state_of(request.token);
+    reply(state ? (*state)->block_hash(request.number) : pass(state));
+  }
+  void handle(const executors::GetDiffs& request, port::ReplyTo<executors::GetDiffs> reply) {
+    const auto state = state_of(request.token);
+    if (!state) return reply(pass(state));
+    reply(all_.diffs.between(request.from, (*state)->name().header));
+  }
+
+ private:
+  Result<std::shared_ptr<executors::ServedState>> state_of(executors::Token token) const {
+    const std::lock_guard lock(all_.mutex_);
+    const auto found = link_->states.find(token);
+    if (found == link_->states.end()) return fail(Code::not_found, "this executor has no such job");
+    return found->second;
+  }
+
+  Executors& all_;
+  const executors::LinkPtr link_;
+};
+
+Executors::Executors(site::ExecutorSettings settings, Registry& metrics, Log log,
+                     const executors::Thresholds& thresholds)
+    : settings(settings),
+      thresholds(thresholds),
+      metrics(metrics),
+      parts_here(parts_at(metrics, "node")),
+      parts_elsewhere(parts_at(metrics, "executor")),
+      blocks_sent(blocks_that(metrics, "sent")),
+      blocks_light(blocks_that(metrics, "light")),
+      blocks_backing_off(blocks_that(metrics, "backing_off")),
+      blocks_without_threads(blocks_that(metrics, "no_free_thread")),
+      log_(std::move(log)) {}
+
+std::unique_ptr<site::Endpoint> Executors::join(std::shared_ptr<port::Channel> channel, std::string name,
+                                                const std::string& build) {
+  auto link = std::make_shared<Link>(Link{std::move(channel), std::move(name), build.substr(0, kBuildSizeMax)});
+  if (link->build != kVersion) log_.warn("{} gets no work: its build is {}, ours {}", link->name, link->build, kVersion);
+  const std::lock_guard lock(mutex_);
+  links_.push_back(link);
+  return std::make_unique<End>(*this, std::move(link));
+}
+
+std::vector<port::Problem> Executors::problems() const {
+  std::vector<port::Problem> found;
+  const auto add = [&](port::Severity severity, std::string text, std::string fix) {
+    found.push_back({port::ProblemKind::executor, severity, std::move(text), std::move(fix)});
+  };
+  const std::lock_guard lock(mutex_);
+  for (const auto& link : links_) {
+    if (link->was_wrong)
+      add(port::Severity::error, fmt::format("{} gave a wrong result and gets no more work", link->name),
+          "examine its machine and its program, then start it again");
+    if (link->build != kVersion)
+      add(port::Severity::warning,
+          fmt::format("{} gets no work: its build is {}, the node's is {}", link->name, link->build, kVersion),
+          "run the node's build there");
+  }
+  const auto working = std::ranges::count_if(links_, [](const auto& link) { return link->threads > 0; });
+  if (working == 1 && settings.check == site::ExecutorSettings::Check::twice)
+    add(port::Severity::warning, "the only executor gets no work, because two must agree on a result",
+        "start another executor, or let the node trust a single result");
+  return found;
+}
+
+void Executors::count_threads() {
+  std::size_t count = 0;
+  for (const auto& link : links_) count += link->threads;
+  thread_count_ = count;
+  metrics.threads.set(static_cast<double>(count));
+  if (count == 0) diffs.clear();
+}
+
+// An executor has threads for each kind, so no job waits behind one of another. Signers are worth sending only to a
+// core that is idle, and that the node could not use itself.
+std::size_t Executors::free_threads(const Link& link, JobKind kind, Clock::time_point now) const {
+  if (now < link.loads[kind].rests_until) return 0;
+  std::size_t busy = link.loads[kind].jobs;
+  if (kind == JobKind::signers) {
+    if (link.is_on_this_machine && settings.node_executes) return 0;
+    busy += link.loads[JobKind::part].jobs;
+  }
+  return link.threads - std::min(link.threads, busy);
+}
+
+std::size_t Executors::capacity(JobKind kind) const {
+  const auto now = Clock::now();
+  std::size_t sum = 0, most = 0;
+  const std::lock_guard lock(mutex_);
+  for (const auto& link : links_) {
+    const std::size_t free = free_threads(*link, kind, now);
+    sum += free, most = std::max(most, free);
+  }
+  return settings.check == site::ExecutorSettings::Check::once ? sum : std::min(sum / 2, sum - most);
+}
+
+// Taking those with the most free threads makes as many pairs as capacity() promises.
+executors::Seats Executors::reserve(JobKind kind) {
+  const std::size_t count = settings.check == site::ExecutorSettings::Check::once ? 1 : 2;
+  const auto now = Clock::now();
+  executors::Seats seats;
+  const std::lock_guard lock(mutex_);
+  while (seats.size() < count) {
+    // Two links under one name are one executor: it may have linked anew before its first link was found dead.
+    const auto free = [&](const executors::LinkPtr& link) {
+      return !seats.empty() && seats.front()->name == link->name ? 0 : free_threads(*link, kind, now);
+    };
+    const auto best = std::ranges::max_element(links_, {}, free);
+    if (best == links_.end() || free(*best) == 0) return {};
+    seats.push_back(*best);
+  }
+  for (const auto& link : seats) ++link->loads[kind].jobs;
+  return seats;
+}
+
+void Executors::serve(Link& link, executors::Token token, std::shared_ptr<executors::ServedState> state) {
+  const std::lock_guard lock(mutex_);
+  link.states.emplace(token, std::move(state));
+}
+
+void Executors::release(Link& link, JobKind kind, executors::Token token) {
+  const std::lock_guard lock(mutex_);
+  --link.loads[kind].jobs;
+  link.states.erase(token);
+}
+
+void Executors::record(Link& link, JobKind kind, JobOutcome outcome) {
+  metrics.jobs(kind, outcome).add();
+  if (outcome == JobOutcome::late) return rest(link, kind, "it is late");
+  if (outcome == JobOutcome::malformed) return rest(link, kind, "its answer is malformed");
+  const std::lock_guard lock(mutex_);
+  if (outcome == JobOutcome::done && link.loads[kind].troubles > 0) --link.loads[kind].troubles;
+  if (outcome != JobOutcome::wrong || std::exchange(link.was_wrong, true)) return;
+  log_.error("{} gave a wrong result for a job of kind {}, and gets no more work", link.name, name_of(kind));
+  link.threads = 0;
+  count_threads();
+}
+
+void Executors::rest(Link& link, JobKind kind, std::string_view why) {
+  const auto now = Clock::now();
+  const std::lock_guard lock(mutex_);
+  Link::Load& load = link.loads[kind];
+  if (now < load.rests_until) return;  // all jobs that it had meet the same trouble
+  const auto time = thresholds.rest * (1 << load.troubles);
+  load.rests_until = now + time;
+  load.troubles = std::min(load.troubles + 1, kRestDoublingsMax);
+  log_.warn("{} gets no job of kind {} for {} ms: {}", link.name, name_of(kind), time.count(), why.substr(0, 200));
+}
+
+}  // namespace hanse::node

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/executors/remote_state.hpp"
+
+#include <future>
+
+namespace hanse::node::executors {
+namespace {
+
+constexpr TimeMs kAnswerWithinMs = 10'000;
+constexpr int kGuessingRunsMax = 3;
+constexpr std::size_t kSlotWaitsMin = 4;  // fewer are not worth the risk of a second run
+constexpr int kWaitShare = 4;             // waiting may take one part in so many
+
+Counter& rows_from(Registry& registry, const char* source) {
+  return registry.counter("hanse_executor_rows_total", "Rows of the state that jobs read.", {{"from", source}});
+}
+
+std::uint32_t us_of(std::chrono::steady_clock::duration time) {
+  const std::int64_t us = time / std::chrono::microseconds(1);
+  return static_cast<std::uint32_t>(std::clamp<std::int64_t>(us, 0, std::numeric_limits<std::uint32_t>::max()));
+}
+
+}  // namespace
+
+RowMetrics::RowMetrics(Registry& registry)
+    : cached(rows_from(registry, "cache")),
+      fetched(rows_from(registry, "node")),
+      requests(registry.counter("hanse_executor_row_requests_total", "How often a job waited for rows of the node.")),
+      repeated_runs(registry.counter("hanse_executor_repeated_runs_total", "Runs that guessed a slot wrong.")) {}
+
+template <class Request>
+Result<typename Request::Reply> RemoteState::ask(const Request& request) const {
+  using Answer = Result<typename Request::Reply>;
+  const auto began = Clock::now();
+  std::promise<Answer> promise;
+  auto future = promise.get_future();
+  FromExecutor::call(node_, request, kAnswerWithinMs,
+                     [promise = std::move(promise)](Answer answer) mutable { promise.set_value(std::move(answer)); });
+  Answer answer = future.get();
+  waited_ += Clock::now() - began;
+  return answer;
+}
+
+Result<void> RemoteState::open(RowCache& cache, const StateName& name, bool is_for_block) {
+  auto cached = cache.at(name, is_for_block, [this](const Hash& from) { return ask(GetDiffs{token_, from}); });
+  if (!cached) return pass(cached);
+  cache_ = std::move(*cached);
+  return {};
+}
+
+Result<Done> RemoteState::run(Guessing guessing, std::uint64_t expected_gas,
+                              const std::function<Result<Bytes>()>& run) {
+  expected_ = std::chrono::nanoseconds(expected_gas);
+  for (int runs = 0;; ++runs) {
+    guessing_ = runs < kGuessingRunsMax ? guessing : Guessing::never;
+    const auto began = Clock::now();
+    const auto waited_before = waited_;
+    auto result = run();
+    const auto ran = Clock::now() - began - (waited_ - waited_before);
+    metrics_.cached.add(std::exchange(cache_hits_, 0));
+    if (unread_hash_) return std::unexpected(*unread_hash_);
+    const auto right = were_guesses_right();
+    if (!right) return pass(right);
+    if (*right && !result) return pass(result);
+    if (*right) return Done{std::move(*result), us_of(ran), us_of(Clock::now() - began_ - ran)};
+    metrics_.repeated_runs.add();
+  }
+}
+
+Result<bool> RemoteState::were_guesses_right() {
+  const std::vector<Bytes> keys(guessed_.begin(), guessed_.end());
+  guessed_.clear();
+  if (const auto read = fetch(keys); !read) return pass(read);
+  return std::ranges::none_of(keys, [this](const Bytes& key) { return fetched_.at(key).has_value(); });
+}
+
+// One wrong guess spoils a run, so the others of that run cost nothing.
+bool RemoteState::should_guess() const {
+  if (guessing_ != Guessing::when_slow) return guessing_ == Guessing::always;
+  if (!guessed_.empty()) return true;
+  return slot_waits_ >= kSlotWaitsMin && kWaitShare * waited_for_slots_ > std::max(expected_, Clock::now() - began_);
+}
+
+std::optional<RemoteState::Value> RemoteState::known(const Bytes& key) const {
+  if (guessed_.contains(key)) return std::optional<Value>(std::in_place);  // another job may have cached it meanwhile
+  if (const auto found = fetched_.find(key); found != fetched_.end()) return std::optional<Value>(found->second);
+  auto value = cache_.rows ? cache_.rows->find(key, cache_.version) : std::nullopt;
+  if (value) ++cache_hits_;
+  return value;
+}
+
+Result<void> RemoteState::fetch(std::span<const Bytes> keys) const {
+  while (!keys.empty()) {
+    const auto asked = keys.first(std::min(keys.size(), kRowsMax));
+    auto rows = ask(GetRows{token_, {asked.begin(), asked.end()}});
+    if (!rows) return pass(rows);
+    if (rows->empty() || rows->size() > asked.size())
+      return fail(Code::bad_frame, "{} rows for {} keys", rows->size(), asked.size());
+    metrics_.requests.add(), metrics_.fetched.add(rows->size());
+    for (std::size_t i = 0; i < rows->size(); ++i) {
+      if (cache_.rows) cache_.rows->remember(asked[i], (*rows)[i].value, cache_.version);
+      fetched_.insert_or_assign(asked[i], std::move((*rows)[i].value));
+    }
+    keys = keys.subspan(rows->size());
+  }
+  return {};
+}
+
+Result<std::optional<Bytes>> RemoteState::get(BytesView key) const {
+  const Bytes own = to_bytes(key);
+  if (auto value = known(own)) return std::move(*value);
+  const bool is_slot = key[0] == 's';
+  if (is_slot && should_guess()) {
+    guessed_.insert(own);
+    return std::nullopt;
+  }
+  const auto waited_before = waited_;
+  if (const auto read = fetch({&own, 1}); !read) return pass(read);
+  if (is_slot) ++slot_waits_, waited_for_slots_ += waited_ - waited_before;
+  return fetched_.at(own);
+}
+
+Result<std::vector<std::optional<Bytes>>> RemoteState::get_all(std::span<const Bytes> keys) const {
+  std::vector<Value> values(keys.size());
+  std::vector<Bytes> missing;
+  std::vector<std::size_t> places;
+  for (std::size_t i = 0; i < keys.size(); ++i) {
+    if (auto value = known(keys[i])) values[i] = std::move(*value);
+    else missing.push_back(keys[i]), places.push_back(i);
+  }
+  if (const auto read = fetch(missing); !read) return pass(read);
+  for (std::size_t i = 0; i < places.size(); ++i) values[places[i]] = fetched_.at(missing[i]);
+  return values;
+}
+
+Hash RemoteState::block_hash(BlockNumber number) const {
+  if (const auto found = hashes_.find(number); found != hashes_.end()) return found->second;
+  if (unread_hash_) return {};
+  const auto hash = ask(GetBlockHash{token_, number});
+  if (!hash) unread_hash_ = hash.error();
+  return hashes_[number] = hash.value_or(Hash{});
+}
+
+}  // namespace hanse::node::executors

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The state of one job as an executor reads it: from its cache, else from the node. One thread.
+//
+// A contract that reads many cold slots would spend its time waiting for them one by one. So, once waiting is more than
+// a small share of the run, the reader guesses that slots are absent, which new ones are, and afterwards fetches them
+// together. A run counts only if every guess was right; it then read nothing but the true state. Otherwise the job runs
+// again with what was fetched, and the last run does not guess. Gas bounds a run that a wrong guess leads astray.
+#pragma once
+
+#include <chrono>
+#include <map>
+#include <set>
+
+#include "base/metrics.hpp"
+#include "node/executors/row_cache.hpp"
+
+namespace hanse::node::executors {
+
+enum class Guessing : std::uint8_t { when_slow, always, never };
+
+struct RowMetrics {
+  explicit RowMetrics(Registry& registry);
+  Counter &cached, &fetched, &requests, &repeated_runs;
+};
+
+class RemoteState final : public state::StateReader {
+ public:
+  RemoteState(port::Channel& node, Token token, const RowMetrics& metrics)
+      : node_(node), token_(token), metrics_(metrics) {}
+
+  Result<void> open(RowCache& cache, const StateName& name, bool is_for_block);
+  // Calls `run` until its guesses were right. Errors: those of that run and of the link.
+  Result<Done> run(Guessing guessing, std::uint64_t expected_gas, const std::function<Result<Bytes>()>& run);
+
+  Result<std::optional<Bytes>> get(BytesView key) const override;
+  Result<std::vector<std::optional<Bytes>>> get_all(std::span<const Bytes> keys) const override;
+  Hash block_hash(BlockNumber number) const;  // an error fails the job
+
+ private:
+  using Clock = std::chrono::steady_clock;
+  using Value = std::optional<Bytes>;
+
+  template <class Request>
+  Result<typename Request::Reply> ask(const Request& request) const;
+  std::optional<Value> known(const Bytes& key) const;
+  Result<void> fetch(std::span<const Bytes> keys) const;
+  bool should_guess() const;
+  Result<bool> were_guesses_right();
+
+  port::Channel& node_;
+  const Token token_;
+  const RowMetrics& metrics_;
+  const Clock::time_point began_ = Clock::now();
+  CachedState cache_;
+  Guessing guessing_ = Guessing::never;
+  Clock::duration expected_{};
+  mutable std::map<Bytes, Value> fetched_;  // the cache may refuse a row or drop it
+  mutable std::set<Bytes> guessed_;         // in this run
+  mutable std::map<BlockNumber, Hash> hashes_;
+  mutable std::optional<Error> unread_hash_;
+  mutable Clock::duration waited_{}, waited_for_slots_{};
+  mutable std::size_t slot_waits_ = 0, cache_hits_ = 0;
+};
+
+}  // namespace hanse::node::executors
