@@ -8,6 +8,7 @@
 #include <numeric>
 #include <span>
 
+#include "node/executors/remote_signers.hpp"
 #include "node/group/summarize.hpp"
 
 namespace hanse::node {
@@ -58,9 +59,16 @@ Error node_is_busy() {
 }
 
 Admission::Admission(Suite suite, const ledger::Ledger& ledger, BodyStore& bodies, Runtime& runtime,
-                     GroupMetrics& metrics, AdmissionRoutes routes, Log log)
-    : suite_(suite), ledger_(ledger), bodies_(bodies), runtime_(runtime), metrics_(metrics), routes_(std::move(routes)),
-      log_(std::move(log)), jobs_(kPeerJobsMax + kClientJobsMax) {
+                     GroupMetrics& metrics, AdmissionRoutes routes, Log log, Executors* executors)
+    : suite_(suite),
+      ledger_(ledger),
+      bodies_(bodies),
+      runtime_(runtime),
+      metrics_(metrics),
+      routes_(std::move(routes)),
+      log_(std::move(log)),
+      executors_(executors),
+      jobs_(kPeerJobsMax + kClientJobsMax) {
   jobs_.start(runtime, StrandKind::admission, [this] { return turn(); });
 }
 
@@ -100,7 +108,8 @@ std::chrono::milliseconds Admission::turn() {
       jobs.push_back(std::move(waiting.front()));
     }
   };
-  const std::size_t batch_max = kBatchPerThread * std::clamp<std::size_t>(runtime_.worker_limits().threads, 2, 16);
+  const std::size_t threads = runtime_.worker_limits().threads + executors::RemoteSigners::threads(executors_);
+  const std::size_t batch_max = kBatchPerThread * std::clamp<std::size_t>(threads, 2, 16);
   const std::size_t client_share = batch_max / kClientPart;
   take_from(from_peers_waiting_, batch_max - client_share);
   peer_jobs_ -= jobs.size();
@@ -138,11 +147,9 @@ void Admission::take(std::vector<AdmissionJob>& jobs) {
     ends.push_back(items.size());
   }
   const auto view = ledger_.view();
-  runtime_.for_each_piece(items.size(), kLanes, kTogetherMax, [&](std::size_t from, std::size_t end) {
-    const std::span<Item> piece = std::span(items).subspan(from, end - from);
-    decode(piece);
-    check(piece, *view);
-  });
+  if (executors::RemoteSigners::pay_off(executors_, items.size(), saturation_.is_saturated()))
+    admit_with_executors(items, *view);
+  else admit(items, *view);
   saturation_.note_batch(items.size(), begin_ms, runtime_.steady_ms());
   std::size_t first = 0;
   for (std::size_t i = 0; i < jobs.size(); ++i) {
@@ -154,6 +161,26 @@ void Admission::take(std::vector<AdmissionJob>& jobs) {
   if (!from_clients_.empty())
     routes_.to_core(
         group::TransactionsAdmitted{std::exchange(from_clients_, {}), {}, false, saturation_.is_saturated()});
+}
+
+void Admission::admit(std::span<Item> items, const ledger::LedgerView& view) const {
+  runtime_.for_each_piece(items.size(), kLanes, kTogetherMax, [&](std::size_t from, std::size_t end) {
+    const std::span<Item> piece = items.subspan(from, end - from);
+    decode(piece);
+    check(piece, view);
+  });
+}
+
+// The node admits its own share while the executors work on theirs.
+void Admission::admit_with_executors(std::span<Item> items, const ledger::LedgerView& view) const {
+  std::vector<const EncodedTransaction*> encoded;
+  encoded.reserve(items.size());
+  for (const Item& item : items) encoded.push_back(item.encoded);
+  executors::RemoteSigners remote(*executors_, suite_, encoded, runtime_.worker_limits().threads);
+  admit(items.subspan(remote.count()), view);
+  const auto signers = remote.wait();
+  for (std::size_t i = 0; i < signers.size(); ++i) items[i].signer = signers[i];
+  admit(items.first(signers.size()), view);
 }
 
 // Who stores a block lets go of its bodies, once: what came a moment later, and was not yet known to have run, would stay.
@@ -187,6 +214,11 @@ void Admission::decode(std::span<Item> items) const {
     const bool is_web3 = parsed[i].tx.kind == TransactionKind::web3;
     if (is_web3 && next_held < held.size() && held[next_held]->identity == parsed[i].tx.identity) {
       waiting[i]->body = std::move(held[next_held++]);
+      continue;
+    }
+    if (const auto& signer = waiting[i]->signer) {
+      put_sender(suite_, parsed[i].tx, *signer);
+      waiting[i]->body = std::make_shared<const Transaction>(std::move(parsed[i].tx));
       continue;
     }
     if (count < i) waiting[count] = waiting[i], parsed[count] = std::move(parsed[i]);

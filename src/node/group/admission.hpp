@@ -23,6 +23,8 @@
 
 namespace hanse::node {
 
+class Executors;
+
 struct AdmitFromClient {
   EncodedTransaction transaction;
   TimeMs until_ms = 0;                       // by the steady clock: waits so long for room in the pool, then node_is_busy()
@@ -54,7 +56,7 @@ struct AdmissionRoutes {                                   // on the admission s
 class Admission {
  public:
   Admission(Suite suite, const ledger::Ledger& ledger, BodyStore& bodies, Runtime& runtime, GroupMetrics& metrics,
-            AdmissionRoutes routes, Log log);
+            AdmissionRoutes routes, Log log, Executors* executors = nullptr);
   ~Admission();
 
   void stop();                             // what waits and has room is still admitted; nothing more is taken
@@ -67,10 +69,13 @@ class Admission {
     bool in_block = false;               // of a certified block: the checks of admission were others' business
     Result<Body> body;
     TxSummary summary;
+    std::optional<Address> signer;  // as executors found it
   };
   std::chrono::milliseconds turn();
   void refuse_clients(TimeMs now_ms, const Error& error);   // who wait for room no longer than until then
   void take(std::vector<AdmissionJob>& jobs);
+  void admit(std::span<Item> items, const ledger::LedgerView& view) const;
+  void admit_with_executors(std::span<Item> items, const ledger::LedgerView& view) const;
   void decode(std::span<Item> items) const;
   void check(std::span<Item> items, const ledger::LedgerView& view) const;
   void let_go_of_stored(const ledger::LedgerView& before);
@@ -86,6 +91,7 @@ class Admission {
   GroupMetrics& metrics_;
   AdmissionRoutes routes_;
   Log log_;
+  Executors* const executors_;  // outlive this; null: the process has none
   LikelySender likely_sender_;
   Saturation saturation_;
   std::vector<TxSummary> from_clients_;  // of the batch, not yet told to the core

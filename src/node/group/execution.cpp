@@ -10,6 +10,7 @@
 #include "base/check.hpp"
 #include "base/plant.hpp"
 #include "codec/tars.hpp"
+#include "node/executors/remote_blocks.hpp"
 #include "storage/ledger/rows.hpp"
 #include "storage/ledger/trie_rows.hpp"
 
@@ -108,11 +109,12 @@ ExecutionSummary summary_of(const ExecutedProposal& executed) {
   return summary;
 }
 
-Execution::Execution(Runtime& runtime, std::function<void(ExecutedPtr)> done, Log log)
+Execution::Execution(Runtime& runtime, std::function<void(ExecutedPtr)> done, Log log, Executors* executors)
     : done_(std::move(done)), log_(std::move(log)), rows_jobs_(runtime.jobs()), jobs_(kJobsMax) {
   const auto [threads, few] = runtime.worker_limits();
   parallel_ = {.threads = threads, .few_transactions = few};
   parallel_.for_each = [&runtime](std::size_t count, const auto& each) { runtime.at_once(count, each); };
+  if (executors != nullptr) remote_ = std::make_unique<executors::RemoteBlocks>(*executors, stopping_);
   jobs_.start(runtime, StrandKind::execution, [this] { return turn(); });
 }
 
@@ -137,8 +139,10 @@ bool Execution::execute(ExecutionJob& job) {
   const auto transactions = plain(job.bodies);
   const auto state = parent_state(job);
   Unread unread;
-  auto block = executor::execute_block(context_of(job, unread), transactions, *state, &parallel_);
-  if (*job.discarded) return true;
+  const executor::BlockContext context = context_of(job, unread);
+  auto block = remote_ ? remote_->execute(context, transactions, *state, parallel_)
+                       : executor::execute_block(context, transactions, *state, &parallel_);
+  if (*job.discarded || (!block && stopping_)) return true;
   if (unread.error() && !PLANTED(unread_is_zero)) block = std::unexpected(*unread.error());
   if (!block) {
     log_.error("block {} cannot be executed here, trying again: {}", job.proposal.head.number, block.error().text);

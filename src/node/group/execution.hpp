@@ -19,6 +19,11 @@
 
 namespace hanse::node {
 
+class Executors;
+namespace executors {
+class RemoteBlocks;
+}
+
 // A proposal that was executed here: everything that the ledger keeps of it. Shared by the group thread, its children
 // in execution, the writer and those who wait for a receipt.
 struct ExecutedProposal {
@@ -46,8 +51,8 @@ ExecutionSummary summary_of(const ExecutedProposal& executed);
 
 class Execution {
  public:
-  // `done` is called on the execution strand, once for each job that was not discarded.
-  Execution(Runtime& runtime, std::function<void(ExecutedPtr)> done, Log log);
+  // `done` is called on the execution strand, once for each job that was not discarded. `executors` outlive this.
+  Execution(Runtime& runtime, std::function<void(ExecutedPtr)> done, Log log, Executors* executors = nullptr);
   ~Execution();   // waits for the job that runs; those that wait are dropped
 
   void start(ExecutionJob job);
@@ -60,6 +65,7 @@ class Execution {
   std::function<void(ExecutedPtr)> done_;
   Log log_;
   executor::ParallelExecution parallel_;
+  std::unique_ptr<executors::RemoteBlocks> remote_;  // null: the process has no executors
   std::unique_ptr<Jobs> rows_jobs_;
   std::deque<ExecutionJob> in_hand_;
   std::atomic<bool> stopping_{false};

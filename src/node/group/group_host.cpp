@@ -72,7 +72,8 @@ void GroupHost::Impl::start(Network given) {
           [this](std::uint64_t ticket, BlockNumber appended) { inbox.push_answer(Durable{ticket, appended}); },
           [this](const std::string& reason) { monitor.set_write_error(reason); }},
       log);
-  execution = std::make_unique<Execution>(runtime, [this](ExecutedPtr one) { inbox.push_answer(std::move(one)); }, log);
+  execution = std::make_unique<Execution>(
+      runtime, [this](ExecutedPtr one) { inbox.push_answer(std::move(one)); }, log, config.executors);
   start_incoming();
   inbox.start(runtime, StrandKind::group, [this] { return turn(); });
 }
@@ -84,7 +85,7 @@ void GroupHost::Impl::start_incoming() {
   const auto pool_full = [this] { return pool_is_full.load(); };
   const auto to_core = [this](group::Event event) { tell_core(std::move(event)); };
   admission = std::make_unique<Admission>(name.suite, *ledger, bodies, runtime, metrics,
-                                          AdmissionRoutes{core_is_behind, pool_full, to_core}, log);
+                                          AdmissionRoutes{core_is_behind, pool_full, to_core}, log, config.executors);
   incoming = std::make_unique<Incoming>(
       name,
       IncomingRoutes{

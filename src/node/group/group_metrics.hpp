@@ -72,6 +72,11 @@ struct GroupMetrics {
     for (std::size_t i = 0; i < problems.size(); ++i)
       problems[i] = &registry.gauge("hanse_problem", "1 while the node finds this wrong (docs/OPERATIONS.md).",
                                     {labels.front(), {"problem", std::string(port::kProblemNames[i])}});
+    for (std::size_t i = 0; i < kSerialReasons.size(); ++i) {
+      const Labels why{labels.front(), {"reason", kSerialReasons[i]}};
+      serial_blocks[i] = &registry.counter("hanse_serial_blocks_total", "Blocks that did not run in parts.", why);
+      serial_gas[i] = &registry.counter("hanse_serial_gas_total", "Gas of the blocks that did not run in parts.", why);
+    }
     ready.set(1);
   }
 
@@ -81,12 +86,16 @@ struct GroupMetrics {
   Gauge &inbox_size, &writer_size, &execution_size, &admission_size;
   Gauge &store_cache_bytes, &write_buffer_bytes, &pool_bytes, &spare_body_bytes, &latest_row_bytes, &trie_bytes,
       &code_bytes;
-  Counter &transactions, &failed_transactions, &blocks_in_parts, &refused_transactions, &dropped_messages, &view_changes;
+  Counter &transactions, &failed_transactions, &blocks_in_parts, &refused_transactions, &dropped_messages,
+      &view_changes;
   Histogram& block_seconds;
   Gauge &ready, &sealers_voting, &quorum_margin, &undecided_seconds, &last_block_time, &clock_ahead;
   Counter &gas, &peer_bytes_in, &peer_bytes_out;
   Gauge& store_bytes;
   std::array<Gauge*, port::kProblemNames.size()> problems;
+  // In the order of executor::SerialReason.
+  static constexpr std::array kSerialReasons{"one_thread", "few", "one_party", "conflicts", "backing_off"};
+  std::array<Counter*, kSerialReasons.size()> serial_blocks, serial_gas;
 
  private:
   Counter& peer_bytes(Registry& registry, std::string direction) {

@@ -25,6 +25,11 @@ void GroupHost::Impl::published(std::span<const ExecutedPtr> blocks) {
     metrics.gas.add(block.header.gas_used);
     metrics.failed_transactions.add(failed);
     if (block.parts > 1) metrics.blocks_in_parts.add(1);
+    if (block.serial_reason) {
+      const auto reason = static_cast<std::size_t>(*block.serial_reason);
+      metrics.serial_blocks.at(reason)->add();
+      metrics.serial_gas.at(reason)->add(block.header.gas_used);
+    }
     metrics.block_seconds.observe(static_cast<double>(now - block.header.timestamp_ms) / 1000);
     waiters.published(*executed_block);
   }
