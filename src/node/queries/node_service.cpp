@@ -6,6 +6,7 @@
 #include <map>
 
 #include "codec/tars.hpp"
+#include "node/queries/run_anywhere.hpp"
 #include "node/queries/state_point.hpp"
 #include "node/queries/traces.hpp"
 #include "protocol/ethereum_header.hpp"
@@ -86,7 +87,67 @@ void put_nonces_in_order(std::vector<Transaction>& transactions) {
   }
 }
 
+// Of all transactions of a block.
+Result<PointedQuery> trace_of(const ViewPtr& view, BlockNumber number, port::TraceOptions options) {
+  const auto header = view->header(number);
+  if (!header) return pass(header);
+  auto ran = transactions_that_ran(*view, header->header);
+  if (!ran) return pass(ran);
+  auto before = StatePoint::before(view, number);
+  if (!before) return pass(before);
+  return PointedQuery{std::move(*before),
+                      {.kind = executors::Query::Kind::trace,
+                       .options = std::move(options),
+                       .block = web3_hash_of(header->header, header->hash),
+                       .ran = std::move(*ran)}};
+}
+
+Result<PointedQuery> trace_of(const ViewPtr& view, port::TraceBlock request) {
+  const auto number = resolve(*view, request.block);
+  if (!number) return pass(number);
+  return trace_of(view, *number, std::move(request.options));
+}
+
+Result<PointedQuery> trace_of(const ViewPtr& view, port::TraceTransaction request) {
+  const auto place = view->place_of(request.hash);
+  if (!place) return pass(place);
+  if (!*place) return fail(Code::not_found, "transaction not found");
+  auto found = trace_of(view, (*place)->number, std::move(request.options));
+  if (!found) return found;
+  const std::size_t index = (*place)->index;
+  std::vector<Transaction>& ran = found->query.ran;
+  if (index >= ran.size() || ran[index].hash != request.hash) return fail(Code::not_found, "transaction not found");
+  ran.resize(index + 1);
+  found->query.index = index;
+  return found;
+}
+
+// With `remote`, if there is one; else in one of `jobs`.
+void trace_block(port::OneReply<std::string> reply, executors::RemoteQueries* remote, Jobs& jobs,
+                 std::shared_ptr<trace_process::Processes> processes, FindQuery find) {
+  if (remote != nullptr) return run_anywhere(*remote, std::move(find), std::move(reply), json_of);
+  jobs.post([processes = std::move(processes), find = std::move(find), reply = std::move(reply)]() mutable {
+    const auto found = find();
+    if (!found) return reply(pass(found));
+    const auto& [before, query] = *found;
+    reply(trace(*before, before->state(), {before->context(), query.options, query.block, query.ran, query.index},
+                *processes));
+  });
+}
+
+std::shared_ptr<executors::RemoteQueries> remote_queries_of(GroupHost& host) {
+  if (host.config().executors == nullptr) return nullptr;
+  return std::make_shared<executors::RemoteQueries>(
+      *host.config().executors,
+      [&host](std::move_only_function<void()> job) { host.client_jobs().post(std::move(job)); });
+}
+
 }  // namespace
+
+NodeService::NodeService(GroupHost& host, std::string node_name, RunWatcher watcher)
+    : host_(host), node_name_(std::move(node_name)), watcher_(std::move(watcher)), remote_(remote_queries_of(host)) {}
+
+bool NodeService::has_executors() const { return remote_ && remote_->has_executors(); }
 
 Result<std::vector<ledger::StoredTransaction>> stored_that_ran(const LedgerView& view, const BlockHeader& header) {
   std::vector<ledger::StoredTransaction> out;
@@ -286,42 +347,18 @@ void NodeService::handle(port::GetStatus, port::ReplyTo<port::GetStatus> reply) 
 }
 
 void NodeService::handle(port::TraceTransaction request, port::ReplyTo<port::TraceTransaction> reply) {
-  host_.client_jobs().post([view = host_.view(), processes = trace_processes_, request = std::move(request),
-                            reply = std::move(reply)]() mutable {
-    const auto place = view->place_of(request.hash);
-    if (!place) return reply(pass(place));
-    if (!*place) return reply(fail(Code::not_found, "transaction not found"));
-    const BlockNumber number = (*place)->number;
-    const auto header = view->header(number);
-    if (!header) return reply(pass(header));
-    const auto ran = transactions_that_ran(*view, header->header);
-    if (!ran) return reply(pass(ran));
-    if ((*place)->index >= ran->size() || (*ran)[(*place)->index].hash != request.hash)
-      return reply(fail(Code::not_found, "transaction not found"));
-    const auto before = StatePoint::before(view, number);
-    if (!before) return reply(pass(before));
-    const executor::TraceJob job{(*before)->context(), request.options, web3_hash_of(header->header, header->hash),
-                                 *ran, (*place)->index};
-    reply(trace(**before, (*before)->state(), job, *processes));
-  });
+  trace_block(std::move(reply), !port::has_script(request.options) && has_executors() ? remote_.get() : nullptr,
+              host_.client_jobs(), trace_processes_,
+              [view = host_.view(), request]() mutable { return trace_of(view, std::move(request)); });
 }
 
 void NodeService::handle(port::TraceBlock request, port::ReplyTo<port::TraceBlock> reply) {
-  host_.client_jobs().post([view = host_.view(), processes = trace_processes_, request = std::move(request),
-                            reply = std::move(reply)]() mutable {
-    const auto number = resolve(*view, request.block);
-    if (!number) return reply(pass(number));
-    if (*number == 0) return reply("[]");  // nothing ran in the genesis, where indexers begin
-    const auto header = view->header(*number);
-    if (!header) return reply(pass(header));
-    const auto ran = transactions_that_ran(*view, header->header);
-    if (!ran) return reply(pass(ran));
-    const auto before = StatePoint::before(view, *number);
-    if (!before) return reply(pass(before));
-    const executor::TraceJob job{(*before)->context(), request.options, web3_hash_of(header->header, header->hash),
-                                 *ran};
-    reply(trace(**before, (*before)->state(), job, *processes));
-  });
+  const auto view = host_.view();
+  // Nothing ran in the genesis, where indexers begin.
+  if (const auto number = resolve(*view, request.block); number && *number == 0) return reply("[]");
+  trace_block(std::move(reply), !port::has_script(request.options) && has_executors() ? remote_.get() : nullptr,
+              host_.client_jobs(), trace_processes_,
+              [view, request]() mutable { return trace_of(view, std::move(request)); });
 }
 
 void NodeService::handle(port::WaitBlocks request, port::ReplyTo<port::WaitBlocks> reply) {

@@ -16,6 +16,10 @@
 
 namespace hanse::node {
 
+namespace executors {
+class RemoteQueries;
+}
+
 // What waits, with the transactions whose bodies are still there. Errors: too_large.
 Result<port::GetPool::Reply> pool_view(const BodyStore& bodies, const txpool::Waiting& waiting, bool with_transactions);
 port::BlockView pending_block(const ledger::LedgerView& view, const BodyStore& bodies, const txpool::Waiting& waiting,
@@ -29,8 +33,7 @@ Result<std::vector<Transaction>> transactions_that_ran(const ledger::LedgerView&
 class NodeService {
  public:
   // `watcher` is told of calls; none: nobody is.
-  NodeService(GroupHost& host, std::string node_name, RunWatcher watcher = {})
-      : host_(host), node_name_(std::move(node_name)), watcher_(std::move(watcher)) {}
+  NodeService(GroupHost& host, std::string node_name, RunWatcher watcher = {});
 
   void handle(port::SubmitTransaction request, port::ReplyTo<port::SubmitTransaction> reply);
   void handle(port::WaitReceipt request, port::ReplyTo<port::WaitReceipt> reply);
@@ -65,13 +68,15 @@ class NodeService {
  private:
   // The transaction of `hash` in the ledger; not_found.
   Result<port::TransactionView> decided(const Hash& hash, const ledger::LedgerView& view) const;
+  bool has_executors() const;
 
   GroupHost& host_;                  // outlives the service
   const std::string node_name_;
   const RunWatcher watcher_;
   const std::shared_ptr<Prover> prover_ = std::make_shared<Prover>();  // shared with the jobs that prove
   const std::shared_ptr<trace_process::Processes> trace_processes_ =
-      std::make_shared<trace_process::Processes>();  // shared with the jobs that trace
+      std::make_shared<trace_process::Processes>();         // shared with the jobs that trace
+  const std::shared_ptr<executors::RemoteQueries> remote_;  // shared with copies of this; null without executors
 };
 
 }  // namespace hanse::node

@@ -99,6 +99,7 @@ Result<void> StatePoint::read(const ViewPtr& view, BlockNumber parent) {
   }
   context_.config = config_.get();
   context_.parent_header = header_hash_ = *parent_hash;
+  state_number_ = parent;
   context_.block_hash = [this, view, parent](BlockNumber number) {
     if (number > parent || number < 0) return Hash{};
     const auto hash = view->web3_hash(number);

@@ -32,6 +32,9 @@ class StatePoint {
 
   BlockNumber number() const { return context_.head.number; }
   const state::StateReader& state() const { return *state_; }
+  // Of the block after which this is the state.
+  const Hash& state_header() const { return header_hash_; }
+  BlockNumber state_number() const { return state_number_; }
   const executor::BlockContext& context() const { return context_; }
   // What ran here is worthless when a block's hash could not be read meanwhile.
   template <class T>
@@ -48,6 +51,7 @@ class StatePoint {
   std::shared_ptr<const state::StateReader> state_;  // the view, or one that shares it
   executor::BlockContext context_;
   Hash header_hash_;  // of the block whose state it is
+  BlockNumber state_number_ = 0;
   std::optional<Error> unread_;
 };
 

@@ -5,6 +5,7 @@
 #include "computing/executor/overridden_state.hpp"
 #include "computing/tracing/console.hpp"
 #include "node/queries/node_service.hpp"
+#include "node/queries/run_anywhere.hpp"
 #include "node/queries/traces.hpp"
 
 namespace hanse::node {
@@ -48,23 +49,35 @@ Result<T> run_upon(const StatePoint& point, const state::StateReader& found, con
   return point.unless_unread(run(point, request, *state));
 }
 
-// The same where the client wants it.
-template <class T, class Run>
-Result<T> run_at(const GroupHost& host, const ViewPtr& view, const port::CallContract& call, const Run& run) {
-  const auto point = StatePoint::at(view, call.at);
-  if (!point) return pass(point);
+Result<std::unique_ptr<StatePoint>> point_of(const GroupHost& host, const ViewPtr& view,
+                                             const port::CallContract& call) {
+  auto point = StatePoint::at(view, call.at);
+  if (!point) return point;
   if (const auto meant = check_chain(call, view->config()); !meant) return pass(meant);
   if (call.in_next_block) (*point)->move_to_next_block(host.wall_ms());
+  return point;
+}
+
+// As run_upon, where the client wants it.
+template <class T, class Run>
+Result<T> run_at(const GroupHost& host, const ViewPtr& view, const port::CallContract& call, const Run& run) {
+  const auto point = point_of(host, view, call);
+  if (!point) return pass(point);
   return run_upon<T>(**point, (*point)->state(), call, run);
 }
 
-// The same for the gas of a transaction that will be sent. Blocks may share a second, and a contract may do more in a
-// new one, as a token with votes does: so it is asked in a new one.
-template <class T, class Run>
-Result<T> run_to_send(const GroupHost& host, const ViewPtr& view, port::CallContract& call, const Run& run) {
+// Blocks may share a second, and a contract may do more in a new one, as a token with votes does: so the gas of a
+// transaction that will be sent is asked in a new one.
+void put_in_new_second(const GroupHost& host, const ViewPtr& view, port::CallContract& call) {
   const TimeMs latest_s = view->head().time_ms / 1000;
   if (call.in_next_block && !call.block.timestamp_s && host.wall_ms() / 1000 <= latest_s)
     call.block.timestamp_s = static_cast<std::uint64_t>(latest_s) + 1;
+}
+
+// As run_at, for a transaction that will be sent.
+template <class T, class Run>
+Result<T> run_to_send(const GroupHost& host, const ViewPtr& view, port::CallContract& call, const Run& run) {
+  put_in_new_second(host, view, call);
   return run_at<T>(host, view, call, run);
 }
 
@@ -95,6 +108,29 @@ CallAnswer answer_of(const StatePoint& point, executor::CallResult result) {
   return {result.status, std::move(result.output), result.gas_used, std::move(result.message), point.number()};
 }
 
+using QueryKind = executors::Query::Kind;
+
+FindQuery query_of(const GroupHost& host, QueryKind kind, port::CallContract call, port::TraceOptions options = {}) {
+  return [&host, view = host.view(), kind, call = std::move(call),
+          options = std::move(options)]() mutable -> Result<PointedQuery> {
+    if (kind == QueryKind::estimate) put_in_new_second(host, view, call);
+    auto point = point_of(host, view, call);
+    if (!point) return pass(point);
+    return PointedQuery{
+        std::move(*point),
+        {kind, trace_process::message_of(call_request(call)), std::move(call.overrides), std::move(options)}};
+  };
+}
+
+CallAnswer call_answer_of(const StatePoint& point, executors::QueryResult result) {
+  return answer_of(point, {result.status, std::move(result.output), result.gas, std::move(result.text)});
+}
+
+Result<std::uint64_t> gas_of(const StatePoint&, executors::QueryResult estimate) {
+  if (estimate.status == 0) return estimate.gas;
+  return std::unexpected(Error{static_cast<Code>(estimate.status), std::move(estimate.text)});
+}
+
 void tell(const RunWatcher& watcher, const port::CallContract& call, const CallAnswer& answer,
           const tracing::ConsoleTracer& console) {
   const bool was_heard = !console.runs().empty() && !console.runs().back().empty();
@@ -123,6 +159,9 @@ void NodeService::handle(port::CallContract request, port::ReplyTo<port::CallCon
       });
   if (brief && watcher_) tell(watcher_, request, *brief, console);
   if (brief) return reply(*brief);
+  if (!watcher_ && has_executors())
+    return run_anywhere(*remote_, query_of(host_, QueryKind::call, std::move(request)), std::move(reply),
+                        call_answer_of);
   host_.client_jobs().post([&host = host_, view = host_.view(), watcher = watcher_, request = std::move(request),
                             reply = std::move(reply)]() mutable {
     tracing::ConsoleTracer heard;
@@ -136,6 +175,9 @@ void NodeService::handle(port::CallContract request, port::ReplyTo<port::CallCon
 }
 
 void NodeService::handle(port::EstimateGas request, port::ReplyTo<port::EstimateGas> reply) {
+  if (has_executors())
+    return run_anywhere(*remote_, query_of(host_, QueryKind::estimate, std::move(request.call)), std::move(reply),
+                        gas_of);
   host_.client_jobs().post(
       [&host = host_, view = host_.view(), request = std::move(request), reply = std::move(reply)]() mutable {
         reply(run_to_send<std::uint64_t>(host, view, request.call,
@@ -146,6 +188,10 @@ void NodeService::handle(port::EstimateGas request, port::ReplyTo<port::Estimate
 }
 
 void NodeService::handle(port::TraceCall request, port::ReplyTo<port::TraceCall> reply) {
+  if (has_executors() && !request.transaction_index && !port::has_script(request.options))
+    return run_anywhere(*remote_,
+                        query_of(host_, QueryKind::trace, std::move(request.call), std::move(request.options)),
+                        std::move(reply), json_of);
   host_.client_jobs().post([&host = host_, processes = trace_processes_, view = host_.view(),
                             request = std::move(request), reply = std::move(reply)]() mutable {
     const auto run = [&](const StatePoint& point, const auto& call, const auto& state) {
