@@ -3,6 +3,7 @@
 #include "node/executors/executors.hpp"
 
 #include <fstream>
+#include <set>
 
 #include "access/rpc/version.hpp"
 
@@ -23,7 +24,7 @@ Counter& parts_at(Registry& metrics, const char* where) {
                          {{"where", where}});
 }
 Counter& blocks_that(Registry& metrics, const char* outcome) {
-  return metrics.counter("hanse_executor_blocks_total", "Blocks that went to executors, or why they did not.",
+  return metrics.counter("hanse_executor_blocks_total", "Blocks that could use executors, or why they could not.",
                          {{"outcome", outcome}});
 }
 
@@ -92,7 +93,7 @@ Executors::Executors(site::ExecutorSettings settings, Registry& metrics, Log log
       metrics(metrics),
       parts_here(parts_at(metrics, "node")),
       parts_elsewhere(parts_at(metrics, "executor")),
-      blocks_sent(blocks_that(metrics, "sent")),
+      blocks_offered(blocks_that(metrics, "offered")),
       blocks_light(blocks_that(metrics, "light")),
       blocks_backing_off(blocks_that(metrics, "backing_off")),
       blocks_without_threads(blocks_that(metrics, "no_free_thread")),
@@ -101,7 +102,8 @@ Executors::Executors(site::ExecutorSettings settings, Registry& metrics, Log log
 std::unique_ptr<site::Endpoint> Executors::join(std::shared_ptr<port::Channel> channel, std::string name,
                                                 const std::string& build) {
   auto link = std::make_shared<Link>(Link{std::move(channel), std::move(name), build.substr(0, kBuildSizeMax)});
-  if (link->build != kVersion) log_.warn("{} gets no work: its build is {}, ours {}", link->name, link->build, kVersion);
+  if (link->build != kVersion)
+    log_.warn("{} gets no work: its build is {}, ours {}", link->name, link->build, kVersion);
   const std::lock_guard lock(mutex_);
   links_.push_back(link);
   return std::make_unique<End>(*this, std::move(link));
@@ -113,7 +115,9 @@ std::vector<port::Problem> Executors::problems() const {
     found.push_back({port::ProblemKind::executor, severity, std::move(text), std::move(fix)});
   };
   const std::lock_guard lock(mutex_);
+  std::set<std::string_view> working;
   for (const auto& link : links_) {
+    if (link->threads > 0) working.insert(link->name);
     if (link->was_wrong)
       add(port::Severity::error, fmt::format("{} gave a wrong result and gets no more work", link->name),
           "examine its machine and its program, then start it again");
@@ -122,10 +126,9 @@ std::vector<port::Problem> Executors::problems() const {
           fmt::format("{} gets no work: its build is {}, the node's is {}", link->name, link->build, kVersion),
           "run the node's build there");
   }
-  const auto working = std::ranges::count_if(links_, [](const auto& link) { return link->threads > 0; });
-  if (working == 1 && settings.check == site::ExecutorSettings::Check::twice)
+  if (working.size() == 1 && settings.check == site::ExecutorSettings::Check::twice)
     add(port::Severity::warning, "the only executor gets no work, because two must agree on a result",
-        "start another executor, or let the node trust a single result");
+        "start another executor with a certificate of its own, or let the node trust a single result");
   return found;
 }
 

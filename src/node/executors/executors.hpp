@@ -25,11 +25,11 @@ struct Thresholds {
   std::uint64_t block_gas_min = 2'000'000;      // expected of a block that goes out, and besides
   std::uint64_t transaction_gas_min = 200'000;  // so much for each transaction: four token transfers
   std::uint64_t part_gas_min = 500'000;
-  std::size_t signers_min = 32;                 // of one job
-  std::size_t large_batch = 256;                // goes out although admission is not saturated
-  std::chrono::milliseconds patience{50};       // beyond twice the time of the others
-  std::chrono::milliseconds rest{1'000};        // doubles with each trouble in a row, up to 64 times
-  bool backs_off = true;                        // when executors mostly wait for rows
+  std::size_t signers_min = 32;            // of one job
+  std::size_t large_batch = 256;           // goes out although admission is not saturated
+  std::chrono::milliseconds patience{50};  // beyond twice the time of the others
+  std::chrono::milliseconds rest{1'000};   // doubles with each trouble in a row, up to 64 times
+  bool backs_off = true;                   // when executors mostly wait for rows
 };
 
 // One link. Executors guards what is not constant.
@@ -78,7 +78,7 @@ class Executors {
   const executors::Thresholds thresholds;
   const executors::JobMetrics metrics;
   Counter &parts_here, &parts_elsewhere;
-  Counter &blocks_sent, &blocks_light, &blocks_backing_off, &blocks_without_threads;
+  Counter &blocks_offered, &blocks_light, &blocks_backing_off, &blocks_without_threads;
   executors::RecentDiffs diffs;
 
  private:

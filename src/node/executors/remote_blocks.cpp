@@ -44,7 +44,7 @@ std::size_t RemoteBlocks::threads_for(BlockNumber number, std::span<const Transa
   if (number < again_at_) return stays(executors_.blocks_backing_off);
   const std::size_t capacity = executors_.capacity(JobKind::part);
   if (capacity == 0) return stays(executors_.blocks_without_threads);
-  executors_.blocks_sent.add();
+  executors_.blocks_offered.add();
   const std::size_t threads = capacity + (executors_.settings.node_executes ? parallel.threads : 0);
   return std::clamp<std::size_t>(gas / (2 * thresholds.part_gas_min + 1), 1, std::min(threads, kPartsMax));
 }

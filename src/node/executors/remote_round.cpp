@@ -8,12 +8,13 @@
 namespace hanse::node::executors {
 namespace {
 
-using namespace std::chrono_literals;
+using Nanoseconds = std::chrono::duration<double, std::nano>;
 
-constexpr auto kLookEvery = 5ms;        // whether the block is still wanted, and whether a part is late
-constexpr auto kPartTimeout = 120s;     // an executor that never answers has its thread back then
-constexpr double kSlowNsPerGas = 20;    // plain code takes 1 or 2
-constexpr int kPatienceAlone = 5;       // times as much where no other part has ended to compare with
+constexpr auto kLookEvery =
+    std::chrono::milliseconds(5);  // whether the block is still wanted, and whether a part is late
+constexpr auto kPartTimeout = std::chrono::seconds(120);  // an executor that never answers has its thread back then
+constexpr double kSlowNsPerGas = 20;                      // plain code takes 1 or 2
+constexpr int kPatienceAlone = 5;                         // times as much where no other part has ended to compare with
 
 // Shared with the jobs, whose replies may come after the round.
 struct Wakeup {
@@ -120,19 +121,18 @@ class Round {
     for (const Task& task : tasks_) {
       if (!task.result || !is_heavy(task)) continue;
       found.took = std::max(found.took, task.took);
-      found.ns_per_gas = std::max(found.ns_per_gas, static_cast<double>(task.took / 1ns) / static_cast<double>(task.gas));
+      found.ns_per_gas = std::max(found.ns_per_gas, Nanoseconds(task.took).count() / static_cast<double>(task.gas));
     }
     return found;
   }
 
   bool is_late(const Task& task, const Slowest& others) const {
-    const auto at = [&](double ns_per_gas) {
-      return std::chrono::duration<double, std::nano>(ns_per_gas * static_cast<double>(task.gas));
-    };
+    const auto at = [&](double ns_per_gas) { return Nanoseconds(ns_per_gas * static_cast<double>(task.gas)); };
     const auto waited = Clock::now() - task.job->sent_at();
     const auto patience = executors_.thresholds.patience;
     if (const auto twin = task.job->answered_after()) return waited > patience + 2 * std::max(*twin, others.took);
-    if (others.ns_per_gas > 0) return waited > patience + 2 * others.took && waited > patience + 2 * at(others.ns_per_gas);
+    if (others.ns_per_gas > 0)
+      return waited > patience + 2 * others.took && waited > patience + 2 * at(others.ns_per_gas);
     return waited > kPatienceAlone * patience + at(std::max(kSlowNsPerGas, 4 * block_.ns_per_gas));
   }
 
@@ -188,8 +188,9 @@ class Round {
   executor::SharedBudget* const shared_;
   std::vector<Task> tasks_;
   const std::shared_ptr<Wakeup> wakeup_ = std::make_shared<Wakeup>();
-  const std::shared_ptr<ServedState> state_ = std::make_shared<ServedState>(
-      StateName{block_.context.parent_header, block_.context.head.number - 1}, block_.parent, block_.context.block_hash);
+  const std::shared_ptr<ServedState> state_ =
+      std::make_shared<ServedState>(StateName{block_.context.parent_header, block_.context.head.number - 1},
+                                    block_.parent, block_.context.block_hash);
 };
 
 }  // namespace

@@ -8,11 +8,9 @@
 namespace hanse::node::executors {
 namespace {
 
-using namespace std::chrono_literals;
-
-constexpr std::size_t kMeanBytesMax = 4'096;  // longer transactions take longer to send than to recover
-constexpr auto kSlowSigner = 300us;           // without vector code SM2 takes about half of that
-constexpr auto kSignersTimeout = 10s;
+constexpr std::size_t kMeanBytesMax = 4'096;                  // longer transactions take longer to send than to recover
+constexpr auto kSlowSigner = std::chrono::microseconds(300);  // without vector code SM2 takes about half of that
+constexpr auto kSignersTimeout = std::chrono::seconds(10);
 
 }  // namespace
 
@@ -31,8 +29,8 @@ bool RemoteSigners::pay_off(const Executors* executors, std::size_t count, bool 
   return count >= (is_saturated ? thresholds.signers_min : thresholds.large_batch) && threads(executors) > 0;
 }
 
-RemoteSigners::RemoteSigners(Executors& executors, Suite suite,
-                             std::span<const EncodedTransaction* const> transactions, std::size_t own_threads)
+RemoteSigners::RemoteSigners(Executors& executors, Suite suite, std::span<const EncodedTransaction* const> transactions,
+                             std::size_t own_threads)
     : executors_(executors) {
   const std::size_t capacity = executors.capacity(JobKind::signers);
   if (capacity == 0) return;
