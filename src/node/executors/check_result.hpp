@@ -15,7 +15,8 @@ Result<executor::PartResult> checked_part_result(const GroupConfig& config,
                                                  std::span<const Transaction* const> transactions,
                                                  const executor::Part& part, BytesView encoded);
 
-// Whether it writes the group's configuration. Every part of a node relies on that, so the node runs such a part itself.
+// Whether it writes the group's configuration. Every part of a node relies on that, so the node runs such a part
+// itself.
 bool changes_config(const state::StateDiff& diff);
 
 Result<QueryResult> checked_query_result(Query::Kind kind, BytesView encoded);  // the same errors

@@ -13,10 +13,10 @@ namespace hanse::node::executors {
 // Names a job. While the job lives, the node answers questions about its state to the executors that have it.
 using Token = std::uint64_t;
 
-inline constexpr std::size_t kThreadsMax = 1'024;        // of one executor
-inline constexpr std::size_t kRowsMax = 4'096;           // of one GetRows
-inline constexpr std::size_t kRowBytesMax = 8u << 20;    // an answer ends with the row that passes this
-inline constexpr std::size_t kSignersMax = 4'096;        // of one RecoverSigners
+inline constexpr std::size_t kThreadsMax = 1'024;      // of one executor
+inline constexpr std::size_t kRowsMax = 4'096;         // of one GetRows
+inline constexpr std::size_t kRowBytesMax = 8u << 20;  // an answer ends with the row that passes this
+inline constexpr std::size_t kSignersMax = 4'096;      // of one RecoverSigners
 
 // The state after one block, decided or not. The header commits to the result, so one name never has two states.
 struct StateName {
@@ -35,8 +35,8 @@ struct JobContext {
   StateName state;
 
   static JobContext of(const executor::BlockContext& context, const StateName& state) {
-    return {*context.config, context.head,       context.proposal, context.parent_header,
-            context.is_over, context.prevrandao, state};
+    return {*context.config,    context.head, context.proposal, context.parent_header, context.is_over,
+            context.prevrandao, state};
   }
   static void fields(auto& self, auto&& field) {
     field(1, self.config), field(2, self.head), field(3, self.proposal), field(4, self.parent_header);

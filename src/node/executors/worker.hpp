@@ -3,7 +3,8 @@
 // The executor's side: it runs the jobs of the nodes that are linked, and keeps nothing but caches. It has no socket.
 //
 // Each kind of job has its own threads, so that neither a part nor a batch of signers waits behind a long call; queries
-// have a lower priority. Jobs beyond the threads wait, because several nodes may share an executor; too many are refused.
+// have a lower priority. Jobs beyond the threads wait, because several nodes may share an executor; too many are
+// refused.
 #pragma once
 
 #include "access/site/endpoint.hpp"
