@@ -109,6 +109,18 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "the node {{ $labels.instance }} has no RPC service or no gateway: `hanse site status` says why"
+      - alert: HanseExecutorTrouble
+        expr: max by (instance) (hanse_problem{problem="executor"}) == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "an executor of {{ $labels.instance }} gave a wrong result or is of another build: `hanse site status` says which"
+      - alert: HanseNoStandby
+        expr: max by (instance) (hanse_problem{problem="failover"}) == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "nobody could take over from {{ $labels.instance }}: `hanse site status` says why"
       # Asked at the services only, because a node goes on listing one that was removed.
       - alert: HanseSiteLinkDown
         expr: hanse_link_up == 0 unless on (instance) hanse_block_number

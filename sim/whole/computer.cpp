@@ -148,8 +148,9 @@ void Computer::look_at_view() {
   const auto view = life_->host->view();
   for (BlockNumber number = life_->seen + 1; number <= view->head().number; ++number) {
     const auto hash = view->header_hash(number);
-    if (!hash && hash.error().code == Code::io) return;   // a sector that cannot be read: later
-    if (!hash) return world_.violations().add("readable", "node {}, block {}: {}", node_.number(), number, hash.error().text);
+    if (!hash && hash.error().code == Code::io) return;  // a sector that cannot be read: later
+    if (!hash)
+      return world_.violations().add("readable", "node {}, block {}: {}", node_.number(), number, hash.error().text);
     world_.visible(node_.number(), number, *hash);
     if (const auto known_as = view->web3_hash(number)) world_.chain().shown_to_web3(node_.number(), number, *known_as);
     life_->seen = number;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // A computer of a simulated node: a disk that stays, and lives that come and go, each the real group host with the real
-// ledger, state and executor. Where the node has two, a life begins as the product's pair, and has a host once it leads.
+// ledger, state and executor. Where the node has two, a life begins as the product's pair, and has a host once it
+// leads.
 #pragma once
 
 #include <memory>

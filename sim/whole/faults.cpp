@@ -72,7 +72,8 @@ void World::trouble_disk() {
   DiskTrouble trouble = usual_trouble();
   if (prng_.chance(2, 3)) trouble.refuse_permille = prng_.chance(1, 2) ? 1000 : static_cast<int>(prng_.between(50, 500));
   if (prng_.chance(1, 2)) trouble.read_permille = static_cast<int>(prng_.between(5, 300));
-  trace("the disk of {} refuses {}‰ of writes, {}‰ of reads", computer.name(), trouble.refuse_permille, trouble.read_permille);
+  trace("the disk of {} refuses {}‰ of writes, {}‰ of reads", computer.name(), trouble.refuse_permille,
+        trouble.read_permille);
   computer.disk().set_trouble(trouble);
   schedule_.after(between(prng_, 10'000, 500'000), [this, &computer] { computer.disk().set_trouble(usual_trouble()); });
 }
@@ -87,8 +88,9 @@ void World::jump_clock() {
   Computer& computer = some_computer();
   if (!computer.is_on()) return;
   constexpr TimeMs kDay = 86'400'000;
-  computer.machine().set_wall_clock(prng_.chance(1, 4) ? between(prng_, 0, 4'000) - 2'000 - kDay * static_cast<TimeMs>(prng_.below(2))
-                                                   : between(prng_, 0, 4'000) - 2'000);
+  computer.machine().set_wall_clock(prng_.chance(1, 4)
+                                        ? between(prng_, 0, 4'000) - 2'000 - kDay * static_cast<TimeMs>(prng_.below(2))
+                                        : between(prng_, 0, 4'000) - 2'000);
 }
 
 void World::break_site_link() {

@@ -30,7 +30,9 @@ void Pairing::dial_for_ever(std::size_t dialer) {
     return !one.link->is_open(SiteLink::kNode) && !one.link->is_open(SiteLink::kService);
   });
   failover::Pair *from = node_.computers()[dialer]->pair(), *to = node_.computers()[1 - dialer]->pair();
-  const auto is_its = [dialer](const Link& one) { return one.dialer == dialer && one.link->is_open(SiteLink::kService); };
+  const auto is_its = [dialer](const Link& one) {
+    return one.dialer == dialer && one.link->is_open(SiteLink::kService);
+  };
   if (from == nullptr || to == nullptr || is_cut(kBetween) || std::ranges::any_of(links_, is_its)) return;
   const TimeUs delay_max = world_.prng().chance(1, 3) ? silence() / 4 : 400;
   const auto link = std::make_shared<SiteLink>(world_.schedule(), world_.prng(), delay_max);

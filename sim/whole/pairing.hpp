@@ -20,8 +20,8 @@ class Pairing {
   failover::Etcd etcd_for(const Computer& computer);
   bool names_primary(const Computer& computer) const;
   void process_ends(const Computer& computer);
-  void cut_links();  // those that stand; new ones may be made
-  void cut_lines();  // some of the three, for a while
+  void cut_links();   // those that stand; new ones may be made
+  void cut_lines();   // some of the three, for a while
   bool is_in_step();  // and the two disks hold the same rows
 
  private:

@@ -19,7 +19,7 @@ struct NodePlan {
   TimeMs clock_off_ms = 0;
   bool has_services = false;  // the Pro form
   bool has_standby = false;
-  bool withholds = false;     // its claims of a seat
+  bool withholds = false;  // its claims of a seat
   Weight term_weight = 0;
   std::size_t trie_bytes = 32u << 20;  // with few, the tries are saved and evicted often
 };

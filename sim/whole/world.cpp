@@ -69,7 +69,8 @@ World::World(Plan plan, sim::TraceSink sink)
 }
 
 World::~World() {
-  for (Computer* computer : computers_) computer->switch_off();  // what they have in hand must not reach the rest, which goes now
+  for (Computer* computer : computers_)
+    computer->switch_off();  // what they have in hand must not reach the rest, which goes now
 }
 
 sim::RunResult World::run() {
@@ -207,7 +208,8 @@ bool World::level() const {
     number = head;
   }
   return (chain_.blocks().empty() || chain_.blocks().rbegin()->first == number) &&
-         std::ranges::all_of(nodes_, [](const auto& node) { return !node->pairing() || node->pairing()->is_in_step(); });
+         std::ranges::all_of(nodes_,
+                             [](const auto& node) { return !node->pairing() || node->pairing()->is_in_step(); });
 }
 
 // The sealers that may vote are no quorum: the others lost their votes, and the committee or the sealers sent away

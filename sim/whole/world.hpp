@@ -92,7 +92,7 @@ class World {
   Clients clients_;
   LostDisks lost_disks_;
   std::vector<std::unique_ptr<Node>> nodes_;
-  std::vector<Computer*> computers_;  // of all nodes
+  std::vector<Computer*> computers_;     // of all nodes
   node::SharedBytes watched_;            // the last message looked at: a broadcast is looked at once
   NodeNumber watched_from_ = 0;
   bool healed_ = false;

@@ -178,7 +178,8 @@ inline constexpr Plant kFailoverPlants[] = {
 inline Name selected = Name::none;   // written once, before the first core is built
 
 inline bool select(std::string_view text) {
-  for (const std::span<const Plant> plants : std::initializer_list<std::span<const Plant>>{kPlants, kHostPlants, kFailoverPlants})
+  for (const std::span<const Plant> plants :
+       std::initializer_list<std::span<const Plant> >{kPlants, kHostPlants, kFailoverPlants})
     for (const Plant& plant : plants)
       if (plant.text == text) return selected = plant.name, true;
   return false;

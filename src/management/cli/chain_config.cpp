@@ -2,10 +2,10 @@
 // Copyright the Hanse authors
 #include "management/cli/chain_config.hpp"
 
-#include "access/net/address.hpp"
 #include <algorithm>
 #include <set>
 
+#include "access/net/address.hpp"
 #include "base/check.hpp"
 #include "base/hex.hpp"
 #include "management/cli/test_accounts.hpp"

@@ -40,7 +40,7 @@ constexpr std::size_t kServiceCountMax = 64;  // of one role in a site
 struct SitePlan {
   std::optional<Form> form;
   std::size_t rpc_count = 0, gateway_count = 0, executor_count = 0;
-  std::uint16_t first_port = 0;  // of those that an Air node does not have
+  std::uint16_t first_port = 0;   // of those that an Air node does not have
   std::vector<std::string> etcd;  // with it the node has a standby
   std::vector<std::string> tikv;  // with it the ledger is there
 

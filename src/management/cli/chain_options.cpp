@@ -101,8 +101,13 @@ void add_etcd_option(CLI::App& app, SitePlan& plan) {
 
 void add_form_options(CLI::App& app, SitePlan& plan, const std::string& otherwise) {
   app.add_option_function<std::string>(
-         "--form", [&plan](const std::string& form) { plan.form = static_cast<Form>(std::ranges::find(kFormNames, form) - kFormNames.begin()); },
-         "air: a node is one process; pro: it stands behind RPC and gateway services; max: it has executors too; without it " + otherwise)
+         "--form",
+         [&plan](const std::string& form) {
+           plan.form = static_cast<Form>(std::ranges::find(kFormNames, form) - kFormNames.begin());
+         },
+         "air: a node is one process; pro: it stands behind RPC and gateway services; max: it has executors too; "
+         "without it " +
+             otherwise)
       ->transform(CLI::IsMember({"air", "pro", "max"}, CLI::ignore_case));
   add_site_options(app, plan);
   app.add_option("--executors", plan.executor_count, "with max: executors of a site")

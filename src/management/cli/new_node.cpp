@@ -133,8 +133,10 @@ Result<std::string> write_new_node(const std::string& chain_folder, SitePlan pla
     std::erase_if(config->groups, [](const auto& group) { return group.status != node::GroupStatus::running; });
     nodes.push_back(std::move(*config));
   }
-  if (!plan.form) 
-    plan.form = nodes.front().site.executor_port ? Form::max : nodes.front().site.has_services() ? Form::pro : Form::air;
+  if (!plan.form)
+    plan.form = nodes.front().site.executor_port    ? Form::max
+                : nodes.front().site.has_services() ? Form::pro
+                                                    : Form::air;
   if (plan.first_port == 0) plan.first_port = default_site_port(nodes.front());
   if (const auto good = check_form(plan); !good) return pass(good);
   const fs::path folder = fs::path(folders->front()).parent_path() / node_name(index_of(folders->back()) + 1);

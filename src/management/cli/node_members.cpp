@@ -214,7 +214,7 @@ Result<Answer> change_named(const Options& options, Step step) {
   if (!changed->is_decided || step != Step::leave || !subject->local || !options.group.empty()) return changed->answer;
   // Clients would read old blocks from it. Its services stay if other nodes stand behind them.
   Processes leaving = processes_of_site(subject->local->folder);
-  if (std::ranges::count(leaving, Role::node, &LocalProcess::role) > 1) 
+  if (std::ranges::count(leaving, Role::node, &LocalProcess::role) > 1)
     leaving.resize(1), std::ranges::move(standbys_in(subject->local->folder), std::back_inserter(leaving));
   const auto stopped = stop_all(leaving);
   return stopped ? Result<Answer>(changed->answer) : pass(stopped);

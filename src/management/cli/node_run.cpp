@@ -115,9 +115,10 @@ void add_service_run(Commands& commands) {
   const auto folder = std::make_shared<std::string>();
   for (const Role role : {Role::rpc, Role::gateway, Role::executor}) {
     const std::string name(site::name_of(role));
-    CLI::App& noun = commands.noun(name, role == Role::rpc ? "the service of a site that clients call"
- : role == Role::executor ? "the service of a site that runs contracts for its node"
-                                                           : "the service of a site that speaks with other members");
+    CLI::App& noun =
+        commands.noun(name, role == Role::rpc        ? "the service of a site that clients call"
+                            : role == Role::executor ? "the service of a site that runs contracts for its node"
+                                                     : "the service of a site that speaks with other members");
     CLI::App& app = commands.add(noun, "run",
                                  "run the service in the foreground until SIGINT or SIGTERM; SIGHUP reads its "
                                  "certificates and new groups, and reopens the log",

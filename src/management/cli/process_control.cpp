@@ -83,9 +83,10 @@ Result<pid_t> spawn(std::vector<std::string> words, const std::string& output) {
 Result<pid_t> launch(const LocalProcess& process, const std::string& program) {
   std::error_code failed;
   fs::create_directories(process.folder + "/log", failed);
-  return spawn({program.empty() ? fs::read_symlink("/proc/self/exe", failed).string() : program,
-                std::string(site::name_of(is_node(process.role) ? Role::node : process.role)), "run", "--dir", process.folder},
-               output_file(process.folder));
+  return spawn(
+      {program.empty() ? fs::read_symlink("/proc/self/exe", failed).string() : program,
+       std::string(site::name_of(is_node(process.role) ? Role::node : process.role)), "run", "--dir", process.folder},
+      output_file(process.folder));
 }
 
 // A child that nobody has waited for yet still owns its number.

@@ -23,8 +23,8 @@ std::vector<std::string> start_each(std::span<LocalProcess> processes, const Sta
 // For a caller that needs all of them: on an error what was started is stopped again.
 Result<void> start_all(std::span<LocalProcess> processes, const StartOptions& options = {});
 
-// Stops RPC services, gateways, executors, standbys, then nodes. Answers for each "not running", "stopped", or "killed" where it did
-// not obey within 15 s. Errors: refused, timeout.
+// Stops RPC services, gateways, executors, standbys, then nodes. Answers for each "not running", "stopped", or "killed"
+// where it did not obey within 15 s. Errors: refused, timeout.
 Result<std::vector<std::string_view>> stop_all(std::span<const LocalProcess> processes);
 
 Result<void> restart_process(LocalProcess& process, const StartOptions& options = {});

@@ -55,7 +55,8 @@ void add_site_changes(Commands& commands, CLI::App& noun, const std::shared_ptr<
   merge.add_option("NODE", options->folder, "the node's folder")->required();
 
   CLI::App& more =
-      add("add", "make one more service or a standby and start it if the site runs, or put one more node behind the services",
+      add("add",
+          "make one more service or a standby and start it if the site runs, or put one more node behind the services",
           "hanse site add rpc /tmp/chain/node0\n  hanse site add standby /tmp/chain/node0 --etcd 127.0.0.1:2379\n"
           "  hanse site add node /tmp/chain/node0 --node /tmp/chain/node4",
           plan_addition);
@@ -67,13 +68,15 @@ void add_site_changes(Commands& commands, CLI::App& noun, const std::shared_ptr<
   add_site_port_option(more, options->plan);
   add_etcd_option(more, options->plan);
 
-  CLI::App& sync = add("sync", "give the standby the node's present settings, certificates and groups",
-                       "hanse site sync /tmp/chain/node0", [](const SiteOptions& given) { return plan_sync(given.folder); });
+  CLI::App& sync =
+      add("sync", "give the standby the node's present settings, certificates and groups",
+          "hanse site sync /tmp/chain/node0", [](const SiteOptions& given) { return plan_sync(given.folder); });
   sync.add_option("SITE", options->folder, kSiteHelp)->required();
 
-  CLI::App& less = add("remove", "stop a service or the standby and revoke its certificate; an added node becomes an Air node again",
-                       "hanse site remove /tmp/chain/node0 rpc1",
-                       [](const SiteOptions& given) { return plan_remove(given.folder, given.name); });
+  CLI::App& less =
+      add("remove", "stop a service or the standby and revoke its certificate; an added node becomes an Air node again",
+          "hanse site remove /tmp/chain/node0 rpc1",
+          [](const SiteOptions& given) { return plan_remove(given.folder, given.name); });
   less.add_option("SITE", options->folder, kSiteHelp)->required();
   less.add_option("NAME", options->name, "the process, such as rpc1")->required();
 
@@ -87,18 +90,20 @@ void add_site_changes(Commands& commands, CLI::App& noun, const std::shared_ptr<
 }
 
 void add_site_failover(Commands& commands, CLI::App& noun, const std::shared_ptr<SiteOptions>& options) {
-  CLI::App& change = commands.add(
-      noun, "switch", "let the standby take over; the primary restarts and stands by", "hanse site switch /tmp/chain/node0",
-      [options](Format) {
-        return with_site_locked(options->folder, [&] { return site_switch(options->folder, options->start); });
-      });
+  CLI::App& change = commands.add(noun, "switch", "let the standby take over; the primary restarts and stands by",
+                                  "hanse site switch /tmp/chain/node0", [options](Format) {
+                                    return with_site_locked(
+                                        options->folder, [&] { return site_switch(options->folder, options->start); });
+                                  });
   change.add_option("SITE", options->folder, "the site's folder, or on a machine of its own the standby's")->required();
 
-  CLI::App& promote = commands.add(noun, "promote", "when etcd or the primary's disk is lost: make a stopped process the primary",
-                                   "hanse site promote /tmp/chain/node0/standby0",
-                                   [options](Format) { return site_promote(options->folder, options->has_votes); });
+  CLI::App& promote =
+      commands.add(noun, "promote", "when etcd or the primary's disk is lost: make a stopped process the primary",
+                   "hanse site promote /tmp/chain/node0/standby0",
+                   [options](Format) { return site_promote(options->folder, options->has_votes); });
   promote.add_option("DIR", options->folder, "the folder of the node or of its standby")->required();
-  promote.add_flag("--votes", options->has_votes, "let it vote at once: only for the process that was the primary last");
+  promote.add_flag("--votes", options->has_votes,
+                   "let it vote at once: only for the process that was the primary last");
 }
 
 }  // namespace

@@ -71,8 +71,9 @@ std::string dial_address(const net::HostPort& listener) {
 }
 
 std::string site_address(const node::NodeConfig& node, Role role) {
-  const auto port = role == Role::rpc ? node.site.rpc_port
-                    : role == Role::gateway ? node.site.gateway_port : node.site.executor_port;
+  const auto port = role == Role::rpc       ? node.site.rpc_port
+                    : role == Role::gateway ? node.site.gateway_port
+                                            : node.site.executor_port;
   return port ? dial_address({node.site.listen_host, *port}) : "";
 }
 

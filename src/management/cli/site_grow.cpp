@@ -35,15 +35,16 @@ Result<void> put_behind_services(const LocalNode& air, const SiteAuthority& auth
   change.stops.push_back(air);
   if (air.pid != 0) change.starts.insert(change.starts.begin(), air);
   const auto executor_port = air.config.site.executor_port;
-  return change.edit(air, {{"rpc", "native_port", std::nullopt},
-                           {"rpc", "web3_port", std::nullopt},
-                           {"site", "listen_host", air.config.site.listen_host},
-                           {"site", "rpc_port", std::to_string(air.config.site.rpc_port.value_or(0))},
-                           {"site", "gateway_port", std::to_string(air.config.site.gateway_port.value_or(0))},
-                           {"site", "executor_port", executor_port ? std::optional(std::to_string(*executor_port)) : std::nullopt},
-                           {"site", "ca", "site/ca.crt"},
-                           {"site", "certificate", "site/tls.crt"},
-                           {"site", "key", "site/tls.key"}});
+  return change.edit(
+      air, {{"rpc", "native_port", std::nullopt},
+            {"rpc", "web3_port", std::nullopt},
+            {"site", "listen_host", air.config.site.listen_host},
+            {"site", "rpc_port", std::to_string(air.config.site.rpc_port.value_or(0))},
+            {"site", "gateway_port", std::to_string(air.config.site.gateway_port.value_or(0))},
+            {"site", "executor_port", executor_port ? std::optional(std::to_string(*executor_port)) : std::nullopt},
+            {"site", "ca", "site/ca.crt"},
+            {"site", "certificate", "site/tls.crt"},
+            {"site", "key", "site/tls.key"}});
 }
 
 // The key tells the suite, because a node that has only asked to join has no genesis yet.
@@ -243,8 +244,7 @@ Result<SiteChange> plan_add_service(const std::string& folder, Role role, std::u
   for (const std::string& name : certified_names(home.folder))
     if (const auto present = number_in_name(name, role)) number = std::max(number, *present + 1), ++count;
   if (count >= kServiceCountMax) return fail(Code::bad_config, "a node takes {} services of a role", kServiceCountMax);
-  PortAllocator ports(first_port != 0 ? first_port : default_site_port(home.config), ports_beside(home.folder),
-                      busy);
+  PortAllocator ports(first_port != 0 ? first_port : default_site_port(home.config), ports_beside(home.folder), busy);
   SiteChange change;
   auto service = role == Role::executor && !home.config.site.executor_port ? open_executor_ports(*nodes, ports, change)
                                                                            : model_service(*nodes, role);

@@ -8,8 +8,8 @@
 
 #include "crypto/x509.hpp"
 #include "management/cli/certificate_files.hpp"
-#include "management/cli/node_process.hpp"
 #include "management/cli/name_list.hpp"
+#include "management/cli/node_process.hpp"
 #include "management/cli/site_standby.hpp"
 
 namespace hanse::cli {
@@ -91,8 +91,8 @@ ProcessHealth health_of_one(const LocalProcess& process) {
   const std::string home = site_of(process.folder);
   if (const auto stale = process.role == Role::standby ? stale_files(process) : std::vector<std::string>();
       !stale.empty())
-    health.problems.push_back({"", "failover", "warning",
-                               "its files differ from the node's: " + some_of(stale), "hanse site sync " + home});
+    health.problems.push_back(
+        {"", "failover", "warning", "its files differ from the node's: " + some_of(stale), "hanse site sync " + home});
   add_expiry(link->cert_file,
              role_of_folder(home) == Role::node
                  ? "hanse site renew " + home

@@ -37,7 +37,8 @@ Result<void> return_to_air(const LocalNode& pro, const std::string& rpc_file, Si
           "{} has its own [rpc] ca, certificate and key: move them to the node first, or it would admit other clients",
           rpc_file);
   }
-  for (const char* key : {"listen_host", "rpc_port", "gateway_port", "executor_port", "ca", "certificate", "key", "silence_ms"})
+  for (const char* key :
+       {"listen_host", "rpc_port", "gateway_port", "executor_port", "ca", "certificate", "key", "silence_ms"})
     edits.push_back({"site", key, std::nullopt});
   change.stops.insert(change.stops.begin(), pro);
   if (pro.pid != 0) change.starts.push_back(pro);

@@ -38,10 +38,10 @@ Result<std::vector<StandbyFile>> files_for(const node::NodeConfig& home, const n
   };
   for (std::string list : {net::revocation_file(home.gateway.ca_file), net::revocation_file(served_rpc(home).ca_file)})
     copy(list);
-  for (std::string* path : {&config.gateway.ca_file, &config.gateway.cert_file, &config.gateway.key_file,
-                            &config.rpc.ca_file, &config.rpc.cert_file, &config.rpc.key_file, &config.tikv.ca_file,
-                            &config.tikv.cert_file, &config.tikv.key_file, &config.console.cert_file,
-                            &config.console.key_file})
+  for (std::string* path :
+       {&config.gateway.ca_file, &config.gateway.cert_file, &config.gateway.key_file, &config.rpc.ca_file,
+        &config.rpc.cert_file, &config.rpc.key_file, &config.tikv.ca_file, &config.tikv.cert_file,
+        &config.tikv.key_file, &config.console.cert_file, &config.console.key_file})
     copy(*path);
   for (node::GroupFolder& group : config.groups) {
     const std::string from = folder_of(group), to = fmt::format("{}/groups/{}", own.folder, group.id);
@@ -95,8 +95,9 @@ Result<void> tell_services(const std::string& home, const node::NodeConfig* stan
     if (auto edited = change.edit(service, {{"site", "standbys", address}}); !edited) return edited;
     change.restarts.push_back(service);
   }
-  note_remote_processes(home, standby ? "set each service's [site] standbys, and restart it"
-                                      : "stop the standby, and take [site] standbys out of each service's config.ini",
+  note_remote_processes(home,
+                        standby ? "set each service's [site] standbys, and restart it"
+                                : "stop the standby, and take [site] standbys out of each service's config.ini",
                         change);
   return {};
 }
@@ -128,11 +129,11 @@ Result<SiteChange> plan_add_standby(const std::string& folder, const SitePlan& p
   if (planned) planned = write_files_for(home.config, *own, change);
   if (planned) planned = tell_services(home.folder, &*own, change);
   if (planned)
-    planned = change.edit(
-        home, {{"failover", "port", std::to_string(failover.port.value_or(0))},
-               {"failover", "peer", dial_address({own->site.listen_host, own->failover.port.value_or(0)})},
-               {"failover", "etcd", fmt::format("{}", fmt::join(failover.etcd, ", "))},
-               {"failover", "key", failover.key}});
+    planned =
+        change.edit(home, {{"failover", "port", std::to_string(failover.port.value_or(0))},
+                           {"failover", "peer", dial_address({own->site.listen_host, own->failover.port.value_or(0)})},
+                           {"failover", "etcd", fmt::format("{}", fmt::join(failover.etcd, ", "))},
+                           {"failover", "key", failover.key}});
   if (!planned) return pass(planned);
   if (home.pid != 0) change.starts.push_back(standby);
   change.report.done.push_back(fmt::format("{} stands by for {}, with the metrics port {}", standby.name, home.name,

@@ -53,7 +53,8 @@ std::string health_line(const ProcessHealth& health) {
   const auto up = std::ranges::count_if(health.links, [](const auto& link) { return link.second; });
   if (health.config.link) line += fmt::format("  links {}/{}", up, health.links.size());
   if (health.leads) line += *health.leads ? "  primary" : health.is_in_step ? "  stands by, in step" : "  stands by";
-  if (process.role == Role::gateway || (is_node(process.role) && health.leads != false)) line += fmt::format("  peers {}", health.peer_count);
+  if (process.role == Role::gateway || (is_node(process.role) && health.leads != false))
+    line += fmt::format("  peers {}", health.peer_count);
   if (health.block_number) line += fmt::format("  block {}", *health.block_number);
   return line + '\n';
 }

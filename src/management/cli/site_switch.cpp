@@ -36,7 +36,8 @@ Result<Answer> site_switch(const std::string& folder, const StartOptions& option
   while (std::ranges::none_of(both, leads) && std::chrono::steady_clock::now() < until)
     std::this_thread::sleep_for(std::chrono::milliseconds(20));
   if (const auto started = restart_process(old, options); !started) return pass(started);
-  if (leads(old)) return fail(Code::timeout, "the standby did not take over, and {} leads again: see its log", old.name);
+  if (leads(old))
+    return fail(Code::timeout, "the standby did not take over, and {} leads again: see its log", old.name);
   CertificateReport report;
   report.done.push_back(fmt::format("{} has handed over, and stands by as process {}", old.name, old.pid));
   return report.answer();

@@ -13,10 +13,10 @@
 namespace hanse::failover {
 
 struct PairRow {
-  std::uint64_t term = 0;     // rises with each primary
-  std::string primary;        // its name, for people
-  std::uint64_t life = 0;     // which it drew when it started
-  std::uint64_t standby = 0;  // the id of the copy that is in step; 0: none is
+  std::uint64_t term = 0;                        // rises with each primary
+  std::string primary;                           // its name, for people
+  std::uint64_t life = 0;                        // which it drew when it started
+  std::uint64_t standby = 0;                     // the id of the copy that is in step; 0: none is
   std::map<std::string, std::uint64_t> holders;  // by group: the store that has all of the node's votes
   bool operator==(const PairRow&) const = default;
 };

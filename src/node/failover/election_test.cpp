@@ -11,7 +11,9 @@ namespace {
 
 using Kind = Decision::Kind;
 
-PairRow row_of_other() { return {.term = 3, .primary = "a", .life = 11, .standby = 77, .holders = {{"g", 1}, {"h", 2}}}; }
+PairRow row_of_other() {
+  return {.term = 3, .primary = "a", .life = 11, .standby = 77, .holders = {{"g", 1}, {"h", 2}}};
+}
 
 Candidate candidate_with(std::map<std::string, StoreMark> stores) {
   return {.name = "b", .life = 22, .stores = std::move(stores)};

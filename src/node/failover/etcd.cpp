@@ -16,7 +16,8 @@ constexpr std::size_t kAnswerBytesMax = 64u << 10;
 
 std::string to_base64(std::string_view text) {
   Bytes out((text.size() + 2) / 3 * 4 + 1);
-  out.resize(static_cast<std::size_t>(EVP_EncodeBlock(out.data(), as_bytes(text).data(), static_cast<int>(text.size()))));
+  out.resize(
+      static_cast<std::size_t>(EVP_EncodeBlock(out.data(), as_bytes(text).data(), static_cast<int>(text.size()))));
   return std::string(as_text(out));
 }
 
@@ -60,7 +61,8 @@ std::string etcd_request(const std::string& key, const std::optional<Revision>& 
   if (!swap) return Json{{"success", Json::array({read})}}.dump();
   const std::string row = row_as_json(*swap->row).dump(-1, ' ', false, Json::error_handler_t::replace);
   const Json put{{"request_put", {{"key", name}, {"value", to_base64(row)}}}};
-  const Json same{{"key", name}, {"target", "MOD"}, {"result", "EQUAL"}, {"mod_revision", std::to_string(swap->number)}};
+  const Json same{
+      {"key", name}, {"target", "MOD"}, {"result", "EQUAL"}, {"mod_revision", std::to_string(swap->number)}};
   return Json{{"compare", Json::array({same})}, {"success", Json::array({put, read})}, {"failure", Json::array({read})}}
       .dump();
 }

@@ -15,7 +15,7 @@ struct StoreMark {
   static void fields(auto& self, auto&& field) { field(1, self.id), field(2, self.term), field(3, self.state); }
 };
 
-Result<StoreMark> read_mark(const kv::KvStore& store);  // errors: io, corrupt
+Result<StoreMark> read_mark(const kv::KvStore& store);               // errors: io, corrupt
 Result<void> write_mark(kv::KvStore& store, const StoreMark& mark);  // durable, with all that was written before
 
 }  // namespace hanse::failover

@@ -57,7 +57,8 @@ Pair::Impl::Impl(PairConfig given, Stores opened, Etcd door, node::Runtime& thre
       replicator(std::make_shared<Replicator>(stores, config.range_bytes)),
       inbox(std::make_shared<Inbox>(kInboxMax)),
       prng(config.seed),
-      candidate{.name = config.name, .life = prng.next() | 1, .founds = config.founds, .is_promoted = config.is_promoted},
+      candidate{
+          .name = config.name, .life = prng.next() | 1, .founds = config.founds, .is_promoted = config.is_promoted},
       asked_ms(runtime.steady_ms() - config.silence_ms) {}
 
 // What has arrived is taken before the clock is read: a process that was paused has not heard silence.

@@ -21,7 +21,7 @@ namespace hanse::failover {
 
 struct PairConfig {
   std::string name;
-  std::string identity;  // messages.hpp
+  std::string identity;                      // messages.hpp
   bool founds = false, is_promoted = false;  // election.hpp
   TimeMs silence_ms = 800;                   // then each gives the other up
   std::uint64_t seed = 0;                    // of ids: never the same twice

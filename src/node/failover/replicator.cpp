@@ -12,7 +12,9 @@ class Replicator::Store final : public kv::KvStore {
   Store(std::shared_ptr<Replicator> replicator, std::size_t index)
       : replicator_(std::move(replicator)), index_(index), local_(*replicator_->stores_[index]) {}
 
-  Result<void> write(const kv::WriteBatch& batch, bool sync) override { return replicator_->write(index_, batch, sync); }
+  Result<void> write(const kv::WriteBatch& batch, bool sync) override {
+    return replicator_->write(index_, batch, sync);
+  }
   void when_replicated(std::move_only_function<void()> then) override { replicator_->when_replicated(std::move(then)); }
   Result<std::optional<Bytes>> get(BytesView key) const override { return local_.get(key); }
   std::unique_ptr<kv::Snapshot> snapshot() const override { return local_.snapshot(); }
@@ -71,8 +73,7 @@ void Replicator::begin(std::shared_ptr<port::Channel> channel, std::uint64_t cop
 
 Result<bool> Replicator::send_range() {
   const Status now = status();
-  if (now.copy == 0 || next_store_ == stores_.size() || now.acknowledged < last_ranges_.front())
-    return false;
+  if (now.copy == 0 || next_store_ == stores_.size() || now.acknowledged < last_ranges_.front()) return false;
   const std::size_t index = next_store_;
   std::unique_ptr<kv::Snapshot> snapshot;
   {

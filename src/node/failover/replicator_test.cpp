@@ -56,19 +56,20 @@ struct Replicated : testing::Test {
 
 TEST_F(Replicated, ACopyBesideWritersEndsWithTheSameRows) {
   Prng prng(1);
-  for (std::uint64_t round = 0; round < 10; ++round) {
+  for (std::uint64_t round = 0; round < 40; ++round) {
     for (const SharedStore& store : {stores[0], stores[1], copies[0], copies[1]})
       for (int count = 0; count < 50; ++count) ASSERT_TRUE(store->write(random_batch(prng), false));
     {
       const auto keep_writing = [&](const std::stop_token& stop, std::size_t index) {
         Prng own(2 * round + index);
-        for (const auto store = replicator->store(index); !stop.stop_requested(); std::this_thread::sleep_for(std::chrono::microseconds(20)))
+        for (const auto store = replicator->store(index); !stop.stop_requested();
+             std::this_thread::sleep_for(std::chrono::microseconds(20)))
           EXPECT_TRUE(store->write(random_batch(own), false));
       };
       const std::jthread first(keep_writing, 0), second(keep_writing, 1);
       sequence = 0;
       replicator->begin(channel, 1);
-      while (!replicator->status().is_in_step) EXPECT_TRUE(replicator->send_range()), acknowledge();
+      for (; !replicator->status().is_in_step; acknowledge()) ASSERT_TRUE(replicator->send_range());
     }
     for (std::size_t index = 0; index < 2; ++index) ASSERT_EQ(rows_in(*copies[index]), rows_in(*stores[index]));
     replicator->end();

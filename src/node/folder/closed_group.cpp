@@ -23,7 +23,8 @@ Result<std::unique_ptr<ledger::Ledger>> open_ledger(const std::string& data, con
 
 Result<void> check_ledger_is_local(const NodeConfig& config) {
   if (config.storage != StorageEngine::tikv) return {};
-  return fail(Code::not_supported, "{} keeps its ledger in TiKV, and this command works only on RocksDB", config.folder);
+  return fail(Code::not_supported, "{} keeps its ledger in TiKV, and this command works only on RocksDB",
+              config.folder);
 }
 
 }  // namespace hanse::node

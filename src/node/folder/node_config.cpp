@@ -120,7 +120,8 @@ Result<NodeConfig> read_config(ConfigFile& file, const std::string& folder) {
   NodeConfig config{.folder = folder};
   if (const auto role = file.find("service", "role")) {
     if (*role != "rpc" && *role != "gateway" && *role != "executor")
-      return std::unexpected(file.error_at("service", "role", fmt::format("= {}: must be rpc, gateway, executor", *role)));
+      return std::unexpected(
+          file.error_at("service", "role", fmt::format("= {}: must be rpc, gateway, executor", *role)));
     return fail(Code::bad_config, "{} is the folder of a service, not of a node: `hanse {} run` starts it", folder,
                 *role);
   }

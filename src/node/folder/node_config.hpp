@@ -44,7 +44,7 @@ struct FailoverSettings {
   std::optional<std::uint16_t> port;  // at `[site] listen_host`; none: the node has no standby
   std::string peer;                   // the other's host and port
   std::vector<std::string> etcd;
-  std::string key;                    // of the pair's row in etcd
+  std::string key;  // of the pair's row in etcd
   bool begins_as_standby = false;
 };
 

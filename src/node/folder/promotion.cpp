@@ -24,8 +24,8 @@ Result<std::optional<Promotion>> read_promotion(const std::string& folder) {
 }
 
 Result<void> write_promotion(const std::string& folder, Promotion promotion) {
-  return write_small_file(promotion_file(folder), promotion == Promotion::with_votes ? kWithVotes : "votes may be lost\n",
-                          kPublicMode);
+  return write_small_file(promotion_file(folder),
+                          promotion == Promotion::with_votes ? kWithVotes : "votes may be lost\n", kPublicMode);
 }
 
 Result<void> remove_promotion(const std::string& folder) {

@@ -89,8 +89,8 @@ struct GroupMetrics {
       &code_bytes;
   Counter &transactions, &failed_transactions, &blocks_in_parts, &refused_transactions, &dropped_messages,
       &view_changes;
-  Counter& votes_sent;
   Histogram& block_seconds;
+  Counter& votes_sent;
   Gauge &ready, &sealers_voting, &quorum_margin, &undecided_seconds, &last_block_time, &clock_ahead;
   Counter &gas, &peer_bytes_in, &peer_bytes_out;
   Gauge& store_bytes;

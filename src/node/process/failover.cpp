@@ -23,7 +23,8 @@ using failover::StoreMark;
 
 void wait_for(TimeMs limit_ms, const std::function<bool()>& holds) {
   const auto until = std::chrono::steady_clock::now() + std::chrono::milliseconds(limit_ms);
-  while (!holds() && std::chrono::steady_clock::now() < until) std::this_thread::sleep_for(std::chrono::milliseconds(1));
+  while (!holds() && std::chrono::steady_clock::now() < until)
+    std::this_thread::sleep_for(std::chrono::milliseconds(1));
 }
 
 Result<void> prepare_promotion(const StorePlace& place, Promotion promotion, BlockNumber history, const Log& log) {
@@ -91,7 +92,8 @@ Result<void> Failover::Impl::open_links() {
       if (is_dialed) dialer->set_ready();
       return pair->join(other.channel, is_dialed);
     };
-    return site::LinkSide{{.build = kVersion, .chain_id = config.chain_id}, site::Role::node, *link, metrics, log, join};
+    return site::LinkSide{
+        {.build = kVersion, .chain_id = config.chain_id}, site::Role::node, *link, metrics, log, join};
   };
   auto listening = site::ServiceListener::start(config.site.listen_host, *config.failover.port, 1, side(false));
   if (!listening) return pass(listening);
@@ -103,8 +105,8 @@ Result<void> Failover::Impl::open_links() {
 
 Failover::Failover(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 
-Result<std::unique_ptr<Failover>> Failover::start(const NodeConfig& config, const MemoryShare& memory,
-                                                  Runtime& runtime, Registry& metrics, const Log& log) {
+Result<std::unique_ptr<Failover>> Failover::start(const NodeConfig& config, const MemoryShare& memory, Runtime& runtime,
+                                                  Registry& metrics, const Log& log) {
   std::unique_ptr<Impl> impl(new Impl{config, metrics, log.with("failover")});
   const auto promotion = read_promotion(config.folder);
   if (!promotion) return pass(promotion);
@@ -118,14 +120,14 @@ Result<std::unique_ptr<Failover>> Failover::start(const NodeConfig& config, cons
   const std::uint32_t silence_ms = config.site.link.silence_ms;
   failover::EtcdClient& etcd = impl->etcd.emplace(endpoints, config.failover.key, silence_ms);
   std::random_device entropy;
-  auto pair = Pair::open({.name = config.name,
-                          .identity = impl->identity,
-                          .founds = !config.failover.begins_as_standby,
-                          .is_promoted = promotion->has_value(),
-                          .silence_ms = silence_ms,
-                          .seed = std::uint64_t{entropy()} << 32 | entropy()},
-                         impl->stores, std::bind_front(&failover::EtcdClient::exchange, &etcd), runtime, metrics,
-                         impl->log);
+  auto pair =
+      Pair::open({.name = config.name,
+                  .identity = impl->identity,
+                  .founds = !config.failover.begins_as_standby,
+                  .is_promoted = promotion->has_value(),
+                  .silence_ms = silence_ms,
+                  .seed = std::uint64_t{entropy()} << 32 | entropy()},
+                 impl->stores, std::bind_front(&failover::EtcdClient::exchange, &etcd), runtime, metrics, impl->log);
   if (!pair) return pass(pair);
   impl->pair = std::move(*pair);
   if (const auto linked = impl->open_links(); !linked) return pass(linked);

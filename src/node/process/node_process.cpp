@@ -74,7 +74,7 @@ struct NodeProcess::Impl {
   site::Hello hello{.build = kVersion};  // to its services
   Threads threads;
   std::unique_ptr<Failover> failover;  // null: it has no standby
-  std::mutex groups_mutex;  // for adding to the next one, and for reading it on other threads
+  std::mutex groups_mutex;             // for adding to the next one, and for reading it on other threads
   std::deque<GroupSlot> groups;
   std::vector<std::pair<port::GroupName, std::unique_ptr<Development>>> development_groups;  // instead of those
   GroupIndex development_index;
@@ -246,7 +246,8 @@ Network NodeProcess::Impl::network_of(std::string id) {
             to_gateway.use([&](gateway::PeerNetwork& open) { outlook = open.outlook(id); });
             const std::lock_guard lock(certificates_mutex);
             return NetworkFacts{std::move(outlook.names), std::move(outlook.two_processes), certificates,
-                                certificates_refused, site_ports->missing_services(), {}, site_problems()};
+                                certificates_refused,     site_ports->missing_services(),   {},
+                                site_problems()};
           }};
 }
 
@@ -398,9 +399,8 @@ Result<void> NodeProcess::Impl::serve(const NodeConfig& config) {
     if (auto started = start_console(config); !started) return started;
   if (auto started = start_rpc(config); !started) return started;
   log.info("{} serves {} group(s) with {}: web3 {}, native {}, console {}", config.name,
-                 std::ranges::count(config.groups, GroupStatus::running, &GroupFolder::status),
-                 config.rpc.client_version, rpc->web3_port(), rpc->native_port(),
-                 rpc->console_port());
+           std::ranges::count(config.groups, GroupStatus::running, &GroupFolder::status), config.rpc.client_version,
+           rpc->web3_port(), rpc->native_port(), rpc->console_port());
   return {};
 }
 

@@ -80,8 +80,9 @@ Result<void> SitePorts::listen_for_rpc(const site::Hello& hello, site::RpcOffer 
 }
 
 Result<void> SitePorts::listen_for_executors(const site::Hello& hello, Executors& executors) {
-  return listen(Role::executor, *config_.site.executor_port, std::clamp<std::size_t>(core_count() / 2, 2, 16), hello,
-                [&executors](const site::Peer& peer) { return executors.join(peer.channel, peer.name, peer.hello.build); });
+  return listen(
+      Role::executor, *config_.site.executor_port, std::clamp<std::size_t>(core_count() / 2, 2, 16), hello,
+      [&executors](const site::Peer& peer) { return executors.join(peer.channel, peer.name, peer.hello.build); });
 }
 
 void SitePorts::add_group(site::RelayedGroup relayed, site::ServedGroup served) {
