@@ -46,8 +46,7 @@ typedef struct {
 bridge_tikv* bridge_tikv_new(const bridge_tikv_config*, const bridge_tikv_reply*);
 void bridge_tikv_free(bridge_tikv*);
 
-/* Neither is atomic. The keys of a put differ; after 1 all of them were there. An erasure may leave keys after 1, too.
- */
+/* Neither is atomic. The keys of a put differ, and after 1 all are there. An erasure may leave some even then. */
 int32_t bridge_tikv_put(const bridge_tikv*, const bridge_tikv_pair* rows, size_t count, const bridge_tikv_reply*);
 int32_t bridge_tikv_erase(const bridge_tikv*, const bridge_tikv_bytes* keys, size_t count, const bridge_tikv_reply*);
 /* The first `limit` rows of each range IN EACH REGION that it crosses, in rising order. The ranges rise, do not

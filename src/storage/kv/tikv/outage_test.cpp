@@ -49,29 +49,30 @@ class Outage : public testing::Test {
 };
 
 TEST_F(Outage, TheServerIsKilledBeforeAndAfterEachWriteOfAFlushAndItsSweep) {
+  const WriteBatch first = numbered_batch(1, kPieceBytes + 1), second = numbered_batch(2, kPieceBytes + 1);
   const auto model = open_memory();
-  auto store = open_impatient(cluster_.address(), disk_);
-  int step = 0;
+  ASSERT_TRUE(model->write(first, true) && model->write(second, true));
+  const std::string expected = listing(*model->snapshot());
+  int step = 1;
   for (bool died = true; died; ++step) {
     SCOPED_TRACE(step);
-    std::vector<std::string> flags = on_disk();
-    flags.insert(flags.end(), {"-die-at", std::to_string(step)});
-    cluster_.start(flags);
-    const WriteBatch batch = numbered_batch(step, kPieceBytes + 1);
-    ASSERT_TRUE(store->write(batch, true) && model->write(batch, true));
-    ASSERT_TRUE(
-        eventually([&] { return store->settle(), !cluster_.runs() || store->memory().write_buffer_bytes == 0; }));
-    died = step == 0 || !cluster_.runs();
+    auto store = open_impatient(cluster_.address(), disk_ = std::make_shared<JournalDisk>());
+    ASSERT_TRUE(store->write(first, true) && flushes(*store));
+    cluster_.start({"-dir", folder_.path(), "-die-at", std::to_string(step)});
+    ASSERT_TRUE(store->write(second, true));
+    const auto is_over = [&] { return !cluster_.runs() || store->memory().write_buffer_bytes == 0; };
+    ASSERT_TRUE(eventually([&] { return store->settle(), is_over(); }));
+    died = !cluster_.runs();
     cluster_.start(on_disk());
-    ASSERT_EQ(standby_listing(), listing(*model->snapshot()));
+    ASSERT_EQ(standby_listing(), expected);
     if (step % 3 == 0) {  // else it goes on by itself
       store.reset();
       store = open_impatient(cluster_.address(), disk_ = disk_->copy(true));
     }
     ASSERT_TRUE(flushes(*store));
-    ASSERT_EQ(standby_listing(), listing(*model->snapshot()));
+    ASSERT_EQ(standby_listing(), expected);
   }
-  EXPECT_GT(step, 8) << "two marks, the rows and a deletion are four writes at least";
+  EXPECT_GT(step, 10) << "two marks, a row, its piece and a deletion are five writes at least";
 }
 
 TEST(PowerCut, AtEachStepOfTheJournalLeavesWholeBatchesAndAllThatWereSynced) {
@@ -145,6 +146,15 @@ TEST_F(Outage, APutFailsWhileThePlacementDriverKnowsNoRegion) {
   cluster_.start({"-no-regions"});
   const RawRow row{{1}, {2}};
   EXPECT_FALSE(Client::make(cluster_.address(), "hanse/", std::chrono::milliseconds(800))->put({&row, 1}));
+}
+
+TEST_F(Outage, ARangeMayBeginWhereARegionEnds) {
+  cluster_.start({"-split", "hanse/b"});
+  const Client client = Client::make(cluster_.address(), "hanse/", kOnDemand.timeout).value();
+  ASSERT_TRUE(client.put(std::vector<RawRow>{{{'a'}, {1}}, {{'b'}, {2}}}));
+  const auto rows = client.scan(std::vector<RawRange>{{{'a'}, {'a', 1}}, {{'b'}, {'b', 1}}}, 1, Fetch::rows);
+  ASSERT_TRUE(rows) << rows.error().text;
+  EXPECT_EQ(rows->size(), 2u);
 }
 
 TEST_F(Outage, OneEndpointThatAnswersIsEnough) {
