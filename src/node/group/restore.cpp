@@ -8,6 +8,44 @@
 namespace hanse::node {
 namespace {
 
+constexpr BlockNumber kReadTogether = 256;
+
+Result<void> copy_rows(const kv::Snapshot& from, const std::vector<Bytes>& keys, kv::KvStore& to) {
+  const auto values = from.get_all(keys);
+  if (!values) return pass(values);
+  kv::WriteBatch rows;
+  for (std::size_t i = 0; i < keys.size(); ++i)
+    if (const auto& value = (*values)[i]) rows.put(keys[i], *value);
+  return to.write(rows, false);
+}
+
+// A view with the rows that recent_block() reads of these blocks, fetched in two batches: where the store is on other
+// machines, five reads for each of a thousand blocks take seconds.
+Result<std::unique_ptr<ledger::LedgerView>> prefetched(const ledger::LedgerView& view, BlockNumber first,
+                                                       BlockNumber last, BlockNumber first_with_run) {
+  using ledger::Tag;
+  const std::shared_ptr<kv::KvStore> rows = kv::open_memory();
+  const auto view_of_rows = [&] {
+    return std::make_unique<ledger::LedgerView>(rows, view.head(), view.shared_config(), 0,
+                                                std::make_shared<ledger::LatestRows>(0),
+                                                ledger::LedgerView::Kept{view.first_whole(), {}, {}});
+  };
+  std::vector<Bytes> keys;
+  for (BlockNumber number = first; number <= last; ++number) {
+    keys.push_back(key_of(Tag::proposal, number));
+    if (number >= first_with_run)
+      keys.push_back(key_of(Tag::header, number)), keys.push_back(key_of(Tag::nonce_keys, number));
+  }
+  if (const auto copied = copy_rows(view.snapshot(), keys, *rows); !copied) return pass(copied);
+  keys.clear();
+  const auto heads = view_of_rows();
+  for (BlockNumber number = std::max(first, first_with_run); number <= last; ++number)
+    if (const auto head = heads->proposal_head(number))
+      keys.push_back(key_of(Tag::payload, number, head->payload_hash));
+  if (const auto copied = copy_rows(view.snapshot(), keys, *rows); !copied) return pass(copied);
+  return view_of_rows();
+}
+
 // What the leader rule looks back on, and, where the pool does too, what was run.
 Result<group::RecentBlock> recent_block(const ledger::LedgerView& view, BlockNumber number, bool with_run) {
   const auto head = view.proposal_head(number);
@@ -61,8 +99,13 @@ Result<group::Restored> restore(ledger::Ledger& ledger, const NodeId& self, Body
   }
   const auto span = static_cast<BlockNumber>(view->config().block_limit_span);
   const BlockNumber back = std::max(span, ordering::history_needed(consensus_of(view->config())));
-  for (BlockNumber number = std::max<BlockNumber>(1, head.number - back + 1); number <= head.number; ++number) {
-    auto block = recent_block(*view, number, number > head.number - span);
+  const BlockNumber first = std::max<BlockNumber>(1, head.number - back + 1);
+  Result<std::unique_ptr<ledger::LedgerView>> rows;
+  for (BlockNumber number = first; number <= head.number; ++number) {
+    if ((number - first) % kReadTogether == 0)
+      rows = prefetched(*view, number, std::min(head.number, number + kReadTogether - 1), head.number - span + 1);
+    if (!rows) return pass(rows);
+    auto block = recent_block(**rows, number, number > head.number - span);
     if (!block) return pass(block);
     if (PLANTED(restart_forgets_run)) block->hashes.clear(), block->nonce_keys.clear();
     restored.recent.push_back(std::move(*block));
