@@ -3,13 +3,13 @@
 // Copyright the Hanse authors
 // What executors bring. One node that executes nothing itself runs disjoint transactions of about 10 ms with 1 and with more executors of
 // one thread each, in turn. Then transfers and ERC-20 transfers, which are too light to send away, with executors and without.
-//   --executors 2: the curve goes up to so many   --check once|twice   --rounds 7   --heavy 300   --txs 20000   --only heavy|light
+//   --executors 2: the curve goes up to so many   --check once|twice   --rounds 20   --heavy 300   --txs 50000   --only heavy|light
 import { join } from 'node:path';
 import { assert, Chain, ethers, now, option, post, rpc, sleep, until } from '../tests/accept/chain.mjs';
 import { deployHeavy, editFile, metric, signHeavy } from '../tests/accept/site/heavy.mjs';
 import { median, table, withInterval } from './figures.mjs';
 
-const [most, rounds, count, txs] = [option('executors', 2), option('rounds', 7), option('heavy', 300), option('txs', 20_000)];
+const [most, rounds, count, txs] = [option('executors', 2), option('rounds', 20), option('heavy', 300), option('txs', 50_000)];
 const rows = [];
 
 async function siteWith(executors, settings) {
@@ -29,9 +29,18 @@ async function runHeavy(chain, loops, size) {
   const ran = () => metric(chain.node, 'hanse_transactions_total'), goal = await ran() + size, began = now();
   await post(chain.web3(0), JSON.stringify(raws.map((raw, id) => ({ jsonrpc: '2.0', id, method: 'eth_sendRawTransaction', params: [raw] }))));
   const isDone = () => rpc(chain.web3(0), 'eth_getTransactionReceipt', ethers.keccak256(raws.at(-1)));
-  while (!await isDone()) await sleep(25);
+  await sleep(0.7 * (chain.last?.[size] ?? 0));   // asking takes time from the executors
+  while (!await isDone()) await sleep(20);
   await until('all have run', 600_000, async () => await ran() >= goal);
+  chain.last = { [size]: now() - began };
   return (now() - began) / size;
+}
+
+// The same, and the share of that time in which each executor ran: the rest is this form's, while the speed of a busy core is the machine's.
+async function timeAndUse(chain, executors, loops) {
+  const ran = () => metric(chain.node, 'hanse_executor_run_seconds_sum{kind="part"'), before = await ran();
+  const ms = await runHeavy(chain, loops, count);
+  return { ms, use: 1000 * (await ran() - before) / executors / (ms * count) };
 }
 
 async function inTurn(chains, measure) {
@@ -44,20 +53,36 @@ async function inTurn(chains, measure) {
   return all;
 }
 
+// What the machine itself gives two busy processes beside one, by the same work.
+async function scalingOfMachine(chains, loops) {
+  const all = [];
+  for (let round = 0; round < rounds; round++) {
+    const alone = await runHeavy(chains[0], loops, count / 2);
+    const together = await Promise.all(chains.map(chain => runHeavy(chain, loops, count / 2)));
+    all.push(together.reduce((sum, ms) => sum + alone / ms, 0));
+  }
+  rows.push(['two chains with 1 executor each, at once: rate ÷ that of one alone', '', withInterval(all)]);
+}
+
 async function heavy(chains) {
   const check = option('check', 'once'), counts = [];
   for (let executors = 1; executors <= most; executors *= 2) counts.push(executors);
   for (const executors of counts) chains.push(await siteWith(executors, `check = ${check}\nnode_executes = no`));
   for (const chain of chains) await runHeavy(chain, 100_000, 20);
-  const loops = Math.round(1_000_000 * 10 / await runHeavy(chains[0], 1_000_000, 60));
+  await runHeavy(chains[0], 1_000_000, 20);
+  const loops = Math.round(1_000_000 * 10 / await runHeavy(chains[0], 1_000_000, 100));
   for (const chain of chains) await runHeavy(chain, loops, 20);
-  const all = await inTurn(chains, chain => runHeavy(chain, loops, count));
+  const all = await inTurn(chains, chain => timeAndUse(chain, counts[chains.indexOf(chain)], loops));
   for (const [i, executors] of counts.entries()) {
     const [away, here] = await Promise.all(['executor', 'node'].map(where => metric(chains[i].node, `hanse_parts_total{where="${where}"`)));
     assert(away > 0 || check === 'twice', 'no part has left the node');
     rows.push([`heavy, ${executors} executor(s): ms/tx, rate ÷ that of 1 (parts: ${away} there, ${here} here)`,
-      median(all.map(row => row[i])).toFixed(2), withInterval(all.map(row => row[0] / row[i]))]);
+      median(all.map(row => row[i].ms)).toFixed(2), withInterval(all.map(row => row[0].ms / row[i].ms))]);
+    rows.push(['… share of the time in which they ran', median(all.map(row => row[i].use)).toFixed(3), '']);
   }
+  chains.push(await siteWith(1, `check = ${check}\nnode_executes = no`));
+  await runHeavy(chains.at(-1), loops, 20);
+  await scalingOfMachine([chains[0], chains.at(-1)], loops);
 }
 
 async function light(chains) {

@@ -25,11 +25,12 @@ struct Thresholds {
   std::uint64_t block_gas_min = 2'000'000;      // expected of a block that goes out, and besides
   std::uint64_t transaction_gas_min = 200'000;  // so much for each transaction: four token transfers
   std::uint64_t part_gas_min = 500'000;
-  std::size_t signers_min = 32;            // of one job
-  std::size_t large_batch = 256;           // goes out although admission is not saturated
-  std::chrono::milliseconds patience{50};  // beyond twice the time of the others
-  std::chrono::milliseconds rest{1'000};   // doubles with each trouble in a row, up to 64 times
-  bool backs_off = true;                   // when executors mostly wait for rows
+  std::uint64_t share_gas_min = 50'000'000;  // of a part, where a thread gets several in turn
+  std::size_t signers_min = 32;              // of one job
+  std::size_t large_batch = 256;             // goes out although admission is not saturated
+  std::chrono::milliseconds patience{50};    // beyond twice the time of the others
+  std::chrono::milliseconds rest{1'000};     // doubles with each trouble in a row, up to 64 times
+  bool backs_off = true;                     // when executors mostly wait for rows
 };
 
 // One link. Executors guards what is not constant.

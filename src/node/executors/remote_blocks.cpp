@@ -7,7 +7,7 @@
 namespace hanse::node::executors {
 namespace {
 
-constexpr std::size_t kPartsMax = 256;
+constexpr std::size_t kPartsMax = 256, kSharesOfAThread = 16;
 constexpr int kWaitedBlocksMax = 11;  // 2^10 blocks without an attempt at most
 
 }  // namespace
@@ -45,7 +45,11 @@ std::size_t RemoteBlocks::threads_for(BlockNumber number, std::span<const Transa
   const std::size_t capacity = executors_.capacity(JobKind::part);
   if (capacity == 0) return stays(executors_.blocks_without_threads);
   executors_.blocks_offered.add();
-  const std::size_t threads = capacity + (executors_.settings.node_executes ? parallel.threads : 0);
+  // A node that only waits can hand out parts as threads come free, so that a quick executor gets more of them.
+  const std::size_t threads =
+      executors_.settings.node_executes
+          ? capacity + parallel.threads
+          : std::clamp<std::size_t>(gas / thresholds.share_gas_min, capacity, kSharesOfAThread * capacity);
   return std::clamp<std::size_t>(gas / (2 * thresholds.part_gas_min + 1), 1, std::min(threads, kPartsMax));
 }
 

@@ -42,12 +42,13 @@ class Round {
   }
 
   Result<std::vector<executor::PartResult>> run() {
-    send_parts();
+    queue_parts();
     while (std::ranges::any_of(tasks_, [](const Task& task) { return !task.result; })) {
       if (block_.stopping || (block_.context.discarded != nullptr && *block_.context.discarded))
         return fail(Code::unreachable, "nobody waits for the block any more");
       for (Task& task : tasks_)
         if (task.job && task.job->is_agreed()) take_answer(task);
+      send_queued();
       const std::vector<Task*> own = tasks_to_run_here();
       if (own.empty()) wait();
       else if (const auto ran = run_here(own); !ran) return pass(ran);
@@ -66,6 +67,7 @@ class Round {
     std::shared_ptr<RemoteJob> job;  // until it is ended
     std::optional<executor::PartResult> result;
     Clock::duration took{};
+    bool is_queued = false;
   };
   struct Slowest {
     Clock::duration took{};
@@ -75,7 +77,7 @@ class Round {
   bool is_heavy(const Task& task) const { return task.gas > executors_.thresholds.part_gas_min; }
 
   // The node keeps the heaviest, which need no time on the way, in proportion to its threads.
-  void send_parts() {
+  void queue_parts() {
     std::vector<Task*> heavy;
     for (Task& task : tasks_)
       if (is_heavy(task)) heavy.push_back(&task);
@@ -85,8 +87,29 @@ class Round {
       const std::size_t own = block_.parallel.threads;
       kept = std::max<std::size_t>(1, heavy.size() * own / (own + executors_.capacity(JobKind::part)));
     }
-    for (std::size_t i = kept; i < heavy.size(); ++i)
-      if (Seats seats = executors_.reserve(JobKind::part); !seats.empty()) send(*heavy[i], std::move(seats));
+    for (std::size_t i = heavy.size(); i-- > kept;) queued_.push_back(heavy[i]), heavy[i]->is_queued = true;
+  }
+
+  // What finds no thread waits for one of this round's, if the node executes nothing. Else it is the node's.
+  void send_queued() {
+    const auto take_next = [this]() -> Task& {
+      Task& task = *queued_.back();
+      queued_.pop_back();
+      task.is_queued = false;
+      return task;
+    };
+    const bool is_over = shared_ != nullptr && shared_->is_exceeded();
+    while (!queued_.empty() && !is_over) {
+      Seats seats = executors_.reserve(JobKind::part);
+      if (seats.empty()) break;
+      send(take_next(), std::move(seats));
+    }
+    if (is_over || executors_.settings.node_executes || !has_jobs())
+      while (!queued_.empty()) take_next();
+  }
+
+  bool has_jobs() const {
+    return std::ranges::any_of(tasks_, [](const Task& task) { return task.job != nullptr; });
   }
 
   void send(Task& task, Seats seats) {
@@ -140,7 +163,7 @@ class Round {
     const Slowest others = slowest();
     std::vector<Task*> own;
     for (Task& task : tasks_) {
-      if (task.result) continue;
+      if (task.result || task.is_queued) continue;
       const auto state = task.job ? task.job->state() : RemoteJob::State::failed;
       if (state == RemoteJob::State::running ? is_late(task, others) : state != RemoteJob::State::agreed)
         own.push_back(&task);
@@ -177,7 +200,7 @@ class Round {
   }
 
   void wait() const {
-    if (std::ranges::none_of(tasks_, [](const Task& task) { return task.job != nullptr; })) return;
+    if (!has_jobs()) return;
     std::unique_lock lock(wakeup_->mutex);
     wakeup_->changed.wait_for(lock, kLookEvery, [this] { return wakeup_->is_due; });
     wakeup_->is_due = false;
@@ -187,6 +210,7 @@ class Round {
   Executors& executors_;
   executor::SharedBudget* const shared_;
   std::vector<Task> tasks_;
+  std::vector<Task*> queued_;  // for executors; the heaviest last
   const std::shared_ptr<Wakeup> wakeup_ = std::make_shared<Wakeup>();
   const std::shared_ptr<ServedState> state_ =
       std::make_shared<ServedState>(StateName{block_.context.parent_header, block_.context.head.number - 1},

@@ -8,42 +8,27 @@
 namespace hanse::node {
 namespace {
 
-constexpr BlockNumber kReadTogether = 256;
+constexpr BlockNumber kReadTogether = 512;
 
-Result<void> copy_rows(const kv::Snapshot& from, const std::vector<Bytes>& keys, kv::KvStore& to) {
-  const auto values = from.get_all(keys);
-  if (!values) return pass(values);
-  kv::WriteBatch rows;
-  for (std::size_t i = 0; i < keys.size(); ++i)
-    if (const auto& value = (*values)[i]) rows.put(keys[i], *value);
-  return to.write(rows, false);
-}
-
-// A view with the rows that recent_block() reads of these blocks, fetched in two batches: where the store is on other
-// machines, five reads for each of a thousand blocks take seconds.
+// A view with the rows that recent_block() reads of these blocks, fetched by a scan of each kind: where the store is on
+// other machines, five reads for each of a thousand blocks take seconds.
 Result<std::unique_ptr<ledger::LedgerView>> prefetched(const ledger::LedgerView& view, BlockNumber first,
                                                        BlockNumber last, BlockNumber first_with_run) {
-  using ledger::Tag;
-  const std::shared_ptr<kv::KvStore> rows = kv::open_memory();
-  const auto view_of_rows = [&] {
-    return std::make_unique<ledger::LedgerView>(rows, view.head(), view.shared_config(), 0,
-                                                std::make_shared<ledger::LatestRows>(0),
-                                                ledger::LedgerView::Kept{view.first_whole(), {}, {}});
-  };
-  std::vector<Bytes> keys;
-  for (BlockNumber number = first; number <= last; ++number) {
-    keys.push_back(key_of(Tag::proposal, number));
-    if (number >= first_with_run)
-      keys.push_back(key_of(Tag::header, number)), keys.push_back(key_of(Tag::nonce_keys, number));
+  using enum ledger::Tag;
+  kv::WriteBatch rows;
+  for (const ledger::Tag tag : {proposal, header, nonce_keys, payload}) {
+    const BlockNumber from = tag == proposal ? first : std::max(first, first_with_run);
+    if (from > last) continue;
+    const auto scanned =
+        view.snapshot().scan(key_of(tag, from), key_of(tag, last + 1),
+                             [&](BytesView key, BytesView value) { return rows.put(key, value), true; });
+    if (!scanned) return pass(scanned);
   }
-  if (const auto copied = copy_rows(view.snapshot(), keys, *rows); !copied) return pass(copied);
-  keys.clear();
-  const auto heads = view_of_rows();
-  for (BlockNumber number = std::max(first, first_with_run); number <= last; ++number)
-    if (const auto head = heads->proposal_head(number))
-      keys.push_back(key_of(Tag::payload, number, head->payload_hash));
-  if (const auto copied = copy_rows(view.snapshot(), keys, *rows); !copied) return pass(copied);
-  return view_of_rows();
+  auto store = kv::open_memory();
+  CHECK(store->write(rows, false));
+  return std::make_unique<ledger::LedgerView>(std::move(store), view.head(), view.shared_config(), 0,
+                                              std::make_shared<ledger::LatestRows>(0),
+                                              ledger::LedgerView::Kept{view.first_whole(), {}, {}});
 }
 
 // What the leader rule looks back on, and, where the pool does too, what was run.

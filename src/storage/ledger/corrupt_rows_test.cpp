@@ -6,6 +6,7 @@
 #include <limits>
 
 #include "codec/tars.hpp"
+#include "storage/kv/tikv/test_store.hpp"
 #include "storage/ledger/ledger.hpp"
 
 namespace hanse::ledger {
@@ -26,7 +27,7 @@ void put(kv::KvStore& store, Bytes key, Bytes value) {
 TEST(CorruptRows, AHeadThatNoBlockCanFollowIsRefused) {
   constexpr BlockNumber kMax = std::numeric_limits<BlockNumber>::max();
   for (const BlockNumber number : {BlockNumber{-1}, kMax - 1, kMax}) {
-    auto store = kv::open_memory();
+    auto store = kv::tikv::store_under_test(kv::open_memory()).value();
     put(*store, key_of(Tag::head), tars::encode(Head{.number = number}));
     const auto ledger = Ledger::open(std::move(store), genesis());
     ASSERT_FALSE(ledger.has_value()) << number;
@@ -35,7 +36,7 @@ TEST(CorruptRows, AHeadThatNoBlockCanFollowIsRefused) {
 }
 
 TEST(CorruptRows, ALogFilterUnderAKeyOfAnotherSizeIsNamed) {
-  std::shared_ptr<kv::KvStore> store = kv::open_memory();
+  std::shared_ptr<kv::KvStore> store = kv::tikv::store_under_test(kv::open_memory()).value();
   Bytes key = key_of(Tag::log_filter, 256);
   key.pop_back();
   put(*store, key, {0xff});

@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "storage/kv/tikv/test_store.hpp"
 #include "storage/ledger/test_block.hpp"
 
 namespace hanse::ledger {
@@ -34,7 +35,7 @@ std::size_t puts_in(const kv::WriteBatch& batch) {
 }
 
 struct Store {
-  std::unique_ptr<kv::KvStore> rows = kv::open_memory();
+  std::unique_ptr<kv::KvStore> rows = kv::tikv::store_under_test(kv::open_memory()).value();
   ProposedRows proposed = ProposedRows::load(*rows->snapshot(), 0).value();
 
   std::size_t write(const kv::WriteBatch& batch) {
