@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Sites of the Max form lose primaries, standbys, executors, etcd and TiKV under load, grow and shrink, and agree with the other forms.
-//   --stages takeover,kills,growing,disasters,members   --tikv HOST:PORT: a real cluster instead of the stand-in
+//   --stages takeover,kills,growing,disasters,mistakes,members   --tikv HOST:PORT: a real cluster instead of the stand-in
 //   --takeovers 10 --rate 500 --vote-ms 500: the bound   --rounds 1000   --txs 100000   --seed 1
 import { spawn, spawnSync } from 'node:child_process';
-import { readFileSync, rmSync } from 'node:fs';
+import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { accept, accounts, assert, ethers, freePorts, hanse, now, option, rpc, setKey, sleep, transfer, until } from './chain.mjs';
 import { generator } from './history/faults.mjs';
@@ -16,7 +16,8 @@ import { deployHeavy, editFile, metric, signHeavy } from './site/heavy.mjs';
 const folderOf = (chain, i) => join(chain.dir, `node${i}`);
 const siteOf = (chain, i) => Object.fromEntries(chain.processes(folderOf(chain, i)).map(one => [one.role === 'node' ? 'node' : one.name, one]));
 const morePorts = async () => ['--site-port', String(await freePorts(6800, 32))];
-const said = (...args) => { const { stdout, stderr } = spawnSync(hanse, args, { encoding: 'utf8' }); return stdout + stderr; };
+const said = (...args) => { const { stdout, stderr } = spawnSync(hanse, args, { encoding: 'utf8', timeout: 60_000 }); return stdout + stderr; };
+const says = (one, words) => until(`${one.name} says ${words}`, 60_000, async () => words.test(await (await page(one, 'problems')).text()));
 const quantile = (times, q) => times.toSorted((a, b) => a - b)[Math.min(times.length - 1, Math.floor(q * times.length))].toFixed(0);
 const endings = [];   // of what a stage has started, also when it fails
 
@@ -146,6 +147,12 @@ async function kills(chain) {
     if (round % 100 === 0) console.log(`round ${round}`);
   }
   const [primary] = await inStep(site);
+  if (tikv.kill) {
+    await tikv.kill();
+    await says(primary, /bring TiKV back/);
+    await tikv.start();
+    await allReady([primary]);
+  }
   await until('executors run parts', 60_000, () => partsAway(primary));
   for (const client of clients) await client.end(chain.web3(0), url);
   await nobodyComplains(chain);
@@ -198,17 +205,20 @@ async function disasters(chain) {
     const told = client.receipts.length;
     await until('the chain goes on', 60_000, () => client.receipts.length > told + 1);
   };
-  const says = (one, words) => until(`${one.name} says ${words}`, 60_000, async () => words.test(await (await page(one, 'problems')).text()));
   const [primary, standby] = await inStep(site);
   await etcd.kill();
   await says(primary, /etcd does not answer/);
+  for (const command of ['switch', 'upgrade'])
+    assert(/nothing was changed, as etcd/.test(said('site', command, site.node.folder)), `site ${command} ran without etcd`);
   await goesOn();
 
   await chain.jsonLater('chain', 'stop', site.node.folder);
-  const file = join(standby.folder, 'config.ini'), right = readFileSync(file, 'utf8');
-  editFile(file, text => text.replace(/\[failover\][^[]*/, ''));
-  assert(/is a standby's copy/.test(said('node', 'run', '--dir', standby.folder)), 'a standby ran alone');
-  editFile(file, () => right);
+  for (const { name, folder } of [primary, standby]) {
+    const file = join(folder, 'config.ini'), right = readFileSync(file, 'utf8');
+    editFile(file, text => text.replace(/\[failover\][^[]*/, ''));
+    assert(/is one of a pair's stores/.test(said('node', 'run', '--dir', folder)), `${name} ran alone`);
+    editFile(file, () => right);
+  }
   rmSync(join(chain.dir, '../etcd'), { recursive: true });
   await etcd.start();
   for (const one of [primary, standby]) spawn(hanse, ['node', 'run', '--dir', one.folder], { stdio: 'ignore' });
@@ -220,7 +230,90 @@ async function disasters(chain) {
   await inStep(site);
   await goesOn();
   await client.end(url);
-  console.log('without etcd the chain goes on; when its data are lost neither leads until one is promoted; a standby does not run alone');
+  console.log('without etcd the chain goes on; when its data are lost neither leads until one is promoted; neither runs alone');
+}
+
+// The only sealer, so nobody could bring back what an operator's mistake has destroyed.
+async function mistakes(chain) {
+  const site = await makeMax(chain, 0, { onTikv: false }), { etcd } = await chain.servers(), url = urlOf(site.rpc0);
+  const { node, standby0 } = site, dataOf = one => join(one.folder, 'groups/group0/data'), aside = name => join(chain.dir, '..', name);
+  const wipe = one => ['', '.initialised'].forEach(end => rmSync(dataOf(one) + end, { recursive: true }));
+  const stop = () => chain.jsonLater('chain', 'stop', chain.dir), start = () => chain.jsonLater('chain', 'start', chain.dir);
+  const promote = (one, ...flags) => said('site', 'promote', one.folder, ...flags);
+  let nonce = 0;
+  const pay = async () => {
+    assert(Number(await rpc(url, 'eth_getTransactionCount', accounts[8].address, 'latest')) === nonce, 'transfers are lost');
+    const hash = await rpc(url, 'eth_sendRawTransaction', await transfer(accounts[8], nonce++, accounts[9].address));
+    await until('a receipt', 60_000, () => rpc(url, 'eth_getTransactionReceipt', hash));
+  };
+  const leadsAfterStart = async one => {
+    await start();
+    assert((await inStep(site))[0] === one, `${one.name} does not lead`);
+    await pay();
+  };
+  assert(/is empty and cannot lead/.test(promote(standby0, '--votes')), 'an empty store was promoted');
+  await leadsAfterStart(node);
+  assert(/only while both processes are stopped/.test(said('group', 'stop', chain.dir, 'group0')), 'a pair stopped a group');
+  chain.run('backup', node.folder, aside('backup'));
+  await stop();
+  cpSync(dataOf(node), aside('copy'), { recursive: true });
+
+  await leadsAfterStart(node);   // an old copy of its store seeds the standby
+  await stop();
+  wipe(standby0);
+  cpSync(aside('copy'), dataOf(standby0), { recursive: true });
+  await leadsAfterStart(node);
+  const term = await metric(node, 'hanse_failover_term');
+  await stop();
+
+  wipe(node);   // its own backup is older than the standby
+  chain.run('restore', aside('backup'), node.folder);
+  for (const one of [node, standby0]) spawn(hanse, ['node', 'run', '--dir', one.folder], { stdio: 'ignore' });
+  for (const one of [node, standby0]) await says(one, /it does not lead/);
+  await stop();
+  assert(/silent for ever/.test(promote(standby0)), 'the only sealer was silenced');
+  chain.run('site', 'promote', node.folder, '--votes');   // the wrong one, put right; its file comes back as from another machine
+  const leftover = readFileSync(join(node.folder, 'promote'));
+  chain.run('site', 'promote', standby0.folder, '--votes');
+  await leadsAfterStart(standby0);
+  assert(/nothing is wrong/.test(said('doctor', node.folder)), said('doctor', node.folder));
+  chain.run('backup', node.folder, aside('second'));
+  await stop();
+  await chain.jsonLater('chain', 'start', standby0.folder);
+  writeFileSync(join(node.folder, 'promote'), leftover);
+  await leadsAfterStart(standby0);
+  assert(await metric(node, 'hanse_failover_term') === term + 2, 'a process led that should not have');
+  await stop();
+
+  await etcd.kill();   // the node's machine is lost together with etcd, and both are set up anew
+  rmSync(aside('etcd'), { recursive: true });
+  rmSync(join(node.folder, 'promote'));
+  wipe(node);
+  await etcd.start();
+  await start();
+  await says(standby0, /do not descend/);
+  await stop();
+  chain.run('site', 'promote', standby0.folder, '--votes');
+  wipe(node);
+  await leadsAfterStart(standby0);
+
+  await chain.jsonLater('site', 'switch', node.folder);
+  await inStep(site);
+  await stop();
+  renameSync(standby0.folder, aside('standby0'));
+  standby0.folder = aside('standby0');
+  await start();
+  await chain.jsonLater('chain', 'start', standby0.folder);
+  endings.push(() => said('chain', 'stop', standby0.folder));
+  await inStep(site);
+  assert(/stop it there first/.test(said('site', 'remove', node.folder, 'standby0')), 'a standby was left to take over');
+  await chain.jsonLater('chain', 'stop', standby0.folder);
+  await until('the standby is removed', 60_000, () => chain.jsonLater('site', 'remove', node.folder, 'standby0'));
+  await pay();
+  await chain.jsonLater('site', 'add', 'standby', node.folder, '--etcd', etcd.address, ...await morePorts());
+  await inStep(siteOf(chain, 0));
+  await pay();
+  console.log('old copies, backups, wrong promotions and a pair that is founded twice lose nothing, and make no second primary');
 }
 
 async function members(chain) {
@@ -245,6 +338,7 @@ const stages = {
   kills: [[kills, 2]],
   growing: [[growing, 2]],
   disasters: [[disasters, 1]],
+  mistakes: [[mistakes, 1]],
   members: [[members, 4]],
 };
 for (const name of option('stages', Object.keys(stages).join()).split(',')) {

@@ -8,6 +8,7 @@
 #include "codec/json_writer.hpp"
 #include "management/cli/command.hpp"
 #include "management/cli/node_process.hpp"
+#include "management/cli/site_standby.hpp"
 #include "node/folder/closed_group.hpp"
 #include "node/folder/copy_request.hpp"
 
@@ -40,6 +41,11 @@ Answer report(const node::BackedUpGroups& groups, std::string_view folder, std::
 }
 
 Result<Answer> back_up(const std::string& node_folder, const std::string& to) {
+  if (stands_by(process_at(node_folder, Role::node))) {
+    for (const LocalProcess& process : processes_of_site(site_of(node_folder)))
+      if (leads(process)) return back_up(process.folder, to);
+    return fail(Code::refused, "{} stands by: back up the primary, on its machine", node_folder);
+  }
   const auto config = node::load_node_config(node_folder);
   if (!config) return pass(config);
   if (const auto local = node::check_ledger_is_local(*config); !local) return pass(local);

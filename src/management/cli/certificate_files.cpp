@@ -118,6 +118,10 @@ Result<void> CertificateChange::apply(const Nodes& nodes) const {
 
 void CertificateReport::tell(const Nodes& nodes) {
   for (const node::NodeConfig& node : nodes)
+    if (node.failover.port && !node.failover.begins_as_standby)
+      next.push_back(
+          fmt::format("the standby of {} has the old files until: hanse site sync {}", node.name, node.folder));
+  for (const node::NodeConfig& node : nodes)
     if (const auto pid = running_process(node.folder); pid && ::kill(*pid, SIGHUP) == 0) told.push_back(node.name);
     else if (pid) next.push_back(fmt::format("{} runs as another user: sudo kill -HUP {}", node.name, *pid));
 }

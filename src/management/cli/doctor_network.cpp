@@ -21,6 +21,7 @@
 #include "management/cli/node_client.hpp"
 #include "management/cli/node_problems.hpp"
 #include "management/cli/site_addresses.hpp"
+#include "management/cli/site_standby.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -89,6 +90,7 @@ void ask_health(const node::NodeConfig& config, Findings& out) {
 }  // namespace
 
 void look_at_ports(const Patient& node, Findings& out) {
+  if (node.pid && stands_by(process_at(node.config.folder, Role::node))) return ask_health(node.config, out);
   for (const ListenPort& port : listen_ports(node.config)) {
     Socket socket(node.pid ? net::reachable_host(port.host) : port.host, port.number, !node.pid);
     const std::string problem = node.pid ? socket.connect() : socket.listen();

@@ -248,6 +248,10 @@ Result<void> check_follows_folder(const LocalNode& node) {
   if (::stat(node.folder.c_str(), &folder) == 0 && folder.st_uid != ::geteuid())
     return fail(Code::refused, "{} belongs to another user, who could not read what this one writes: use sudo -u '#{}'",
                 node.folder, folder.st_uid);
+  const auto runs = [](const LocalProcess& one) { return one.pid != 0; };
+  if (node.config.failover.port && (runs(node) || std::ranges::any_of(standbys_in(node.folder), runs)))
+    return fail(Code::in_use, "{} has a standby, and changes its groups only while both processes are stopped",
+                node.name);
   comes_true(kServiceFollowsWithin, [&] { return !running_process(node.folder) || is_serving(node.folder); });
   if (!running_process(node.folder) || node::read_groups_report(node.folder)) return {};
   return fail(

@@ -20,6 +20,7 @@
 #include "management/cli/node_client.hpp"
 #include "management/cli/node_process.hpp"
 #include "management/cli/site_health.hpp"
+#include "management/cli/site_standby.hpp"
 #include "node/folder/group_status.hpp"
 
 namespace hanse::cli {
@@ -195,7 +196,11 @@ Result<void> start_all(std::span<LocalProcess> processes, const StartOptions& op
 
 Result<std::vector<std::string_view>> stop_all(std::span<const LocalProcess> processes) {
   std::vector<std::string_view> outcomes(processes.size(), "not running");
-  for (const Role role : {Role::rpc, Role::gateway, Role::executor, Role::standby, Role::node}) {
+  std::array order{Role::rpc, Role::gateway, Role::executor, Role::standby, Role::node};
+  // A primary goes last, or the other process would take over.
+  if (std::ranges::any_of(processes, [](const LocalProcess& one) { return one.role == Role::standby && leads(one); }))
+    std::swap(order[3], order[4]);
+  for (const Role role : order) {
     std::vector<std::size_t> told;
     for (std::size_t i = 0; i < processes.size(); ++i) {
       const auto pid = processes[i].role == role ? running_process(processes[i].folder) : std::nullopt;

@@ -2,12 +2,16 @@
 // Copyright the Hanse authors
 #include "management/cli/site_standby.hpp"
 
+#include <random>
+
 #include "access/net/tls.hpp"
 #include "base/hex.hpp"
 #include "crypto/key_file.hpp"
 #include "crypto/pem_file.hpp"
 #include "management/cli/site_authority.hpp"
+#include "management/cli/site_health.hpp"
 #include "node/folder/group_status.hpp"
+#include "node/folder/promotion.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -97,7 +101,7 @@ Result<void> tell_services(const std::string& home, const node::NodeConfig* stan
   }
   note_remote_processes(home,
                         standby ? "set each service's [site] standbys, and restart it"
-                                : "stop the standby, and take [site] standbys out of each service's config.ini",
+                                : "take [site] standbys out of each service's config.ini",
                         change);
   return {};
 }
@@ -119,7 +123,9 @@ Result<SiteChange> plan_add_standby(const std::string& folder, const SitePlan& p
                       ports_beside(home.folder), busy);
   failover = {.port = ports.take(home.config.site.listen_host),
               .etcd = plan.etcd,
-              .key = fmt::format("/hanse/{}/{:.16}", home.config.chain_id, to_hex(key->public_key))};
+              .key = fmt::format("/hanse/{}/{:.16}/{:08x}", home.config.chain_id, to_hex(key->public_key),
+                                 std::random_device()())};
+  if (const auto life = home.pid != 0 ? node::life_in_etcd(failover) : 0; !life) return pass(life);
   const auto own = standby_beside(home.config, ports);
   if (!own) return pass(own);
   const LocalProcess standby = process_at(own->folder, Role::standby);
@@ -159,10 +165,16 @@ Result<SiteChange> plan_sync(const std::string& folder) {
 
 // Only the primary's stores have all votes, so the process that stays must be the primary.
 Result<void> take_out_standby(const LocalNode& home, SiteChange& change) {
-  if (!leads(home))
+  const ProcessHealth health = health_of({home}).front();
+  if (health.leads != true)
     return fail(Code::refused, "{0} must run and be the primary: `hanse chain start {1}`, then `hanse site switch {1}`",
                 home.name, home.folder);
+  if (auto answers = check_etcd(home); !answers) return answers;
   change.stops = standbys_in(home.folder);
+  const bool runs_here = !change.stops.empty() && change.stops.front().pid != 0;
+  if (!runs_here && (health.is_in_step || health.links.contains(kStandbyName)))
+    return fail(Code::refused, "the standby runs on another machine, and would take over: stop it there first");
+  change.files.write(node::promotion_file(home.folder), "0\n", kPublicMode);
   change.restarts.push_back(home);
   change.retired_folders.push_back(home.folder + "/" + kStandbyName);
   if (auto told = tell_services(home.folder, nullptr, change); !told) return told;

@@ -16,7 +16,9 @@ Result<void> take_out_standby(const LocalNode& home, SiteChange& change);
 std::vector<std::string> stale_files(const LocalProcess& standby);  // that differ from those of a node beside it
 
 // site_switch.cpp
-bool leads(const LocalProcess& process);  // it says that it is the primary of a pair
+bool leads(const LocalProcess& process);               // it says that it is the primary of a pair
+bool stands_by(const LocalProcess& process);           // it says that it is the other one
+Result<void> check_etcd(const LocalProcess& process);  // without which one of a pair could not start again
 Result<Answer> site_switch(const std::string& folder, const StartOptions& options);
 Result<Answer> site_promote(const std::string& folder, bool has_votes);
 

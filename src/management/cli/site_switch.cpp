@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Changing which process of a pair leads: in order, or by force.
+#include <filesystem>
 #include <thread>
 
 #include "management/cli/node_process.hpp"
@@ -14,14 +15,39 @@ namespace {
 // The old primary stays away so long, or it could name itself in etcd again before its standby does.
 constexpr auto kTakeoverWithin = std::chrono::seconds(5);
 
-}  // namespace
-
-bool leads(const LocalProcess& process) { return is_node(process.role) && health_of({process}).front().leads == true; }
-
-Result<Answer> site_switch(const std::string& folder, const StartOptions& options) {
+Processes pair_of(const std::string& folder) {
   const std::string home = site_of(folder);
   Processes both = standbys_in(home);
   both.push_back(process_at(home, role_of_folder(home)));
+  return both;
+}
+
+Result<void> withdraw_others(const std::string& promoted) {
+  for (const LocalProcess& process : pair_of(promoted))
+    if (std::error_code ignored; !std::filesystem::equivalent(process.folder, promoted, ignored))
+      if (auto removed = node::remove_promotion(process.folder); !removed) return removed;
+  return {};
+}
+
+}  // namespace
+
+Result<void> check_etcd(const LocalProcess& process) {
+  const auto config = is_node(process.role) ? node::load_node_config(process.folder) : node::NodeConfig();
+  if (!config || !config->failover.port) return {};
+  const auto life = node::life_in_etcd(config->failover);
+  return life ? Result<void>() : pass(life);
+}
+
+bool leads(const LocalProcess& process) { return is_node(process.role) && health_of({process}).front().leads == true; }
+
+bool stands_by(const LocalProcess& process) {
+  const auto config = node::load_node_config(process.folder);
+  return config && config->failover.port && health_of({process}).front().leads == false;
+}
+
+Result<Answer> site_switch(const std::string& folder, const StartOptions& options) {
+  const std::string home = site_of(folder);
+  const Processes both = pair_of(folder);
   const std::vector<ProcessHealth> health = health_of(both);
   const auto primary = std::ranges::find(health, std::optional(true), &ProcessHealth::leads);
   if (primary == health.end())
@@ -30,6 +56,7 @@ Result<Answer> site_switch(const std::string& folder, const StartOptions& option
     return fail(Code::refused, "the standby of {} is not in step; `hanse site status {}` says why",
                 primary->process.name, home);
   LocalProcess old = primary->process;
+  if (const auto answers = check_etcd(old); !answers) return pass(answers);
   if (const auto ours = check_restartable(old); !ours) return pass(ours);
   if (const auto stopped = stop_all(std::span(&old, 1)); !stopped) return pass(stopped);
   const auto until = std::chrono::steady_clock::now() + kTakeoverWithin;
@@ -46,18 +73,18 @@ Result<Answer> site_switch(const std::string& folder, const StartOptions& option
 Result<Answer> site_promote(const std::string& folder, bool has_votes) {
   const auto config = node::load_node_config(folder);
   if (!config) return pass(config);
-  if (!config->failover.port) return fail(Code::bad_config, "{} has no [failover]: it needs no promotion", folder);
   for (const LocalProcess& process : processes_of_site(site_of(folder)))
     if (process.pid != 0 && (process.role == Role::standby || process.folder == site_of(folder)))
       return fail(Code::in_use, "{} runs: stop both processes of the pair first", label_of(process));
   const auto lock = NodeLock::take(folder);
   if (!lock) return pass(lock);
-  const auto promotion = has_votes ? node::Promotion::with_votes : node::Promotion::without_votes;
-  if (const auto written = node::write_promotion(folder, promotion); !written) return pass(written);
+  if (const auto promoted = node::promote(*config, has_votes); !promoted) return pass(promoted);
+  if (const auto alone = withdraw_others(folder); !alone) return pass(alone);
   CertificateReport report;
   report.done.push_back(fmt::format("{} leads from its next start on{}", config->name,
                                     has_votes ? "" : ", and votes again once the others have decided more blocks"));
-  report.next.push_back("start it before the other process, whose stores it will overwrite");
+  report.next.emplace_back(config->failover.port ? "start it before the other process, whose stores it will overwrite"
+                                                 : "make sure that the other process never starts again");
   return report.answer();
 }
 

@@ -27,6 +27,7 @@ Result<Processes> choose_for_upgrade(const Processes& all, const std::vector<std
     std::erase_if(unknown, is_its);
     if (const auto ours = check_restartable(process); !ours) return pass(ours);
     if (const auto config = load_process_config(process); !config) return pass(config);
+    if (const auto answers = check_etcd(process); !answers) return pass(answers);
     chosen.push_back(process);
   }
   if (!unknown.empty())

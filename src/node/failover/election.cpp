@@ -13,7 +13,11 @@ Decision claim(const Candidate& candidate, PairRow row, std::uint64_t known_term
   row.primary = candidate.name;
   row.life = candidate.life;
   row.standby = 0;
-  for (const auto& [group, mark] : candidate.stores) row.holders[group] = mark.id;
+  if (row.pair == 0) row.pair = candidate.life;
+  for (const auto& [group, mark] : candidate.stores) {
+    row.holders[group] = mark.id;
+    if (mark.pair != 0) row.pair = mark.pair;
+  }
   return {.kind = Decision::Kind::put, .row = std::move(row)};
 }
 
@@ -25,12 +29,17 @@ Decision decide(const Candidate& candidate, const std::optional<PairRow>& row) {
   std::uint64_t term = 0;
   for (const auto& [group, mark] : candidate.stores) term = std::max(term, mark.term);
   if (row && row->life == candidate.life) return {Decision::Kind::lead};
-  if (candidate.is_promoted) return claim(candidate, row.value_or(PairRow()), term);
+  if (candidate.promoted_over == (row ? row->life : 0)) return claim(candidate, row.value_or(PairRow()), term);
   if (!row && term == 0)
     return candidate.founds ? claim(candidate, {}, 0) : wait_because("the primary has never been started");
+  for (const auto& [group, mark] : candidate.stores)
+    if (row && mark.pair != 0 && mark.pair != row->pair)
+      return wait_because(
+          fmt::format("{} leads with stores that do not descend from this one of {}", row->primary, group));
   if (!row || row->term < term)
-    return wait_because(fmt::format("etcd has lost its data or was restored: it knows term {}, this process term {}",
-                                    row ? row->term : 0, term));
+    return wait_because(fmt::format(
+        "etcd has lost its data, was restored, or is asked for another key: it knows term {}, this process term {}",
+        row ? row->term : 0, term));
   if (candidate.lost_copy != 0 && row->standby == candidate.lost_copy) return claim(candidate, *row, term);
   if (PLANTED(standby_counts_after_restart) && row->standby != 0) return claim(candidate, *row, term);
 

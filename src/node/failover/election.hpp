@@ -18,6 +18,7 @@ struct PairRow {
   std::uint64_t life = 0;                        // which it drew when it started
   std::uint64_t standby = 0;                     // the id of the copy that is in step; 0: none is
   std::map<std::string, std::uint64_t> holders;  // by group: the store that has all of the node's votes
+  std::uint64_t pair = 0;  // the life of its first primary: a pair that was founded again has another
   bool operator==(const PairRow&) const = default;
 };
 
@@ -36,7 +37,8 @@ struct Candidate {
   std::map<std::string, StoreMark> stores;  // of the groups that it runs
   std::uint64_t lost_copy = 0;              // a complete copy whose primary fell silent, and which takes no more rows
   bool founds = false;                      // it leads a pair that has never had a primary
-  bool is_promoted = false;                 // an operator has decided, whatever the row says
+  // An operator has decided that it leads in place of the primary with this life; 0: where there is no row.
+  std::optional<std::uint64_t> promoted_over = {};
 };
 
 struct Decision {

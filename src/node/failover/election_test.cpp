@@ -12,7 +12,7 @@ namespace {
 using Kind = Decision::Kind;
 
 PairRow row_of_other() {
-  return {.term = 3, .primary = "a", .life = 11, .standby = 77, .holders = {{"g", 1}, {"h", 2}}};
+  return {.term = 3, .primary = "a", .life = 11, .standby = 77, .holders = {{"g", 1}, {"h", 2}}, .pair = 9};
 }
 
 Candidate candidate_with(std::map<std::string, StoreMark> stores) {
@@ -23,7 +23,7 @@ TEST(Election, OnlyTheFounderBeginsAPairAndOnlyOnce) {
   Candidate candidate = candidate_with({{"g", {.id = 1}}});
   EXPECT_EQ(decide(candidate, {}).kind, Kind::wait);
   candidate.founds = true;
-  EXPECT_EQ(decide(candidate, {}).row, (PairRow{1, "b", 22, 0, {{"g", 1}}}));
+  EXPECT_EQ(decide(candidate, {}).row, (PairRow{1, "b", 22, 0, {{"g", 1}}, 22}));
   candidate.stores["g"].term = 1;
   EXPECT_TRUE(decide(candidate, {}).trouble.contains("etcd has lost its data"));
 }
@@ -35,7 +35,7 @@ TEST(Election, AStandbyTakesOverOnlyWithTheCopyThatTheRowNames) {
   EXPECT_EQ(decide(candidate, row_of_other()).kind, Kind::follow);
   candidate.lost_copy = 77;
   const Decision decision = decide(candidate, row_of_other());
-  EXPECT_EQ(decision.row, (PairRow{4, "b", 22, 0, {{"g", 5}, {"h", 2}}}));
+  EXPECT_EQ(decision.row, (PairRow{4, "b", 22, 0, {{"g", 5}, {"h", 2}}, 9}));
   EXPECT_EQ(decide(candidate, decision.row).kind, Kind::lead);
 }
 
@@ -43,8 +43,22 @@ TEST(Election, ARestoredEtcdIsNotBelieved) {
   EXPECT_EQ(decide(candidate_with({{"g", {.id = 1, .term = 3}}}), row_of_other()).kind, Kind::put);
   Candidate candidate = candidate_with({{"g", {.id = 1, .term = 5}}});
   EXPECT_EQ(decide(candidate, row_of_other()).kind, Kind::wait);
-  candidate.is_promoted = true;
+  candidate.promoted_over = 11;
   EXPECT_EQ(decide(candidate, row_of_other()).row.term, 6u);
+}
+
+TEST(Election, APromotionLapsesWhenAnotherProcessHasLedSince) {
+  Candidate candidate = candidate_with({{"g", {.id = 5, .term = 1}}});
+  candidate.promoted_over = 0;
+  EXPECT_EQ(decide(candidate, {}).kind, Kind::put);
+  EXPECT_EQ(decide(candidate, row_of_other()).kind, Kind::follow);
+}
+
+TEST(Election, APairThatWasFoundedAgainDoesNotOverwriteTheOldOne) {
+  Candidate candidate = candidate_with({{"g", {.id = 5, .term = 1, .pair = 8}}});
+  EXPECT_TRUE(decide(candidate, row_of_other()).trouble.contains("do not descend"));
+  candidate.promoted_over = 11;
+  EXPECT_EQ(decide(candidate, row_of_other()).row.pair, 8u);
 }
 
 TEST(Election, AGroupThatWasStoppedAtAFailoverKeepsItsHolder) {

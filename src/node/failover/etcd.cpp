@@ -5,6 +5,7 @@
 #include <openssl/evp.h>
 
 #include <charconv>
+#include <future>
 #include <nlohmann/json.hpp>
 
 namespace hanse::failover {
@@ -31,11 +32,8 @@ Bytes json_in_base64(std::string_view text) {
 }
 
 Json row_as_json(const PairRow& row) {
-  return {{"term", row.term},
-          {"primary", row.primary},
-          {"life", row.life},
-          {"standby", row.standby},
-          {"holders", row.holders}};
+  return {{"term", row.term},       {"primary", row.primary}, {"life", row.life},
+          {"standby", row.standby}, {"holders", row.holders}, {"pair", row.pair}};
 }
 
 // Throws where the answer has another shape. etcd writes its 64-bit numbers as strings, and leaves out what is empty.
@@ -47,7 +45,8 @@ Revision revision_in(const Json& answer) {
   const Json row = Json::parse(json_in_base64(found.at("value").get<std::string>()));
   Revision revision{.row = PairRow{row.at("term").get<std::uint64_t>(), row.at("primary").get<std::string>(),
                                    row.at("life").get<std::uint64_t>(), row.at("standby").get<std::uint64_t>(),
-                                   row.at("holders").get<std::map<std::string, std::uint64_t>>()}};
+                                   row.at("holders").get<std::map<std::string, std::uint64_t>>(),
+                                   row.at("pair").get<std::uint64_t>()}};
   const auto number = found.at("mod_revision").get<std::string>();
   std::from_chars(number.data(), number.data() + number.size(), revision.number);
   return revision;
@@ -100,6 +99,16 @@ void EtcdClient::exchange(const std::optional<Revision>& swap, port::OneReply<Re
         if (!answer) ++failures_;
         reply(std::move(answer));
       });
+}
+
+Result<Revision> EtcdClient::read() {
+  for (std::size_t left = clients_.size();;) {
+    std::promise<Result<Revision>> answer;
+    auto awaited = answer.get_future();
+    exchange(std::nullopt,
+             [answer = std::move(answer)](Result<Revision> one) mutable { answer.set_value(std::move(one)); });
+    if (auto revision = awaited.get(); revision || --left == 0) return revision;
+  }
 }
 
 }  // namespace hanse::failover

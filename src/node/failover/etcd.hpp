@@ -17,6 +17,7 @@ class EtcdClient {
   EtcdClient(const std::vector<net::HostPort>& endpoints, std::string key, std::uint32_t timeout_ms);
   // As Etcd. After an error the next endpoint is asked.
   void exchange(const std::optional<Revision>& swap, port::OneReply<Revision> reply);
+  Result<Revision> read();  // waits, and asks each endpoint once
 
  private:
   const std::string key_;

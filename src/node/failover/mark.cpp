@@ -28,4 +28,10 @@ Result<void> write_mark(kv::KvStore& store, const StoreMark& mark) {
   return store.write(batch, true);
 }
 
+Result<void> erase_mark(kv::KvStore& store) {
+  kv::WriteBatch batch;
+  batch.erase(kMarkKey);
+  return store.write(batch, true);
+}
+
 }  // namespace hanse::failover

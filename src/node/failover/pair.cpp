@@ -58,7 +58,7 @@ Pair::Impl::Impl(PairConfig given, Stores opened, Etcd door, node::Runtime& thre
       inbox(std::make_shared<Inbox>(kInboxMax)),
       prng(config.seed),
       candidate{
-          .name = config.name, .life = prng.next() | 1, .founds = config.founds, .is_promoted = config.is_promoted},
+          .name = config.name, .life = prng.next() | 1, .founds = config.founds, .promoted_over = config.promoted_over},
       asked_ms(runtime.steady_ms() - config.silence_ms) {}
 
 // What has arrived is taken before the clock is read: a process that was paused has not heard silence.
@@ -118,7 +118,7 @@ void Pair::Impl::take(Result<Revision>& answer) {
 Result<void> Pair::Impl::write_marks(StoreMark::State state, std::uint64_t term) {
   auto store = stores.begin();
   for (auto& [group, mark] : candidate.stores) {
-    mark.state = state, mark.term = term;
+    mark.state = state, mark.term = term, mark.pair = known.row->pair;
     if (auto written = write_mark(**store++, mark); !written) return written;
   }
   return {};
@@ -140,10 +140,14 @@ void Pair::Impl::publish() {
                      "bring etcd back: without it nobody can take over, and a primary that loses its standby stops"});
   if (!is_in_step) {
     const bool copies = following ? following->sequence > 0 : copy != 0;
-    const std::string why = copies ? "it is still copying" : trouble.empty() ? "the two are not linked" : trouble;
+    const std::string why = copies            ? "it is still copying"
+                            : trouble.empty() ? "it does not follow the primary"
+                                              : trouble;
     found.push_back({port::ProblemKind::failover, leads ? Severity::warning : Severity::not_ready,
                      "the standby could not take over: " + why,
-                     copies ? "wait" : "start the other process, or see docs/MAX.md, \"When neither leads\""});
+                     copies  ? "wait"
+                     : leads ? "start the standby, or look at its problems"
+                             : "see docs/MAX.md, \"When neither leads\""});
   }
   const std::lock_guard lock(mutex);
   problems = std::move(found);
@@ -167,8 +171,9 @@ Result<std::unique_ptr<Pair>> Pair::open(PairConfig config, Stores stores, Etcd 
   for (const auto& [group, store] : std::exchange(stores, {})) {
     auto mark = read_mark(*store);
     if (!mark) return pass(mark);
-    if (mark->id == 0) {
+    if (mark->id == 0 || mark->is_founders != impl->config.founds) {
       mark->id = impl->prng.next() | 1;
+      mark->is_founders = impl->config.founds;
       if (const auto written = write_mark(*store, *mark); !written) return pass(written);
     }
     impl->candidate.stores[group] = *mark;

@@ -21,11 +21,12 @@ namespace hanse::failover {
 
 struct PairConfig {
   std::string name;
-  std::string identity;                      // messages.hpp
-  bool founds = false, is_promoted = false;  // election.hpp
-  TimeMs silence_ms = 800;                   // then each gives the other up
-  std::uint64_t seed = 0;                    // of ids: never the same twice
-  std::size_t range_bytes = 1u << 20;        // of a piece of the first copy
+  std::string identity;  // messages.hpp
+  bool founds = false;   // election.hpp, as the next one
+  std::optional<std::uint64_t> promoted_over = {};
+  TimeMs silence_ms = 800;             // then each gives the other up
+  std::uint64_t seed = 0;              // of ids: never the same twice
+  std::size_t range_bytes = 1u << 20;  // of a piece of the first copy
 };
 
 using Stores = std::map<std::string, std::shared_ptr<kv::KvStore>>;  // by group; see SharedStore

@@ -14,6 +14,7 @@
 #include "base/config_file.hpp"
 #include "base/hex.hpp"
 #include "crypto/pem_file.hpp"
+#include "node/failover/mark.hpp"
 #include "node/folder/closed_group.hpp"
 #include "node/folder/copy_request.hpp"
 #include "node/folder/open_store.hpp"
@@ -125,6 +126,12 @@ Result<void> check_belongs(ConfigFile& facts, const fs::path& from, const NodeCo
   return {};
 }
 
+// The store of a pair that the backup was made of has gone on since, and must not be taken for it.
+Result<void> drop_mark(const std::string& folder) {
+  const auto store = kv::open_rocksdb(folder);
+  return store ? failover::erase_mark(**store) : pass(store);
+}
+
 // Beside its place, under a name that nothing reads, until all groups are there.
 std::string unfinished(const GroupFolder& group) { return group.data_folder + ".restoring"; }
 
@@ -142,6 +149,7 @@ Result<BackedUpGroup> restore(ConfigFile& facts, const fs::path& from, const Nod
   if (const std::string kept = group.data_folder + ".config";
       !fs::exists(kept, error) && fs::exists(source / "data.config", error))
     fs::copy_file(source / "data.config", kept, error);
+  if (const auto plain = drop_mark(to.string()); !plain) return pass(plain);
   const auto ledger = open_ledger(to.string(), own->genesis, config.history_blocks);
   if (!ledger) return pass(ledger);
   BackedUpGroup out = last_block_of(group.id, **ledger);

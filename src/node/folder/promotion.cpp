@@ -2,36 +2,114 @@
 // Copyright the Hanse authors
 #include "node/folder/promotion.hpp"
 
+#include <charconv>
 #include <filesystem>
 
 #include "crypto/pem_file.hpp"
+#include "node/failover/etcd.hpp"
+#include "node/folder/closed_group.hpp"
 #include "node/folder/open_store.hpp"
+#include "storage/kv/format.hpp"
 
 namespace hanse::node {
 namespace {
 
-constexpr std::string_view kWithVotes = "with all votes\n";
+using failover::StoreMark;
 
-std::string promotion_file(const std::string& folder) { return folder + "/" + kPromotionFile; }
+constexpr std::uint32_t kEtcdAnswersWithinMs = 3'000;
+
+using StoreAction = std::function<Result<void>(const StorePlace&, std::unique_ptr<kv::KvStore>, const StoreMark&)>;
+
+Result<void> with_store(const NodeConfig& config, const GroupFolder& group, const Log& log, const StoreAction& act) {
+  const auto own = identity_of(group, group.genesis_file);
+  if (!own) return pass(own);
+  const StorePlace place = place_of(config, group, own->genesis, own->key.public_key, {});
+  auto store = open_store(place, log);
+  const auto mark = store ? failover::read_mark(**store) : pass(store);
+  return mark ? act(place, std::move(*store), *mark) : pass(mark);
+}
+
+Result<void> check_has_ledger(const StorePlace& place, const kv::KvStore& store, const StoreMark& mark) {
+  bool has_rows = false;
+  auto scanned =
+      store.snapshot()->scan({}, Bytes{kv::kFormatTag}, [&](BytesView, BytesView) { return has_rows = true, false; });
+  if (!scanned || (has_rows && mark.state != StoreMark::State::incomplete)) return scanned;
+  return fail(Code::refused, "{} is {} and cannot lead: promote the other process, or restore a backup", place.folder,
+              has_rows ? "half a copy" : "empty");
+}
 
 }  // namespace
 
-Result<std::optional<Promotion>> read_promotion(const std::string& folder) {
+std::vector<net::HostPort> etcd_endpoints(const FailoverSettings& failover) {
+  std::vector<net::HostPort> endpoints;
+  for (const std::string& endpoint : failover.etcd)
+    if (auto address = net::parse_host_port(endpoint)) endpoints.push_back(std::move(*address));
+  return endpoints;
+}
+
+Result<std::uint64_t> life_in_etcd(const FailoverSettings& failover) {
+  const std::vector<net::HostPort> endpoints = etcd_endpoints(failover);
+  if (endpoints.empty()) return fail(Code::unreachable, "etcd is named as HOST:PORT");
+  const auto known = failover::EtcdClient(endpoints, failover.key, kEtcdAnswersWithinMs).read();
+  if (!known) return fail(Code::unreachable, "nothing was changed, as etcd does not answer: {}", known.error().text);
+  return known->row ? known->row->life : 0;
+}
+
+Result<void> promote(const NodeConfig& config, bool has_votes) {
+  const auto life = config.failover.port ? life_in_etcd(config.failover) : 0;
+  if (!life) return pass(life);
+  const auto prepare = [&](const StorePlace& place, std::unique_ptr<kv::KvStore> local,
+                           const StoreMark& mark) -> Result<void> {
+    if (auto whole = check_has_ledger(place, *local, mark); !whole) return whole;
+    if (!config.failover.port && mark.id == 0)
+      return fail(Code::refused, "{} is not of a pair: it needs no promotion", place.folder);
+    if (!has_votes && !can_fetch_again(place))
+      return fail(Code::refused,
+                  "the other members are no quorum without this node, so it would stay silent for ever. With --votes "
+                  "it goes on from what {} has",
+                  place.folder);
+    auto store = ledger_store(place, std::move(local));
+    const auto ledger =
+        store ? ledger::Ledger::open(std::move(*store), place.genesis, config.history_blocks) : pass(store);
+    const auto noted = !ledger ? pass(ledger) : has_votes ? Result<std::uint64_t>(0) : note_votes_lost(**ledger);
+    return noted ? Result<void>() : pass(noted);
+  };
+  for (const GroupFolder& group : config.groups)
+    if (group.status == GroupStatus::running)
+      if (auto prepared = with_store(config, group, Log(), prepare); !prepared) return prepared;
+  return write_small_file(promotion_file(config.folder), fmt::format("{}\n", *life), kPublicMode);
+}
+
+std::string promotion_file(const std::string& folder) { return folder + "/promote"; }
+
+Result<std::optional<std::uint64_t>> read_promotion(const std::string& folder) {
   if (std::error_code ignored; !std::filesystem::exists(promotion_file(folder), ignored)) return std::nullopt;
   const auto text = read_small_file(promotion_file(folder));
   if (!text) return pass(text);
-  return *text == kWithVotes ? Promotion::with_votes : Promotion::without_votes;
-}
-
-Result<void> write_promotion(const std::string& folder, Promotion promotion) {
-  return write_small_file(promotion_file(folder),
-                          promotion == Promotion::with_votes ? kWithVotes : "votes may be lost\n", kPublicMode);
+  std::uint64_t life = 0;
+  if (std::from_chars(text->data(), text->data() + text->size(), life).ec == std::errc()) return life;
+  return fail(Code::bad_config, "{} is not what `hanse site promote` writes: delete it", promotion_file(folder));
 }
 
 Result<void> remove_promotion(const std::string& folder) {
   std::error_code failed;
   if (std::filesystem::remove(promotion_file(folder), failed)) return sync_folder(folder);
   return failed ? fail(Code::io, "{} cannot be removed: {}", promotion_file(folder), failed.message()) : Result<void>();
+}
+
+Result<void> leave_pair_if_promoted(const NodeConfig& config, const Log& log) {
+  const auto promotion = read_promotion(config.folder);
+  if (!promotion || !*promotion) return promotion ? Result<void>() : pass(promotion);
+  for (const GroupFolder& group : config.groups) {
+    const bool runs = group.status == GroupStatus::running;
+    // Nobody has looked at the store of a group that is stopped.
+    const auto leave = [&](const StorePlace&, std::unique_ptr<kv::KvStore> store, const StoreMark& mark) {
+      return runs || mark.state == StoreMark::State::own ? failover::erase_mark(*store) : Result<void>();
+    };
+    if (runs || !is_given_up(group.data_folder))
+      if (auto left = with_store(config, group, log, leave); !left) return left;
+  }
+  return remove_promotion(config.folder);
 }
 
 }  // namespace hanse::node

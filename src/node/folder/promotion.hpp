@@ -1,23 +1,32 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// An operator's decision that a process leads its pair, whatever etcd says. It is a file in the process's folder, which
-// the process removes once it leads.
+// An operator's decision that a process leads its pair although etcd does not say so, or that it runs alone from now
+// on. It is a file in the process's folder with the life of the primary that etcd named then, so it lapses when another
+// process leads first.
 #pragma once
 
 #include <optional>
 #include <string>
+#include <vector>
 
-#include "base/result.hpp"
+#include "access/net/address.hpp"
+#include "base/log.hpp"
+#include "node/folder/node_config.hpp"
 
 namespace hanse::node {
 
-constexpr const char* kPromotionFile = "promote";
+std::vector<net::HostPort> etcd_endpoints(const FailoverSettings& failover);
+Result<std::uint64_t> life_in_etcd(const FailoverSettings& failover);  // 0: there is no row. Errors: unreachable
 
-// Whether its stores hold all votes of the node. If not, it is silent as after a lost disk.
-enum class Promotion : std::uint8_t { without_votes, with_votes };
+// Of a process that does not run. Without `has_votes` it is silent at first, as after a lost disk.
+// Errors: refused (its stores cannot lead), unreachable, those of open_store().
+Result<void> promote(const NodeConfig& config, bool has_votes);
 
-Result<std::optional<Promotion>> read_promotion(const std::string& folder);  // errors: io
-Result<void> write_promotion(const std::string& folder, Promotion promotion);
-Result<void> remove_promotion(const std::string& folder);  // durably
+std::string promotion_file(const std::string& folder);
+Result<std::optional<std::uint64_t>> read_promotion(const std::string& folder);  // errors: io, bad_config
+Result<void> remove_promotion(const std::string& folder);                        // durably
+
+// For a process without [failover], before it opens its stores.
+Result<void> leave_pair_if_promoted(const NodeConfig& config, const Log& log);
 
 }  // namespace hanse::node

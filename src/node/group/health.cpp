@@ -194,6 +194,9 @@ Health judge(const HealthFacts& facts) {
   if (!facts.disk_trouble.empty())
     out.problems.push_back({ProblemKind::disk_failing, Severity::stopped, "halted: " + facts.disk_trouble,
                             "free some disk space, or look at the disk: the node goes on by itself"});
+  else if (facts.store_away)
+    out.problems.push_back({ProblemKind::disk_failing, Severity::not_ready, facts.store_away->text,
+                            "bring TiKV back: the node goes on by itself"});
   judge_membership(facts, out.problems);
   const Voters voters = voters_of(facts);
   out.voting = voters.count, out.margin = voters.weight - voters.quorum;

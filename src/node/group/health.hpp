@@ -22,6 +22,7 @@ struct HealthFacts {
   std::string disk_trouble;          // empty: writes succeed, and what was read was sound
   std::optional<kv::DiskRoom> room;  // set: too little for the largest compaction
   NetworkFacts network;
+  std::optional<Error> store_away = {};
 };
 
 struct Health {

@@ -45,7 +45,8 @@ Health HealthMonitor::health(const group::GroupStatus& core) const {
                 .now_ms = runtime_.wall_ms(),
                 .disk_trouble = disk_trouble(),
                 .room = room,
-                .network = peers_.facts()});
+                .network = peers_.facts(),
+                .store_away = ledger_.away()});
 }
 
 void HealthMonitor::note_damage() {

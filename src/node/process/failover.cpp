@@ -19,7 +19,6 @@ namespace hanse::node {
 namespace {
 
 using failover::Pair;
-using failover::StoreMark;
 
 void wait_for(TimeMs limit_ms, const std::function<bool()>& holds) {
   const auto until = std::chrono::steady_clock::now() + std::chrono::milliseconds(limit_ms);
@@ -27,25 +26,10 @@ void wait_for(TimeMs limit_ms, const std::function<bool()>& holds) {
     std::this_thread::sleep_for(std::chrono::milliseconds(1));
 }
 
-Result<void> prepare_promotion(const StorePlace& place, Promotion promotion, BlockNumber history, const Log& log) {
-  auto local = open_store(place, log);
-  const auto mark = local ? failover::read_mark(**local) : pass(local);
-  if (!mark) return pass(mark);
-  if (mark->state == StoreMark::State::incomplete)
-    return fail(Code::bad_config, "{} is half a copy and cannot be promoted: promote the other process, and delete {}",
-                place.folder, kPromotionFile);
-  if (promotion == Promotion::with_votes) return {};
-  auto store = ledger_store(place, std::move(*local));
-  if (!store) return pass(store);
-  const auto ledger = ledger::Ledger::open(std::move(*store), place.genesis, history);
-  const auto noted = ledger ? note_votes_lost(**ledger) : pass(ledger);
-  return noted ? Result<void>() : pass(noted);
-}
-
 }  // namespace
 
 struct Failover::Impl {
-  Result<void> open_stores(const MemoryShare& memory, std::optional<Promotion> promotion);
+  Result<void> open_stores(const MemoryShare& memory);
   Result<void> open_links();
   void handle(port::GetProblems, port::ReplyTo<port::GetProblems> reply) const { reply(pair->problems()); }
 
@@ -63,16 +47,19 @@ struct Failover::Impl {
   std::unique_ptr<net::HttpServer> console = {};
 };
 
-Result<void> Failover::Impl::open_stores(const MemoryShare& memory, std::optional<Promotion> promotion) {
+Result<void> Failover::Impl::open_stores(const MemoryShare& memory) {
   std::set<std::string> groups;
   for (const GroupFolder& group : config.groups) {
     if (group.status != GroupStatus::running) continue;
     const auto host = read_host_config(config, group, memory);
     if (!host) return pass(host);
     const StorePlace place = place_of(config, group, host->genesis, host->key.public_key, memory.store);
-    if (promotion)
-      if (auto prepared = prepare_promotion(place, *promotion, config.history_blocks, log); !prepared) return prepared;
     auto store = open_store(place, log);
+    if (!store && store.error().code != Code::in_use &&
+        (is_given_up(place.folder) || store.error().code == Code::corrupt))
+      return fail(store.error().code,
+                  "{0}. But if the other process leads, only move {1} and {1}.* away: this one copies them",
+                  store.error().text, place.folder);
     if (!store) return pass(store);
     stores[group.id] = std::move(*store);
     folders[group.id] = place.folder;
@@ -110,21 +97,18 @@ Result<std::unique_ptr<Failover>> Failover::start(const NodeConfig& config, cons
   std::unique_ptr<Impl> impl(new Impl{config, metrics, log.with("failover")});
   const auto promotion = read_promotion(config.folder);
   if (!promotion) return pass(promotion);
-  if (const auto opened = impl->open_stores(memory, *promotion); !opened) return pass(opened);
+  if (const auto opened = impl->open_stores(memory); !opened) return pass(opened);
   // A start that fails at this port must not have named itself in etcd.
   if (const auto free = net::check_port_is_free(config.site.listen_host, *config.failover.port); !free)
     return pass(free);
-  std::vector<net::HostPort> endpoints;
-  endpoints.reserve(config.failover.etcd.size());
-  for (const std::string& endpoint : config.failover.etcd) endpoints.push_back(net::parse_host_port(endpoint).value());
   const std::uint32_t silence_ms = config.site.link.silence_ms;
-  failover::EtcdClient& etcd = impl->etcd.emplace(endpoints, config.failover.key, silence_ms);
+  failover::EtcdClient& etcd = impl->etcd.emplace(etcd_endpoints(config.failover), config.failover.key, silence_ms);
   std::random_device entropy;
   auto pair =
       Pair::open({.name = config.name,
                   .identity = impl->identity,
                   .founds = !config.failover.begins_as_standby,
-                  .is_promoted = promotion->has_value(),
+                  .promoted_over = *promotion,
                   .silence_ms = silence_ms,
                   .seed = std::uint64_t{entropy()} << 32 | entropy()},
                  impl->stores, std::bind_front(&failover::EtcdClient::exchange, &etcd), runtime, metrics, impl->log);

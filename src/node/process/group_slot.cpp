@@ -34,13 +34,15 @@ Result<Genesis> read_genesis(const NodeConfig& config, const GroupFolder& group)
   return genesis;
 }
 
-// A standby's store may lack votes, or be half a copy.
+// Which store of a pair has all votes is known only to etcd: one that led last time may have been deposed.
 Result<std::unique_ptr<kv::KvStore>> open_unpaired(const StorePlace& place, const Log& log) {
   auto store = open_store(place, log);
   const auto mark = store ? failover::read_mark(**store) : pass(store);
   if (!mark) return pass(mark);
-  if (mark->state == failover::StoreMark::State::own) return store;
-  return fail(Code::bad_config, "{} is a standby's copy, and may lack votes of this node: put [failover] back",
+  if (mark->id == 0) return store;
+  return fail(Code::bad_config,
+              "{} is one of a pair's stores, and may lack votes of this node: put [failover] back, or see docs/MAX.md, "
+              "\"When neither leads\"",
               place.folder);
 }
 

@@ -11,6 +11,7 @@
 #include "node/folder/certificates.hpp"
 #include "node/folder/folder_access.hpp"
 #include "node/folder/group_status.hpp"
+#include "node/folder/promotion.hpp"
 #include "node/process/failover.hpp"
 #include "node/process/group_slot.hpp"
 #include "node/process/site_ports.hpp"
@@ -38,6 +39,7 @@ struct NodeProcess::Impl {
   }
 
   Result<void> open_all(const NodeConfig& config);
+  Result<void> lead();
   Result<void> serve(const NodeConfig& config);
   Result<void> divide_memory(const NodeConfig& config);
   Result<void> open_development(const GroupFolder& group);
@@ -368,17 +370,28 @@ Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
   site_ports.emplace(settings, metrics, log);
   if (!development) look_at_certificates();
   if (config.site.executor_port && !development) executors.emplace(config.executors, metrics, log.with("executors"));
-  if (!config.failover.port || development) return serve(config);
+  if (development) return serve(config);
+  if (!config.failover.port) {
+    const auto left = leave_pair_if_promoted(config, log);
+    return left ? serve(config) : left;
+  }
   auto started = Failover::start(settings, memory.of_group, threads, metrics, log);
   if (!started) return pass(started);
   failover = std::move(*started);
-  if (failover->pair().role() == failover::Pair::Role::primary) return serve(config);
+  if (failover->pair().role() == failover::Pair::Role::primary) return lead();
   log.info("{} stands by with {}", config.name, config.rpc.client_version);
   return failover->serve_console();
 }
 
+// Lists and certificates may have changed since the settings were read, and a standby does not look at them.
+Result<void> NodeProcess::Impl::lead() {
+  if (const auto read = load_node_config(settings.folder)) settings.gateway = read->gateway;
+  look_at_certificates();
+  const auto begun = failover->begin_to_lead();
+  return begun ? serve(settings) : begun;
+}
+
 Result<void> NodeProcess::Impl::serve(const NodeConfig& config) {
-  if (auto begun = failover ? failover->begin_to_lead() : Result<void>(); !begun) return begun;
   for (const GroupFolder& group : config.groups) {
     if (group.status == GroupStatus::running) {
       if (auto opened = development ? open_development(group) : start_group(group); !opened) return opened;
@@ -456,9 +469,7 @@ void NodeProcess::reload() {
 
 Result<void> NodeProcess::follow_role() {
   if (!impl_->stands_by() || impl_->failover->pair().role() != failover::Pair::Role::primary) return {};
-  // The lists may have changed since the start, and a standby does not read them.
-  if (const auto read = load_node_config(config().folder)) impl_->settings.gateway = read->gateway;
-  auto served = impl_->serve(config());
+  auto served = impl_->lead();
   if (!served) impl_->log.error("cannot take over: {}", served.error().text);
   return served;
 }

@@ -127,6 +127,7 @@ class KvStore {
   // Set once the store cannot go on as it is. corrupt: a read, a write or its own work met damage, and nothing was answered
   // from it. io: a write failed half-way, and no other is taken before the store is opened again.
   virtual std::optional<Error> broken() const { return std::nullopt; }
+  virtual std::optional<Error> away() const { return std::nullopt; }  // set while its server does not answer
   // The writer's, at an orderly end: what only a log holds goes to where the next opening need not read it again. Nothing
   // depends on it.
   virtual void settle() {}

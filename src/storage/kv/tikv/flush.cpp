@@ -38,7 +38,8 @@ bool is_apart(BytesView key) {
 void TikvStore::run() {
   pthread_setname_np(pthread_self(), "tikv-flush");
   while (wait_for_work()) {
-    Result<void> done = flush();
+    Result<void> done = away() ? check_marks() : Result<void>();
+    if (done) done = flush();
     if (done) done = trim_journal();
     if (done) done = sweep();
     if (!done) done = noted(done.error());
@@ -53,7 +54,7 @@ void TikvStore::run() {
 
 bool TikvStore::wait_for_work() {
   std::unique_lock lock(shared_->mutex);
-  shared_->changed.wait(lock, [&] { return shared_->stopped || shared_->settled < sequence_; });
+  shared_->changed.wait(lock, [&] { return shared_->stopped || shared_->failure || shared_->settled < sequence_; });
   if (flushed_ == replicated_ && !shared_->failure)
     shared_->changed.wait_for(lock, tuning_.flush_interval, [&] { return shared_->stopped || shared_->hurried; });
   return !shared_->stopped && !shared_->broken;

@@ -93,7 +93,7 @@ Result<std::optional<Bytes>> TikvStore::get(BytesView key) const {
 
 // What looks like damage may be the sweep of a process that took over, so the marks are asked first.
 Result<void> TikvStore::confirm(const Result<void>& answer) const {
-  if (!answer && answer.error().code != Code::corrupt) return answer;
+  if (!answer && answer.error().code != Code::corrupt) return noted(answer.error());
   if (const auto error = broken()) return std::unexpected(*error);
   if (Clock::now() >= marks_seen_at_.load() + tuning_.lease)
     if (auto checked = check_marks(); !checked) return checked;

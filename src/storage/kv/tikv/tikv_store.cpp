@@ -107,7 +107,16 @@ std::unexpected<Error> TikvStore::break_with(const Error& error) const {
 }
 
 std::unexpected<Error> TikvStore::noted(const Error& error) const {
-  return error.code == Code::corrupt ? break_with(error) : std::unexpected(error);
+  if (error.code == Code::corrupt) return break_with(error);
+  const std::lock_guard lock(shared_->mutex);
+  shared_->failure = error;
+  shared_->changed.notify_all();
+  return std::unexpected(error);
+}
+
+std::optional<Error> TikvStore::away() const {
+  const std::lock_guard lock(shared_->mutex);
+  return shared_->failure;
 }
 
 Result<void> check_completed(const Client& client, const Marks& marks, Sequence flushed) {

@@ -56,6 +56,7 @@ class TikvStore final : public KvStore {
   Result<std::optional<Bytes>> get(BytesView key) const override;
   std::unique_ptr<Snapshot> snapshot() const override;
   std::optional<Error> broken() const override;
+  std::optional<Error> away() const override;
   void settle() override;
   StoreMemory memory() const override;
   std::optional<DiskRoom> disk_room() const override { return journal_->disk_room(); }
@@ -81,7 +82,7 @@ class TikvStore final : public KvStore {
     Sequence replicated = 0;  // the last batch for which the journal has called back
     Sequence settled = 0;     // flushed, out of the journal and swept for
     std::uint64_t failure_count = 0;
-    std::optional<Error> failure;  // of the last flush
+    std::optional<Error> failure;  // of the last flush or read; the thread asks again until it is over
     std::optional<Error> broken;
   };
 
@@ -98,7 +99,7 @@ class TikvStore final : public KvStore {
                           std::vector<Overlay::Row>& rows) const;
   Result<void> confirm(const Result<void>& answer) const;  // whether what a fetch brought counts
   Result<void> check_marks() const;
-  std::unexpected<Error> noted(const Error& error) const;  // corrupt breaks the store
+  std::unexpected<Error> noted(const Error& error) const;  // corrupt breaks the store; others are a failure
   std::unexpected<Error> break_with(const Error& error) const;
 
   void run();
