@@ -8,10 +8,10 @@
 #include "management/console/console.hpp"
 #include "node/development/development.hpp"
 #include "node/executors/executors.hpp"
-#include "node/folder/certificates.hpp"
 #include "node/folder/folder_access.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/promotion.hpp"
+#include "node/process/certificates_in_use.hpp"
 #include "node/process/failover.hpp"
 #include "node/process/group_slot.hpp"
 #include "node/process/site_ports.hpp"
@@ -56,7 +56,6 @@ struct NodeProcess::Impl {
   Result<void> start_rpc(const NodeConfig& config);
   Result<void> serve_rpc_services(const NodeConfig& config);
   std::vector<gateway::Neighbour> neighbours();
-  void look_at_certificates();
   void reload_lists();
   void reload_certificates();
   Network network_of(std::string group_id);
@@ -67,9 +66,7 @@ struct NodeProcess::Impl {
   std::optional<DevelopmentPlan> development;
   Log log;
   MemoryBudget memory;
-  std::mutex certificates_mutex;                        // of the next two
-  std::vector<NetworkFacts::Certificate> certificates;  // as they were read last
-  std::string certificates_refused;
+  CertificatesInUse certificates;
   Registry metrics;
   std::optional<Executors> executors;
   std::optional<SitePorts> site_ports;
@@ -213,29 +210,6 @@ void NodeProcess::Impl::add_web3_paths() {
     if (std::ranges::count(settings.rpc.web3_groups, group.name().id) != 0) rpc->add_web3_path(group.for_rpc());
 }
 
-// As the process reads them. One that cannot be read keeps the gateway from starting.
-void NodeProcess::Impl::look_at_certificates() {
-  auto read = certificates_of(settings);
-  if (!read) return;
-  using Kind = NetworkFacts::Certificate::Kind;
-  constexpr double kNever = std::numeric_limits<double>::infinity();
-  std::map<Kind, double> first_s{{Kind::own, kNever}, {Kind::authority, kNever}};
-  const std::lock_guard lock(certificates_mutex);
-  for (const NetworkFacts::Certificate& gone : certificates) first_s[gone.kind] = kNever;
-  for (const NetworkFacts::Certificate& one : *read)
-    first_s[one.kind] =
-        std::min(first_s.try_emplace(one.kind, kNever).first->second, static_cast<double>(one.until_ms) / 1000);
-  for (const auto& [kind, at_s] : first_s)
-    metrics
-        .gauge("hanse_certificate_expiry_timestamp_seconds",
-               "When the first certificate, authority or revocation list expires that TLS rests on.",
-               {{"certificate", kind == Kind::own         ? "own"
-                                : kind == Kind::authority ? "authority"
-                                                          : "revocation_list"}})
-        .set(at_s);
-  certificates = std::move(*read);
-}
-
 Network NodeProcess::Impl::network_of(std::string id) {
   return {[this, id](std::span<const NodeId> to, SharedBytes message) {
             to_gateway.use([&](gateway::PeerNetwork& open) { open.multicast(id, to, std::move(message)); });
@@ -246,9 +220,9 @@ Network NodeProcess::Impl::network_of(std::string id) {
           [this, id] {
             gateway::Outlook outlook;
             to_gateway.use([&](gateway::PeerNetwork& open) { outlook = open.outlook(id); });
-            const std::lock_guard lock(certificates_mutex);
-            return NetworkFacts{std::move(outlook.names), std::move(outlook.two_processes), certificates,
-                                certificates_refused,     site_ports->missing_services(),   {},
+            auto [read, refused] = certificates.now();
+            return NetworkFacts{std::move(outlook.names), std::move(outlook.two_processes), std::move(read),
+                                std::move(refused),       site_ports->missing_services(),   {},
                                 site_problems()};
           }};
 }
@@ -368,7 +342,7 @@ Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
   if (config.groups.empty()) return fail(Code::bad_config, "a node needs at least one group");
   if (const auto divided = divide_memory(config); !divided) return divided;
   site_ports.emplace(settings, metrics, log);
-  if (!development) look_at_certificates();
+  if (!development) certificates.look_at(settings, metrics);
   if (config.site.executor_port && !development) executors.emplace(config.executors, metrics, log.with("executors"));
   if (development) return serve(config);
   if (!config.failover.port) {
@@ -386,7 +360,7 @@ Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
 // Lists and certificates may have changed since the settings were read, and a standby does not look at them.
 Result<void> NodeProcess::Impl::lead() {
   if (const auto read = load_node_config(settings.folder)) settings.gateway = read->gateway;
-  look_at_certificates();
+  certificates.look_at(settings, metrics);
   const auto begun = failover->begin_to_lead();
   return begun ? serve(settings) : begun;
 }
@@ -448,12 +422,9 @@ void NodeProcess::Impl::reload_certificates() {
     if (!tls) taken = pass(tls);
     else if (*tls) rpc->set_console_tls(*tls);
   }
-  {
-    const std::lock_guard lock(certificates_mutex);
-    certificates_refused = taken ? "" : taken.error().text;
-  }
+  certificates.set_refusal(taken ? "" : taken.error().text);
   if (!taken) return log.error("the certificates stay as they are: {}", taken.error().text);
-  look_at_certificates();
+  certificates.look_at(settings, metrics);
   log.info("certificates, authorities and revocation lists read again");
 }
 
