@@ -137,7 +137,7 @@ node::Network Computer::network() {
               for (NodeNumber peer = 0; peer < world_.keys().size(); ++peer)
                 if (world_.keys()[peer].public_key == one) send(peer, message);
           },
-          [this](node::SharedBytes message) {
+          [this](const node::SharedBytes& message) {
             for (NodeNumber peer = 0; peer < world_.keys().size(); ++peer)
               if (peer != node_.number()) send(peer, message);
           }};

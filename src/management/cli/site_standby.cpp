@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "management/cli/site_standby.hpp"
 
+#include <filesystem>
 #include <random>
 
 #include "access/net/tls.hpp"

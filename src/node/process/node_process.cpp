@@ -397,9 +397,9 @@ Result<std::unique_ptr<NodeProcess>> NodeProcess::start(NodeConfig config, std::
   auto log = Log::open(config.log);
   if (!log) return pass(log);
   impl->log = log->with("node");
-  impl->settings = config;
-  if (const auto opened = impl->open_all(config); !opened) {
-    const Error why = explain(opened.error(), config.folder);
+  impl->settings = std::move(config);
+  if (const auto opened = impl->open_all(impl->settings); !opened) {
+    const Error why = explain(opened.error(), impl->settings.folder);
     impl->log.error("cannot start: {}", why.text);
     return std::unexpected(why);
   }

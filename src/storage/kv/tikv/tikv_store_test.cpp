@@ -236,6 +236,7 @@ TEST_F(OnTikv, ReadersSeeWholeBatchesWhileOthersAreWrittenFlushedAndSwept) {
   store_.reset();
   store_ = opened(try_open(cluster_, disk_, tuning, {.cache_bytes = 3'000}));  // for half of the keys
   std::vector<Bytes> keys;
+  keys.reserve(36);
   for (std::uint8_t i = 0; i < 36; ++i) keys.push_back({i});
   const auto write_all = [&](std::uint32_t number) {
     WriteBatch batch;
