@@ -27,8 +27,9 @@ file(GLOB planted_host_sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/node/gr
 list(FILTER planted_host_sources EXCLUDE REGEX "(_test|_bench|_fuzz|/etcd)\\.cpp$")
 compile_together(planted_host planted_host_sources)
 add_library(planted_host STATIC EXCLUDE_FROM_ALL ${planted_host_sources})
-target_link_libraries(planted_host PUBLIC planted_cores room_node_executors room_computing_trace_process room_computing_executor room_computing_vm
-                      room_storage_ledger room_storage_state room_storage_kv room_access_site)
+# The executors' archive alone: as a target it would bring the product's cores, which have no plants.
+target_link_libraries(planted_host PUBLIC planted_cores $<TARGET_FILE:room_node_executors> room_computing_trace_process
+                      room_computing_executor room_computing_vm room_storage_ledger room_storage_state room_storage_kv room_access_site)
 
 # What counts votes in the committee's contracts, and what rotates the sealers.
 # As objects they come before the room's own, which then link nowhere.
