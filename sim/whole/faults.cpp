@@ -93,6 +93,23 @@ void World::jump_clock() {
                                         : between(prng_, 0, 4'000) - 2'000);
 }
 
+// Healing leaves the clocks as they are. A sealer that is a day behind prepares only what it proposes itself, so a
+// group that needs it goes on slowly. It must go on; then people set the clock right, and the time for healing begins
+// again.
+bool World::set_clocks_right() {
+  constexpr TimeMs kHour = 3'600'000;
+  if (chain_.blocks().size() == blocks_at_healing_) return false;
+  bool was_wrong = false;
+  for (Computer* computer : computers_)
+    if (computer->is_on() && computer->machine().wall_off_ms() < -kHour) {
+      trace("a clock that was {} ms off is set right", computer->machine().wall_off_ms());
+      computer->machine().set_wall_clock(0);
+      was_wrong = true;
+    }
+  if (was_wrong) healed_at_ = schedule_.now();
+  return was_wrong;
+}
+
 void World::break_site_link() {
   std::vector<Site*> sites;
   for (const auto& node : nodes_)
@@ -107,6 +124,7 @@ void World::cut_pair_lines() {
 void World::heal() {
   healed_ = true;
   healed_at_ = schedule_.now();
+  blocks_at_healing_ = chain_.blocks().size();
   trace("everything heals");
   links_.heal();
   for (Computer* computer : computers_) {

@@ -30,6 +30,7 @@ class Machine final : public node::Runtime {
   void pause(TimeUs time) { paused_until_ = std::max(paused_until_, schedule_.now() + time); }
   bool is_paused() const { return rest_of_pause() > 0; }
   void set_wall_clock(TimeMs off_ms) { wall_off_ms_ = off_ms; }
+  TimeMs wall_off_ms() const { return wall_off_ms_; }
   void heal() { slowness_ = 1; }
 
   static constexpr TimeMs kEpochMs = 1'700'000'100'000;

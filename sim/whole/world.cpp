@@ -87,7 +87,7 @@ sim::RunResult World::run() {
       probes_.hit(Probe::stood_still);
       break;
     }
-    if (is_late)
+    if (is_late && !set_clocks_right())
       violations_.add("progress", "{} ms after everything healed: {}", kHealingMax / 1'000, where_everybody_is());
     if (schedule_.steps() > kStepsMax) violations_.add("progress", "{} steps", kStepsMax);
   }

@@ -66,6 +66,7 @@ class World {
   void trouble_disk();
   void pause_one();
   void jump_clock();
+  bool set_clocks_right();
   void break_site_link();
   void cut_pair_lines();
   void heal();
@@ -97,6 +98,7 @@ class World {
   NodeNumber watched_from_ = 0;
   bool healed_ = false;
   TimeUs healed_at_ = 0;
+  std::size_t blocks_at_healing_ = 0;
 };
 
 }  // namespace hanse::whole
