@@ -248,7 +248,7 @@ TEST(Gateway, FollowsAMembershipThatChanges) {
   make_members({&two.a, &two.b});
   two.start();
   two.expect_connected();
-  ASSERT_TRUE(two.a.wait_for_peers(1, "group1"));
+  ASSERT_TRUE(two.a.wait_for_peers(1, "group1") && two.b.wait_for_peers(1, "group1"));
   two.a.note([&] { two.a.members["group1"].erase(two.b.id("group1")); });
   two.b.gateway->send("group1", two.a.id("group1"), text_message("no member any more"));
   two.b.gateway->send("group0", two.a.id(), text_message("still a member"));
