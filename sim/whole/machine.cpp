@@ -95,6 +95,7 @@ TimeUs Machine::delay_of(node::StrandKind kind) {
       return draw(50, 3'000);
     case node::StrandKind::writer:
     case node::StrandKind::sync:
+    case node::StrandKind::snapshot:
       return prng_.chance(1, 20) ? draw(5'000, 40'000) : draw(50, 2'500);
   }
   return 0;

@@ -17,6 +17,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
+constexpr std::array kServiceRoles{Role::gateway, Role::rpc, Role::executor};
+
 // rpc2 stands before rpc10.
 std::vector<std::string> entry_names(const std::string& folder) {
   std::vector<std::string> names;

@@ -24,7 +24,6 @@ using site::Role;
 
 constexpr const char* kHomeFile = "/site/home.ini";
 constexpr const char* kStandbyName = "standby0";
-constexpr std::array kServiceRoles{Role::gateway, Role::rpc, Role::executor};
 
 constexpr bool is_node(Role role) { return role == Role::node || role == Role::standby; }  // by its config.ini
 
