@@ -4,6 +4,7 @@
 // user id 1234567812345678; OpenSSL). A group has one suite for its life; nothing global knows a suite.
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -53,10 +54,13 @@ struct Messages {
 };
 void hash_each(Suite suite, const Messages& messages, std::span<Hash> digests);
 
+class DeviceKey;
+
 struct KeyPair {
   Suite suite = Suite::standard;
   SecretKey secret;
   PublicKey public_key;
+  std::shared_ptr<DeviceKey> device;  // where hardware holds the key, and `secret` is zero; all copies share it
 
   static Result<KeyPair> from_secret(Suite suite, const SecretKey& secret);  // refuses 0 and >= n (sm: >= n - 1)
   static KeyPair generate(Suite suite);                                      // from the operating system's randomness

@@ -25,6 +25,7 @@ enum class Feature : std::uint8_t {
   rpbft = 12,
   state_trie = 13,       // headers commit to Ethereum's tries of the state, transactions and receipts (docs/PROOFS.md)
   ethereum_header = 14,  // the Web3 port and contracts know a block by the hash of its Ethereum header
+  privacy_contracts = 15,  // group and ring signatures, Paillier sums, zero-knowledge proofs (docs/PRIVACY.md)
 };
 
 struct NamedFeature {
@@ -48,6 +49,7 @@ constexpr NamedFeature kFeatures[] = {
     {Feature::rpbft, "rpbft", true},
     {Feature::state_trie, "state_trie", true},
     {Feature::ethereum_header, "ethereum_header", true},
+    {Feature::privacy_contracts, "privacy_contracts"},
 };
 
 struct Features {
