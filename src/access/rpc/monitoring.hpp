@@ -26,4 +26,21 @@ std::string_view name_of(port::Severity severity);
 net::HttpHandler monitoring_handler(std::function<std::vector<GroupEndpoint>()> endpoints, Registry& metrics,
                                     net::HttpHandler other_paths = {});
 
+// That port for a process that runs no group: a service, or a standby.
+class MonitoringPort {
+ public:
+  using Problems = std::function<std::vector<port::Problem>()>;
+
+  // Nothing is opened where `config` names no console port. `metrics` outlives this. Errors: io.
+  Result<void> open(const RpcConfig& config, Registry& metrics, Problems problems);
+  void close() { server_.reset(); }
+
+  void handle(port::GetProblems, port::ReplyTo<port::GetProblems> reply) const { reply(problems_()); }
+
+ private:
+  Problems problems_;
+  net::IoPool io_{1};
+  std::unique_ptr<net::HttpServer> server_;
+};
+
 }  // namespace hanse::rpc

@@ -42,7 +42,8 @@ class GatewayService final : public Service {
     const std::size_t threads = std::clamp<std::size_t>(core_count() / 4, 1, 8);
     auto opened =
         links_.open(config_, threads, metrics_, log_, {on_open, [this](std::size_t node) { relays_[node].reset(); }});
-    if (opened && config_.rpc.console_port) opened = start_console();
+    if (opened)
+      opened = console_.open(config_.rpc, metrics_, [this] { return links_.problems(port::Severity::not_ready); });
     if (opened) links_.start();
     return opened;
   }
@@ -53,29 +54,13 @@ class GatewayService final : public Service {
     else log_.error("the certificates stay as they are: {}", taken.error().text);
   }
 
-  void handle(port::GetProblems, port::ReplyTo<port::GetProblems> reply) {
-    reply(links_.problems(port::Severity::not_ready));
-  }
-
  private:
-  Result<void> start_console() {
-    net::HttpServerConfig http{.host = config_.rpc.listen_host, .port = *config_.rpc.console_port};
-    http.limits.body_bytes_max = rpc::kConsoleBodyBytesMax;
-    const rpc::GroupEndpoint all{.group_id = "site", .health = port::local<port::HealthPort>(*this)};
-    auto console = net::HttpServer::start(console_io_, http,
-                                          rpc::monitoring_handler([all] { return std::vector{all}; }, metrics_));
-    if (!console) return pass(console);
-    console_ = std::move(*console);
-    return {};
-  }
-
   const ServiceConfig config_;
   const Log log_;
   Registry metrics_;
   std::vector<std::unique_ptr<Relay>> relays_;  // by node; null: it has no link
   NodeLinks links_;
-  net::IoPool console_io_{1};
-  std::unique_ptr<net::HttpServer> console_;
+  rpc::MonitoringPort console_;
 };
 
 }  // namespace

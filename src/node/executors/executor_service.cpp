@@ -35,7 +35,8 @@ class ExecutorService final : public site::Service {
       return end;
     };
     auto opened = links_.open(config_, 1, metrics_, log_, {on_open});
-    if (opened && config_.rpc.console_port) opened = start_console();
+    if (opened)
+      opened = console_.open(config_.rpc, metrics_, [this] { return links_.problems(port::Severity::not_ready); });
     if (opened) links_.start();
     return opened;
   }
@@ -46,29 +47,13 @@ class ExecutorService final : public site::Service {
     else log_.error("the certificates stay as they are: {}", taken.error().text);
   }
 
-  void handle(port::GetProblems, port::ReplyTo<port::GetProblems> reply) {
-    reply(links_.problems(port::Severity::not_ready));
-  }
-
  private:
-  Result<void> start_console() {
-    net::HttpServerConfig http{.host = config_.rpc.listen_host, .port = *config_.rpc.console_port};
-    http.limits.body_bytes_max = rpc::kConsoleBodyBytesMax;
-    const rpc::GroupEndpoint all{.group_id = "site", .health = port::local<port::HealthPort>(*this)};
-    auto console = net::HttpServer::start(console_io_, http,
-                                          rpc::monitoring_handler([all] { return std::vector{all}; }, metrics_));
-    if (!console) return pass(console);
-    console_ = std::move(*console);
-    return {};
-  }
-
   const site::ServiceConfig config_;
   const Log log_;
   Registry metrics_;
   executors::Worker worker_;
   site::NodeLinks links_;
-  net::IoPool console_io_{1};
-  std::unique_ptr<net::HttpServer> console_;
+  rpc::MonitoringPort console_;
 };
 
 }  // namespace

@@ -31,7 +31,6 @@ void wait_for(TimeMs limit_ms, const std::function<bool()>& holds) {
 struct Failover::Impl {
   Result<void> open_stores(const MemoryShare& memory);
   Result<void> open_links();
-  void handle(port::GetProblems, port::ReplyTo<port::GetProblems> reply) const { reply(pair->problems()); }
 
   const NodeConfig& config;
   Registry& metrics;
@@ -43,8 +42,7 @@ struct Failover::Impl {
   std::unique_ptr<Pair> pair = {};
   std::unique_ptr<site::ServiceListener> listener = {};
   std::unique_ptr<site::NodeDialer> dialer = {};
-  net::IoPool console_io{1};
-  std::unique_ptr<net::HttpServer> console = {};
+  rpc::MonitoringPort console = {};
 };
 
 Result<void> Failover::Impl::open_stores(const MemoryShare& memory) {
@@ -121,7 +119,7 @@ Result<std::unique_ptr<Failover>> Failover::start(const NodeConfig& config, cons
 
 Failover::~Failover() {
   wait_for(impl_->config.site.link.silence_ms, [this] { return !pair().has_unsent_rows(); });
-  impl_->console.reset();
+  impl_->console.close();
   pair().stop();
   impl_->listener.reset();
   impl_->dialer->stop();
@@ -131,20 +129,11 @@ Failover::~Failover() {
 Pair& Failover::pair() { return *impl_->pair; }
 
 Result<void> Failover::serve_console() {
-  const rpc::RpcConfig& rpc = impl_->config.rpc;
-  if (!rpc.console_port) return {};
-  net::HttpServerConfig http{.host = rpc.listen_host, .port = *rpc.console_port};
-  http.limits.body_bytes_max = rpc::kConsoleBodyBytesMax;
-  const rpc::GroupEndpoint all{.group_id = "site", .health = port::local<port::HealthPort>(*impl_)};
-  auto console = net::HttpServer::start(impl_->console_io, http,
-                                        rpc::monitoring_handler([all] { return std::vector{all}; }, impl_->metrics));
-  if (!console) return pass(console);
-  impl_->console = std::move(*console);
-  return {};
+  return impl_->console.open(impl_->config.rpc, impl_->metrics, [this] { return pair().problems(); });
 }
 
 Result<void> Failover::begin_to_lead() {
-  impl_->console.reset();
+  impl_->console.close();
   return remove_promotion(impl_->config.folder);
 }
 
