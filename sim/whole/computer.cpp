@@ -58,6 +58,7 @@ void Computer::follow_role() {
 void Computer::open_host(std::unique_ptr<kv::KvStore> store) {
   node::GroupHostConfig config{world_.keys()[node_.number()], world_.genesis(), world_.plan().limits};
   config.trie_bytes_max = world_.plan().nodes[node_.number()].trie_bytes;
+  config.has_standby = world_.plan().nodes[node_.number()].has_standby;
   auto host = node::GroupHost::open(std::move(config), std::move(store), life_->machine, world_.metrics(), Log());
   if (!is_on()) return;
   if (!host) return fails_to_start(host.error());

@@ -240,6 +240,8 @@ Result<std::unique_ptr<GroupHost>> GroupHost::open(GroupHostConfig config, std::
   auto opened = ledger::Ledger::open(std::move(store), config.genesis, config.history_blocks,
                                      config.latest_rows_bytes_max, runtime.wall_ms(), config.trie_bytes_max);
   if (!opened) return pass(opened);
+  constexpr BlockNumber kBlocksRedoneByStandby = 64;  // the node is silent meanwhile
+  if (config.has_standby) (*opened)->save_tries_every(kBlocksRedoneByStandby);
   auto impl = std::make_unique<Impl>(std::move(config), std::move(*opened), runtime, metrics, log);
   impl->share_memory(impl->ledger->view()->config());
   auto restored = restore(*impl->ledger, impl->self, impl->bodies);

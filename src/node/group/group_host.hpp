@@ -38,7 +38,8 @@ struct GroupHostConfig {
   std::size_t spare_bodies_bytes_max = 128u << 20;   // of bodies that are in the ledger already
   std::size_t latest_rows_bytes_max = 16u << 20;     // of accounts and slots that were read not long ago
   std::size_t trie_bytes_max = 32u << 20;  // of the state's tries; where there are some, the spare bodies give it up
-  Executors* executors = nullptr;          // of the process, which outlive the host; null: it has none
+  bool has_standby = false;
+  Executors* executors = nullptr;  // of the process, which outlive the host; null: it has none
 };
 
 class GroupHost {

@@ -64,7 +64,8 @@ Result<GroupHostConfig> read_host_config(const NodeConfig& config, const GroupFo
                          .history_blocks = config.history_blocks,
                          .spare_bodies_bytes_max = memory.spare_bodies,
                          .latest_rows_bytes_max = memory.latest_rows,
-                         .trie_bytes_max = memory.spare_bodies / 3 * 2};
+                         .trie_bytes_max = memory.spare_bodies / 3 * 2,
+                         .has_standby = config.failover.port.has_value()};
 }
 
 struct GroupSlot::Running {

@@ -48,6 +48,18 @@ TEST(Proofs, HoldForEachEarlierBlockWhateverWasSavedAndWhenTheNodeCrashed) {
   }
 }
 
+TEST(Proofs, ACrashLeavesFewBlocksToRedoWhereTriesAreSavedByBlocks) {
+  TestChain chain;
+  chain.ledger->save_tries_every(4);
+  for (BlockNumber number = 1; number <= 14; ++number) {
+    chain.append(5);
+    const auto row = chain.ledger->written()->get(key_of(ledger::Tag::saved_tries)).value();
+    EXPECT_EQ(tars::decode<ledger::SavedTries>(row.value())->number, number - number % 4);
+  }
+  chain.crash();
+  EXPECT_EQ(chain.ledger->view()->tries()->root, chain.random.root());
+}
+
 TEST(Proofs, ShowATransactionOfEitherKindWithItsEvent) {
   TestChain chain;
   chain.append(1), chain.append(1);

@@ -56,6 +56,7 @@ class Ledger {
   Result<void> copy_to(const std::string& folder) const { return store_->copy_to(folder); }  // the same
 
   // The writer's.
+  void save_tries_every(BlockNumber blocks) { tries_.save_every(blocks); }  // at least; a start redoes those since
   void add(kv::WriteBatch& batch, const BlockRows& block, RunRows of_run);  // block.header.number = last added + 1
   void add(kv::WriteBatch& batch, const BlockRows& block);                  // makes the rows of the run itself
   TimeMs begun_ms() const { return begun_ms_; }                             // 0: unknown

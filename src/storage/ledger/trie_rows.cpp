@@ -78,7 +78,8 @@ void TrieRows::add(kv::WriteBatch& batch, BlockNumber number, commitment::TrieDi
   root_ = diff->root;
   unsaved_changes_ += diff->key_count + kChangesForABlock;
   cache_->add(std::move(diff));
-  if (!saved_ || cache_->must_save() || unsaved_changes_ > changes_max_) save(batch, number);
+  const bool is_due = !saved_ || (blocks_max_ && number - saved_->number >= *blocks_max_);
+  if (is_due || cache_->must_save() || unsaved_changes_ > changes_max_) save(batch, number);
 }
 
 void TrieRows::add_to_first(kv::WriteBatch& batch, BlockNumber number, commitment::TrieDiffPtr diff) {

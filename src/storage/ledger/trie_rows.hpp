@@ -51,7 +51,8 @@ class TrieRows {
   // A piece of the first state, which nobody will rebuild: its keys are not kept.
   void add_to_first(kv::WriteBatch& batch, BlockNumber number, commitment::TrieDiffPtr diff);
   void save(kv::WriteBatch& batch, BlockNumber number);  // if anything is unsaved
-  void written() { cache_->trim(); }                     // all that was added
+  void save_every(BlockNumber blocks) { blocks_max_ = blocks; }
+  void written() { cache_->trim(); }  // all that was added
 
  private:
   // The work of a restart is bounded with the memory: at the usual budget to half a million changes.
@@ -59,6 +60,7 @@ class TrieRows {
 
   const std::shared_ptr<commitment::NodeCache> cache_;  // views share it
   const std::size_t changes_max_;
+  std::optional<BlockNumber> blocks_max_;
   std::optional<Hash> root_;
   std::optional<SavedTries> saved_;
   std::size_t unsaved_changes_ = 0;

@@ -8,6 +8,7 @@ namespace {
 
 constexpr std::uint32_t kFirstPageRows = 4;   // most scans want one row
 constexpr std::size_t kPageBytes = 1u << 20;  // pages grow until they have this
+constexpr std::size_t kGrowthMax = 16;
 
 // Both rise; of equal keys the overlay's stands. Erased rows and those from `last` on are left out.
 std::vector<Overlay::Row> merged(std::vector<Overlay::Row> overlay, std::vector<Overlay::Row> cluster, BytesView last) {
@@ -175,7 +176,9 @@ Result<void> TikvStore::scan(BytesView first, BytesView last, Sequence sequence,
       bytes += value->size();
     }
     from = std::move(keys.last);
-    limit = bytes < kPageBytes ? std::min(4 * limit, kPageRowsMax) : std::max(limit / 2, kFirstPageRows);
+    const std::size_t fitting = limit * std::min(kGrowthMax, kPageBytes / (bytes + 1));
+    limit = static_cast<std::uint32_t>(
+        std::clamp<std::size_t>(fitting == 0 ? limit / 2 : fitting, kFirstPageRows, kPageRowsMax));
   }
   return {};
 }
