@@ -8,10 +8,11 @@ import { Chain, option } from '../tests/accept/chain.mjs';
 import { summary, table } from './figures.mjs';
 
 const rounds = option('rounds', 5), txs = option('txs', 20_000);
-const all = { standard: [], sm: [] };
+const args = { standard: [], sm: ['--group', 'group0:sm'], 'sm, TLCP': ['--sm'] };
+const all = Object.fromEntries(Object.keys(args).map(name => [name, []]));
 for (let round = 0; round < rounds; round++)
   for (const suite of Object.keys(all)) {
-    const chain = await Chain.make({ args: suite === 'sm' ? ['--sm'] : [] });
+    const chain = await Chain.make({ args: args[suite] });
     try {
       chain.start();
       const pids = chain.pids(), urls = pids.map((_, i) => chain.native(i)).join(',');
@@ -22,4 +23,5 @@ for (let round = 0; round < rounds; round++)
   }
 const row = (suite, list) => [suite, ...['rate', 'cpu', 'p50'].map(key => summary(list.map(one => one[key])))];
 console.log(table(['suite', 'tx/s', 'CPU µs/tx', 'p50 ms'], Object.entries(all).map(([suite, list]) => row(suite, list))));
-console.log(`\ntx/s, sm ÷ standard: ${summary(all.sm.map((one, i) => one.rate / all.standard[i].rate), 2)}`);
+for (const name of Object.keys(all).slice(1))
+  console.log(`tx/s, ${name} ÷ standard: ${summary(all[name].map((one, i) => one.rate / all.standard[i].rate), 2)}`);

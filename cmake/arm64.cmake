@@ -16,6 +16,7 @@ endforeach()
 set(ENV{PKG_CONFIG_SYSROOT_DIR} ${CMAKE_SYSROOT})
 set(ENV{PKG_CONFIG_LIBDIR} ${CMAKE_SYSROOT}/usr/lib/aarch64-linux-gnu/pkgconfig:${CMAKE_SYSROOT}/usr/share/pkgconfig)
 
-# For cmake/bridge.cmake: the Rust compiler that has a standard library for arm64.
+# For cmake/bridge.cmake: the tools for C, and the Rust compiler that has a standard library for arm64.
+set(TOOL_PREFIX aarch64-linux-gnu-)
 set(RUST_TARGET aarch64-unknown-linux-gnu)
 set(RUST_ENVIRONMENT RUSTC=${CMAKE_SYSROOT}/usr/bin/rustc LD_LIBRARY_PATH=${CMAKE_SYSROOT}/usr/lib/${CMAKE_HOST_SYSTEM_PROCESSOR}-linux-gnu)

@@ -14,3 +14,15 @@ add_library(bridge INTERFACE)
 add_dependencies(bridge bridge_build)
 target_include_directories(bridge INTERFACE ${CMAKE_SOURCE_DIR}/bridge)
 target_link_libraries(bridge INTERFACE ${bridge_lib} Threads::Threads ${CMAKE_DL_LIBS} m)
+
+# Tongsuo behind bridge/tongsuo/hanse_sm.h: one object that shows no other name.
+set(tongsuo_folder ${CMAKE_SOURCE_DIR}/bridge/tongsuo)
+set(tongsuo_object ${CMAKE_BINARY_DIR}/hanse_sm.o)
+add_custom_command(
+  OUTPUT ${tongsuo_object}
+  COMMAND ${CMAKE_COMMAND} -E env CARGO=${CARGO} ${tongsuo_folder}/build ${tongsuo_object} ${TOOL_PREFIX}
+  DEPENDS ${tongsuo_folder}/build ${tongsuo_folder}/Cargo.lock ${tongsuo_folder}/hanse_sm.h ${tongsuo_folder}/session.c
+  COMMENT "tongsuo (make)" VERBATIM)
+add_library(tongsuo STATIC ${tongsuo_object})
+set_target_properties(tongsuo PROPERTIES LINKER_LANGUAGE C)
+target_link_libraries(tongsuo INTERFACE Threads::Threads)

@@ -85,9 +85,10 @@ def notices(machine: Machine) -> str:
     owned = [f"*/{file.parent.name}/{file.name}" for file in libraries(THIS).values()]   # dpkg says /lib or /usr/lib
     packages |= {line.split(":")[0] for line in output_of("dpkg", "-S", *owned).splitlines()}
     files_of = {f"Debian: {name}": [pathlib.Path("/usr/share/doc", name, "copyright")] for name in packages}
-    crates = output_of("cargo", "metadata", "--quiet", "--locked", "--format-version=1",
-                       f"--filter-platform={machine.name}-unknown-linux-gnu", cwd=ROOT / "bridge")
-    for crate in json.loads(crates)["packages"]:
+    lists = [output_of("cargo", "metadata", "--quiet", "--locked", "--format-version=1",
+                       f"--filter-platform={machine.name}-unknown-linux-gnu", cwd=ROOT / package)
+             for package in ("bridge", "bridge/tongsuo")]
+    for crate in (crate for crates in lists for crate in json.loads(crates)["packages"]):
         folder = pathlib.Path(crate["manifest_path"]).parent
         files_of[f"Rust: {crate['name']} {crate['version']}, {crate['license']}"] = [
             file for depth in ("*", "*/*", "*/*/*")   # C that a crate brings has its own, in its folder

@@ -8,6 +8,8 @@
 #include <openssl/x509v3.h>
 
 #include <algorithm>
+#include <array>
+#include <functional>
 #include <vector>
 
 #include "base/check.hpp"
@@ -51,10 +53,9 @@ void set_times(X509* certificate, Validity validity) {
   adjust(X509_getm_notAfter(certificate), validity.until_s);
 }
 
-void add_name(X509_NAME* to, std::string_view name) {
-  CHECK(X509_NAME_add_entry_by_NID(to, NID_commonName, MBSTRING_UTF8,
-                                   reinterpret_cast<const unsigned char*>(name.data()), static_cast<int>(name.size()),
-                                   -1, 0) == 1);
+void add_name(X509_NAME* to, std::string_view name, int kind = NID_commonName) {
+  CHECK(X509_NAME_add_entry_by_NID(to, kind, MBSTRING_UTF8, reinterpret_cast<const unsigned char*>(name.data()),
+                                   static_cast<int>(name.size()), -1, 0) == 1);
 }
 
 std::string to_pem(X509* certificate) {
@@ -73,6 +74,7 @@ Result<std::string> certify(std::string_view name, EVP_PKEY* key, Validity valid
   if (X509_set_pubkey(certificate.get(), key) != 1)
     return fail(Code::bad_certificate, "that key cannot be certified: {}", take_openssl_reason());
   X509_NAME* subject = X509_get_subject_name(certificate.get());
+  if (!issuer.certificate && is_sm2(key)) add_name(subject, "SM2", NID_organizationalUnitName);  // unlike its twin
   add_name(subject, name);
   X509* const signer = issuer.certificate ? issuer.certificate.get() : certificate.get();
   CHECK(X509_set_issuer_name(certificate.get(), X509_get_subject_name(signer)) == 1);
@@ -86,28 +88,77 @@ Result<std::string> certify(std::string_view name, EVP_PKEY* key, Validity valid
       return fail(Code::bad_certificate, "the authority's certificate does not fit {}: {}", OBJ_nid2ln(extension.id), take_openssl_reason());
     CHECK(X509_add_ext(certificate.get(), made.get(), -1) == 1);
   }
-  if (X509_sign(certificate.get(), issuer.key ? issuer.key.get() : key, EVP_sha256()) <= 0)
+  const DigestContext signing = signing_context(issuer.key ? issuer.key.get() : key);
+  if (!signing || X509_sign_ctx(certificate.get(), signing.get()) <= 0)
     return fail(Code::bad_certificate, "the authority's key cannot sign: {}", take_openssl_reason());
   return to_pem(certificate.get());
 }
 
-std::vector<Extension> extensions_for(std::string_view name, Usage usage) {
+std::vector<Extension> extensions_for(std::string_view name, Usage usage, const char* key_usage) {
   return {{NID_basic_constraints, "critical,CA:FALSE"},
-          {NID_key_usage, "critical,digitalSignature"},
+          {NID_key_usage, key_usage},
           {NID_ext_key_usage, usage == Usage::node ? "serverAuth,clientAuth" : "clientAuth"},
           {NID_subject_alt_name, fmt::format("DNS:{}", name)},
           {NID_subject_key_identifier, "hash"},
           {NID_authority_key_identifier, "keyid:always"}};
 }
 
-// For a fresh key.
-Result<Identity> make(std::string_view name, Validity validity, const std::vector<Extension>& extensions,
-                      const Issuer& issuer) {
-  const Pkey key(EVP_EC_gen("P-256"));
+// Of a P-256 key, of the first SM2 key and of the second (GB/T 20518).
+constexpr std::array kKeyUsages{"critical,digitalSignature", "critical,digitalSignature,nonRepudiation",
+                                "critical,keyEncipherment,dataEncipherment,keyAgreement"};
+
+Pkey new_key(Suite suite) {
+  Pkey key(suite == Suite::sm ? EVP_PKEY_Q_keygen(nullptr, nullptr, "SM2") : EVP_EC_gen("P-256"));
   CHECK(key);
-  auto certificate = certify(name, key.get(), validity, extensions, issuer);
-  if (!certificate) return pass(certificate);
-  return Identity{std::move(*certificate), hanse::to_pem(key.get(), "")};
+  return key;
+}
+
+bool has_sm2_key(const RequestHandle& request) { return is_sm2(X509_REQ_get0_pubkey(request.get())); }
+
+// OpenSSL's own command signs a request under no identity unless it is told one.
+bool is_signed_by_its_key(const RequestHandle& request) {
+  EVP_PKEY* const key = X509_REQ_get0_pubkey(request.get());
+  bool good = key && X509_REQ_verify(request.get(), key) == 1;
+  if (!good && is_sm2(key)) {
+    X509_REQ_set0_distinguishing_id(request.get(), new_sm2_identity());
+    good = X509_REQ_verify(request.get(), key) == 1;
+  }
+  ERR_clear_error();
+  return good;
+}
+
+Result<std::vector<RequestHandle>> read_requests(std::string_view pem) {
+  const Bio text = reader(pem);
+  std::vector<RequestHandle> requests;
+  while (requests.size() <= kKeyUsages.size())
+    if (X509_REQ* const next = PEM_read_bio_X509_REQ(text.get(), nullptr, no_password, nullptr))
+      requests.emplace_back(next);
+    else break;
+  const std::string reason = take_openssl_reason();
+  if (requests.empty()) return fail(Code::bad_certificate, "no request for a certificate in PEM (PKCS#10): {}", reason);
+  if (!std::ranges::all_of(requests, is_signed_by_its_key))
+    return fail(Code::bad_certificate,
+                "the request was not signed with the key that it names: it is damaged, or altered");
+  const auto sm2_count = static_cast<std::size_t>(std::ranges::count_if(requests, has_sm2_key));
+  if (sm2_count != 0 && sm2_count != 2)
+    return fail(Code::bad_certificate,
+                "it asks for {} SM2 certificates; TLCP needs two: first one to sign, then one to encrypt", sm2_count);
+  if (requests.size() > sm2_count + 1) return fail(Code::bad_certificate, "it holds the requests of several");
+  return requests;
+}
+
+// Each key by itself, from one password to another.
+Result<std::string> convert_keys(std::string_view pem, std::string_view from, std::string_view to) {
+  std::vector<std::string> texts = split_keys(pem);
+  if (texts.empty()) texts.emplace_back(pem);
+  std::string out;
+  for (const std::string& text : texts) {
+    const auto opened = read_openssl_key(text, from);
+    if (!opened) return pass(opened);
+    if (!*opened) return fail(Code::bad_key, "no private key in PEM: {}", take_openssl_reason());
+    out += hanse::to_pem(opened->get(), to);
+  }
+  return out;
 }
 
 Certificate describe(X509* certificate) {
@@ -120,79 +171,105 @@ Certificate describe(X509* certificate) {
   out.valid_from_s = seconds_of(X509_get0_notBefore(certificate));
   out.valid_until_s = seconds_of(X509_get0_notAfter(certificate));
   out.authority = X509_check_ca(certificate) > 0;
+  out.suite = is_sm2(X509_get0_pubkey(certificate)) ? Suite::sm : Suite::standard;
   ERR_clear_error();
   return out;
 }
 
 }  // namespace
 
-Result<Identity> create_authority(std::string_view name, Validity validity) {
+Result<Identity> create_authority(std::string_view name, Validity validity, Suite suite) {
   if (auto named = check_name(name); !named) return pass(named);
-  return make(name, validity,
-              {{NID_basic_constraints, "critical,CA:TRUE,pathlen:1"},
-               {NID_key_usage, "critical,keyCertSign,cRLSign"},
-               {NID_subject_key_identifier, "hash"}},
-              {});
+  Identity authority;
+  for (const Suite part : {Suite::standard, Suite::sm}) {
+    if (part > suite) break;
+    const Pkey key = new_key(part);
+    const auto certificate = certify(name, key.get(), validity,
+                                     {{NID_basic_constraints, "critical,CA:TRUE,pathlen:1"},
+                                      {NID_key_usage, "critical,keyCertSign,cRLSign"},
+                                      {NID_subject_key_identifier, "hash"}},
+                                     {});
+    if (!certificate) return pass(certificate);
+    authority.certificate += *certificate;
+    authority.key += hanse::to_pem(key.get(), "");
+  }
+  return authority;
 }
 
 Result<Identity> issue(const Identity& authority, std::string_view name, Usage usage, Validity validity) {
-  if (auto named = check_name(name); !named) return pass(named);
-  const auto issuer = open_issuer(authority);
-  if (!issuer) return pass(issuer);
-  return make(name, validity, extensions_for(name, usage), *issuer);
+  std::string key = create_key(suite_of(authority.certificate));
+  const auto request = make_request(name, key);
+  auto certificate = request ? answer_request(authority, *request, name, usage, validity) : request;
+  if (!certificate) return pass(certificate);
+  return Identity{std::move(*certificate), std::move(key)};
 }
 
-std::string create_key() {
-  const Pkey key(EVP_EC_gen("P-256"));
-  CHECK(key);
-  return hanse::to_pem(key.get(), "");
+std::string create_key(Suite suite) { return complete_key(hanse::to_pem(new_key(Suite::standard).get(), ""), suite); }
+
+std::string complete_key(std::string key, Suite suite) {
+  if (suite == Suite::standard) return key;
+  const auto keys = read_keys(key);
+  if (!keys || std::ranges::any_of(*keys, [](const Pkey& one) { return is_sm2(one.get()); })) return key;
+  if (!key.ends_with('\n')) key += '\n';
+  return key + hanse::to_pem(new_key(Suite::sm).get(), "") + hanse::to_pem(new_key(Suite::sm).get(), "");
+}
+
+Suite suite_of(std::string_view certificates) {
+  const auto all = parse_certificates(certificates);
+  return all && std::ranges::count(*all, Suite::sm, &Certificate::suite) > 0 ? Suite::sm : Suite::standard;
 }
 
 Result<std::string> make_request(std::string_view name, std::string_view key) {
   if (auto named = check_name(name); !named) return pass(named);
-  const Pkey pkey(PEM_read_bio_PrivateKey(reader(key).get(), nullptr, no_password, nullptr));
-  if (!pkey) return fail(Code::bad_key, "no private key in PEM: {}", take_openssl_reason());
-  const RequestHandle request(X509_REQ_new());
-  CHECK(request && X509_REQ_set_version(request.get(), X509_REQ_VERSION_1) == 1);
-  add_name(X509_REQ_get_subject_name(request.get()), name);
-  if (X509_REQ_set_pubkey(request.get(), pkey.get()) != 1 ||
-      X509_REQ_sign(request.get(), pkey.get(), EVP_sha256()) <= 0)
-    return fail(Code::bad_key, "the key cannot sign a request: {}", take_openssl_reason());
+  const auto keys = read_keys(key);
+  if (!keys) return fail(Code::bad_key, "no private key in PEM: {}", keys.error().text);
   const Bio pem(BIO_new(BIO_s_mem()));
-  CHECK(PEM_write_bio_X509_REQ(pem.get(), request.get()) == 1);
+  for (const Pkey& one : *keys) {
+    const RequestHandle request(X509_REQ_new());
+    CHECK(request && X509_REQ_set_version(request.get(), X509_REQ_VERSION_1) == 1);
+    add_name(X509_REQ_get_subject_name(request.get()), name);
+    const DigestContext signing = signing_context(one.get());
+    if (!signing || X509_REQ_set_pubkey(request.get(), one.get()) != 1 ||
+        X509_REQ_sign_ctx(request.get(), signing.get()) <= 0)
+      return fail(Code::bad_key, "the key cannot sign a request: {}", take_openssl_reason());
+    CHECK(PEM_write_bio_X509_REQ(pem.get(), request.get()) == 1);
+  }
   return text_of(pem);
 }
 
 Result<std::string> answer_request(const Identity& authority, std::string_view request, std::string_view name,
                                    Usage usage, Validity validity) {
-  const RequestHandle asked(PEM_read_bio_X509_REQ(reader(request).get(), nullptr, no_password, nullptr));
-  if (!asked)
-    return fail(Code::bad_certificate, "no request for a certificate in PEM (PKCS#10): {}", take_openssl_reason());
-  EVP_PKEY* const key = X509_REQ_get0_pubkey(asked.get());
-  if (!key || X509_REQ_verify(asked.get(), key) != 1) {
-    ERR_clear_error();
-    return fail(Code::bad_certificate,
-                "the request was not signed with the key that it names: it is damaged, or altered");
-  }
-  const std::string own_name = name.empty() ? common_name(X509_REQ_get_subject_name(asked.get())) : std::string(name);
+  const auto requests = read_requests(request);
+  if (!requests) return pass(requests);
+  const std::string own_name =
+      name.empty() ? common_name(X509_REQ_get_subject_name(requests->front().get())) : std::string(name);
   if (auto named = check_name(own_name); !named) return pass(named);
-  const auto issuer = open_issuer(authority);
-  if (!issuer) return pass(issuer);
-  return certify(own_name, key, validity, extensions_for(own_name, usage), *issuer);
+  const auto issuers = open_issuers(authority);
+  if (!issuers) return pass(issuers);
+  std::string out;
+  std::size_t sm2_count = 0;
+  for (const RequestHandle& asked : *requests) {
+    const bool sm2 = has_sm2_key(asked);
+    const auto issuer = std::ranges::find(*issuers, sm2, [](const Issuer& one) { return is_sm2(one.key.get()); });
+    if (issuer == issuers->end()) continue;
+    const auto certificate = certify(own_name, X509_REQ_get0_pubkey(asked.get()), validity,
+                                     extensions_for(own_name, usage, kKeyUsages.at(sm2 ? ++sm2_count : 0)), *issuer);
+    if (!certificate) return certificate;
+    out += *certificate;
+  }
+  if (out.empty())
+    return fail(Code::bad_certificate, "{}",
+                has_sm2_key(requests->front()) ? "the request is for SM2 keys, and the authority has none"
+                                               : "the authority certifies only SM2 keys, and the request has none");
+  return out;
 }
 
 Result<std::string> open_key(std::string_view key, std::string_view password) {
-  const auto opened = read_openssl_key(key, password);
-  if (!opened) return pass(opened);
-  if (!*opened) return fail(Code::bad_key, "no private key in PEM: {}", take_openssl_reason());
-  return hanse::to_pem(opened->get(), "");
+  return convert_keys(key, password, "");
 }
 
 Result<std::string> close_key(std::string_view key, std::string_view password) {
-  const auto opened = read_openssl_key(key, "");
-  if (!opened) return pass(opened);
-  if (!*opened) return fail(Code::bad_key, "no private key in PEM: {}", take_openssl_reason());
-  return hanse::to_pem(opened->get(), password);
+  return convert_keys(key, "", password);
 }
 
 Result<Certificate> parse_certificate(std::string_view pem) {
@@ -231,6 +308,12 @@ Result<std::vector<Certificate>> load_certificates(const std::string& path) {
   if (!pem) return pass(pem);
   auto all = parse_certificates(*pem);
   if (!all) return fail(all.error().code, "{}: {}", path, all.error().text);
+  return all;
+}
+
+Result<std::vector<Certificate>> load_own_certificates(const std::string& path) {
+  auto all = load_certificates(path);
+  if (all) all->erase(std::remove_if(all->begin() + 1, all->end(), std::mem_fn(&Certificate::authority)), all->end());
   return all;
 }
 

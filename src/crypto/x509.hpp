@@ -3,6 +3,10 @@
 // Certificates of a chain (RFC 5280, ECDSA on P-256 with SHA-256): authorities, and what they issue to nodes and to
 // programs that use the SDK. Values in and out are PEM texts; checking a chain during a handshake is TLS's work, and
 // x509_revocation.hpp takes back what was issued.
+//
+// With Suite::sm each text holds SM2 parts behind the P-256 one: an authority has one more certificate and key; a node
+// or a client has two more, one to sign and one to encrypt (GB/T 38636), and asks with three requests. SM2 signs with
+// SM3 under the identity 1234567812345678. Each function does its work for all parts.
 #pragma once
 
 #include <cstdint>
@@ -34,14 +38,16 @@ struct Identity {
 };
 
 // `name` is the common name: 1 to 64 of A–Z a–z 0–9 . _ -   Errors: bad_certificate.
-Result<Identity> create_authority(std::string_view name, Validity validity);
+Result<Identity> create_authority(std::string_view name, Validity validity, Suite suite = Suite::standard);
 Result<Identity> issue(const Identity& authority, std::string_view name, Usage usage, Validity validity);
 
 // A key whose owner asks an authority for a certificate (PKCS#10, RFC 2986), so that the key stays where it is.
-std::string create_key();  // PEM, as in Identity
+std::string create_key(Suite suite = Suite::standard);   // PEM, as in Identity
+std::string complete_key(std::string key, Suite suite);  // adds the SM2 keys if they are lacking
+Suite suite_of(std::string_view certificates);           // sm: one of them certifies an SM2 key
 Result<std::string> make_request(std::string_view name, std::string_view key);
-// The certificate for a request; `name`: in place of the one that it asks for. Errors: bad_certificate, also for a
-// request that its key did not sign.
+// The certificate for a request; `name`: in place of the one that it asks for. Parts for which the authority has
+// no key are left out. Errors: bad_certificate, also for a request that its key did not sign.
 Result<std::string> answer_request(const Identity& authority, std::string_view request, std::string_view name,
                                    Usage usage, Validity validity);
 
@@ -56,6 +62,7 @@ struct Certificate {
   std::int64_t valid_from_s = 0;     // seconds since 1970-01-01 UTC
   std::int64_t valid_until_s = 0;
   bool authority = false;
+  Suite suite = Suite::standard;
 };
 
 Result<Certificate> parse_certificate(std::string_view pem);         // the first one in the text
@@ -63,6 +70,9 @@ Result<Certificate> load_certificate(const std::string& path);       // errors n
 // All that stand in the text, at least one.
 Result<std::vector<Certificate>> parse_certificates(std::string_view pem);
 Result<std::vector<Certificate>> load_certificates(const std::string& path);
+// The first, and the others that are no authorities'.
+Result<std::vector<Certificate>> load_own_certificates(const std::string& path);
 Result<std::vector<std::string>> split_certificates(std::string_view pem);  // each as a text of its own
+std::vector<std::string> split_keys(std::string_view pem);                  // likewise
 
 }  // namespace hanse::x509

@@ -105,9 +105,38 @@ Result<std::string> sign(const Issuer& authority, X509_CRL* list) {
   if (!signer)
     return fail(Code::bad_certificate, "the authority's certificate names no key: {}", take_openssl_reason());
   CHECK(X509_CRL_add_ext(list, signer.get(), -1) == 1 && X509_CRL_sort(list) == 1);
-  if (X509_CRL_sign(list, authority.key.get(), EVP_sha256()) <= 0)
+  const DigestContext signing = signing_context(authority.key.get());
+  if (!signing || X509_CRL_sign_ctx(list, signing.get()) <= 0)
     return fail(Code::bad_certificate, "the authority's key cannot sign: {}", take_openssl_reason());
   return to_pem(list);
+}
+
+// The next list of an authority, with what its last one names.
+CrlHandle continued_list(const Issuer& authority, const std::vector<CrlHandle>& lists, Validity validity) {
+  X509_CRL* last = nullptr;
+  for (const CrlHandle& list : lists)
+    if (is_signed_by(list.get(), X509_get0_pubkey(authority.certificate.get())) &&
+        (!last || is_later(list.get(), last)))
+      last = list.get();
+  CrlHandle next = next_list(authority, last, validity);
+  const STACK_OF(X509_REVOKED)* const revoked = last ? X509_CRL_get_REVOKED(last) : nullptr;
+  for (int i = 0; i < sk_X509_REVOKED_num(revoked); ++i) {
+    const X509_REVOKED* const one = sk_X509_REVOKED_value(revoked, i);
+    name_in(next.get(), X509_REVOKED_get0_serialNumber(one), X509_REVOKED_get0_revocationDate(one));
+  }
+  return next;
+}
+
+// The first of each text, and the others that are no authorities': an owner's SM2 certificates go with it.
+Result<std::vector<X509Handle>> certificates_in(std::span<const std::string> texts) {
+  std::vector<X509Handle> all;
+  for (const std::string& pem : texts) {
+    auto found = read_certificates(pem);
+    if (!found) return fail(Code::bad_certificate, "no certificate in PEM: {}", found.error().text);
+    for (X509Handle& one : *found)
+      if (&one == &found->front() || X509_check_ca(one.get()) == 0) all.push_back(std::move(one));
+  }
+  return all;
 }
 
 }  // namespace
@@ -141,35 +170,32 @@ Result<std::vector<RevocationList>> load_revocation_lists(const std::string& pat
 
 Result<std::string> revoke(const Identity& authority, std::string_view lists, std::span<const std::string> certificates,
                            Validity validity) {
-  const auto issuer = open_issuer(authority);
-  if (!issuer) return pass(issuer);
+  const auto issuers = open_issuers(authority);
+  if (!issuers) return pass(issuers);
   const auto before = lists_in(lists);
   if (!before) return pass(before);
-  X509_CRL* last = nullptr;
-  for (const CrlHandle& list : *before)
-    if (X509_CRL_verify(list.get(), X509_get0_pubkey(issuer->certificate.get())) == 1 &&
-        (!last || is_later(list.get(), last)))
-      last = list.get();
-  ERR_clear_error();
-  const CrlHandle next = next_list(*issuer, last, validity);
-  const STACK_OF(X509_REVOKED)* const revoked = last ? X509_CRL_get_REVOKED(last) : nullptr;
-  for (int i = 0; i < sk_X509_REVOKED_num(revoked); ++i) {
-    const X509_REVOKED* const one = sk_X509_REVOKED_value(revoked, i);
-    name_in(next.get(), X509_REVOKED_get0_serialNumber(one), X509_REVOKED_get0_revocationDate(one));
-  }
-  for (const std::string& pem : certificates) {
-    const auto found = read_certificates(pem);
-    if (!found) return fail(Code::bad_certificate, "no certificate in PEM: {}", found.error().text);
-    X509* const certificate = found->front().get();
-    if (X509_verify(certificate, X509_get0_pubkey(issuer->certificate.get())) != 1) {
-      ERR_clear_error();
-      return fail(Code::bad_certificate, "{} issued the certificate of {}, and only it can revoke it",
-                  common_name(X509_get_issuer_name(certificate)), common_name(X509_get_subject_name(certificate)));
+  auto left = certificates_in(certificates);
+  if (!left) return pass(left);
+  std::string out;
+  for (const Issuer& issuer : *issuers) {
+    const CrlHandle next = continued_list(issuer, *before, validity);
+    for (X509Handle& one : *left) {
+      if (X509_verify(one.get(), X509_get0_pubkey(issuer.certificate.get())) != 1) continue;
+      const ASN1_INTEGER* const serial = X509_get0_serialNumber(one.get());
+      if (!names(next.get(), serial)) name_in(next.get(), serial, seconds_from_now(0).get());
+      one.reset();
     }
-    const ASN1_INTEGER* const serial = X509_get0_serialNumber(certificate);
-    if (!names(next.get(), serial)) name_in(next.get(), serial, seconds_from_now(0).get());
+    std::erase(*left, nullptr);
+    ERR_clear_error();
+    const auto text = sign(issuer, next.get());
+    if (!text) return text;
+    out += *text;
   }
-  return sign(*issuer, next.get());
+  if (!left->empty())
+    return fail(Code::bad_certificate, "{} issued the certificate of {}, and only it can revoke it",
+                common_name(X509_get_issuer_name(left->front().get())),
+                common_name(X509_get_subject_name(left->front().get())));
+  return out;
 }
 
 Result<std::string> merge_revocation_lists(std::string_view lists, std::string_view others) {

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // A chain of real processes for the acceptance runs and the demo: made and driven with the hanse command, talked to over JSON-RPC.
 import { execFile, execFileSync, spawn, spawnSync } from 'node:child_process';
-import { closeSync, existsSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
@@ -71,7 +71,7 @@ function noteEnded(chain) {
 export class Chain {
   // `room`: for so many nodes that join later, whose ports follow. Without `funded` nobody has coins, and a committee governs.
   // With `--form pro` every program that makes a chain gives each node two RPC services and two gateways, with `--form max`
-  // also two executors, a standby and TiKV; `--consensus` is its kind.
+  // also two executors, a standby and TiKV; `--consensus` is its kind. With `--tlcp` its nodes have SM2 certificates and dial with TLCP.
   static async make({ nodes = 4, room = 0, funded = true, args = [], form = option('form', 'air'), consensus = option('consensus', 'pbft') } = {}) {
     const chain = new Chain();
     chain.form = form;
@@ -79,6 +79,10 @@ export class Chain {
     chain.count = nodes;
     const ports = from => freePorts(from, nodes + room);
     chain.ports = { p2p: await ports(25000), rpc: await ports(20500), web3: await ports(10100), console: await ports(15000) };
+    if (process.argv.includes('--tlcp') && !args.includes('--sm')) {
+      const keepSuite = (arg, i) => (args[i - 1] === '--group' && !arg.includes(':') ? `${arg}:standard` : arg);
+      args = ['--sm', ...(args.includes('--group') ? args.map(keepSuite) : [...args, '--group', 'group0:standard'])];
+    }
     if (consensus !== 'pbft') args = [...args, '--consensus', consensus];
     if (form !== 'air') args = [...args, '--form', form, '--site-port', String(await freePorts(28500, (form === 'max' ? 20 : 10) * (nodes + room)))];
     if (form === 'max') args = [...args, ...Object.entries(await chain.servers()).flatMap(([name, { address }]) => [`--${name}`, address])];
@@ -118,6 +122,13 @@ export class Chain {
     try {
       return spawn(program, ['node', 'run', '--dir', join(this.dir, `node${i}`)], { stdio: ['ignore', output, output], detached: true });
     } finally { closeSync(output); }
+  }
+
+  // Sets a key that config.ini of node i may lack; it counts from the next start.
+  configure(i, section, key, value) {
+    const file = join(this.dir, `node${i}/config.ini`), part = new RegExp(`^\\[${section}\\]\n(?:(?!\\[).*\n)*`, 'm');
+    const set = text => text.replace(new RegExp(`^${key} = .*\n`, 'm'), '').replace('\n', `\n${key} = ${value}\n`);
+    writeFileSync(file, readFileSync(file, 'utf8').replace(part, set));
   }
 
   lastLines(i, count = 12) {

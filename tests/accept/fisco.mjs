@@ -5,6 +5,7 @@
 // settings and the certificates that `hanse chain new` wrote.
 //   --java getters,tables     only these areas of tests/fisco/java/hanse/Main.java
 //   --c events,messages       only these areas of tests/fisco/c/main.py
+//   --tlcp                    with useSMCrypto = "true", against ports that take nothing but TLCP and, from this machine, plain HTTP
 //   --sample                  those that take least; left out, with a line that says so, where there is no Java
 import { build, runC, runJava } from '../fisco/sdk.mjs';
 const { accept, assert, option, until } = await import('./chain.mjs');
@@ -22,6 +23,7 @@ if (sample) {
 }
 const wants = client => only[client] || !(only.java || only.c);
 await accept('fisco', { args: ['--group', 'group0', '--group', 'group1:sm'] }, async chain => {
+  if (process.argv.includes('--tlcp')) for (let i = 0; i < chain.count; i++) chain.configure(i, 'rpc', 'protocols', 'tlcp');
   chain.start();
   await until('all are connected', 30_000, () => chain.status().every(node => node.peers === 3));
   const areas = client => (only[client] ? [only[client]] : []);

@@ -40,7 +40,7 @@ async function run(chain, name, command, options, nodes = [...Array(chain.count)
   }
   const peers = nodes.map(i => `127.0.0.1:${chain.ports.rpc + i}`);
   const settings = join(folder, 'settings.json');
-  writeFileSync(settings, JSON.stringify({ peers, certificates: join(chain.dir, 'sdk'), program: hanse, packages, contracts }));
+  writeFileSync(settings, JSON.stringify({ peers, certificates: join(chain.dir, 'sdk'), tlcp: process.argv.includes('--tlcp'), program: hanse, packages, contracts }));
   const child = spawn(command[0], [...command.slice(1), settings, ...options.map(String)], { cwd: folder, stdio: 'inherit' });
   return await new Promise((done, failed) => child.on('error', failed).on('close', code => done(code === 0)));
 }

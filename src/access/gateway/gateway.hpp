@@ -26,7 +26,8 @@ struct GatewayConfig {
   std::string listen_host = "127.0.0.1";
   std::uint16_t listen_port = 0;
   std::vector<std::string> peers;            // "host:port"
-  std::string ca_file, cert_file, key_file;  // PEM; P-256
+  std::string ca_file, cert_file, key_file;  // PEM
+  std::vector<std::string> protocols;        // as in net::TlsFiles
   std::string client_ca_file;                // of the port for clients, whose revocation lists may stand among ours
   std::string chain_id;
   std::vector<std::string> allow, deny;      // node ids (hex); an empty allow list admits every id that the CA admits

@@ -310,7 +310,7 @@ void Roster::admit(std::shared_ptr<Session> session) {
     if (const auto same = standing_for(*session); same != admitted_.end()) admitted_.erase(same);
     admitted_[session->certificate()] = {session, Clock::now()};
     if (session->target()) targets_[*session->target()].last_problem.clear();
-    local_.log.info("connected to {}", session->describe());
+    local_.log.info("connected to {} with {}", session->describe(), session->suite());
     refresh();
     session->open();
   });

@@ -7,7 +7,7 @@ namespace hanse::gateway {
 
 Result<std::shared_ptr<const net::TlsContext>> read_tls(const GatewayConfig& files) {
   return net::TlsContext::from_files(files.ca_file, files.cert_file, files.key_file, net::TlsPeers::nodes,
-                                     files.client_ca_file);
+                                     files.client_ca_file, files.protocols);
 }
 
 Result<std::shared_ptr<const net::TlsContext>> read_next_tls(const GatewayConfig& files,

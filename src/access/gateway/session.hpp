@@ -43,7 +43,7 @@ struct Local {
   }
   void set_tls(std::shared_ptr<const net::TlsContext> context) {
     std::lock_guard lock(lists_mutex);
-    own_certificates.insert(context->certificate_hash());
+    for (const Hash& one : context->certificate_hashes()) own_certificates.insert(one);
     tls_now = std::move(context);
   }
   bool is_own_certificate(const Hash& certificate) const {  // also one that was renewed while this process ran
@@ -98,6 +98,7 @@ class Session : public std::enable_shared_from_this<Session> {
   bool is_dialed() const { return link_->role() == net::TlsRole::dialed; }
   const std::optional<std::size_t>& target() const { return target_; }   // the address it came of, if it was dialled
   const Hash& certificate() const { return link_->peer().certificate_hash; }
+  const std::string& suite() const { return link_->suite(); }
   const Hash& own_certificate() const { return link_->own_certificate(); }
   const Instance& instance() const { return instance_; }
   const std::string& address() const { return link_->remote(); }

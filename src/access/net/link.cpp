@@ -71,6 +71,7 @@ void Link::continue_handshake() {
   established_ = *established;
   if (established_) {
     peer_ = engine_.peer();
+    suite_ = engine_.suite();
     session_key_ = engine_.export_key(kSessionKeyLabel);
   }
   flush();

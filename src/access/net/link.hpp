@@ -63,6 +63,7 @@ class Link : public std::enable_shared_from_this<Link> {
   ~Link();
 
   TlsRole role() const { return role_; }
+  const std::string& suite() const { return suite_; }
   const TlsPeer& peer() const { return peer_; }
   const Hash& own_certificate() const { return engine_.own_certificate(); }  // SHA-256 of the DER of what we show
   const Hash& session_key() const { return session_key_; }   // exported from TLS; equal on both sides
@@ -116,6 +117,7 @@ class Link : public std::enable_shared_from_this<Link> {
   TlsRole role_;
   LinkConfig config_;
   TlsEngine engine_;
+  std::string suite_;
   TlsPeer peer_;
   Hash session_key_;
   std::string remote_;

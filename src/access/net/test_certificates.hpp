@@ -13,9 +13,9 @@ namespace hanse::net {
 
 class TestCertificates {
  public:
-  TestCertificates() {
+  explicit TestCertificates(Suite suite = Suite::standard) {
     for (const char* authority : {"ca", "other-ca"}) {
-      auto made = x509::create_authority(authority, x509::Validity::days(1));
+      auto made = x509::create_authority(authority, x509::Validity::days(1), suite);
       CHECK(made);
       write(std::string(authority) + ".crt", made->certificate);
       (authority == std::string_view("ca") ? ca_ : other_ca_) = std::move(*made);

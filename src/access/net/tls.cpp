@@ -2,16 +2,17 @@
 // Copyright the Hanse authors
 #include "access/net/tls.hpp"
 
-#include <openssl/ssl.h>
-
+#include <algorithm>
 #include <filesystem>
 
-#include "access/net/tls_trust.hpp"
+#include "access/net/tls_session.hpp"
 #include "base/check.hpp"
 #include "crypto/pem_file.hpp"
 
 namespace hanse::net {
 namespace {
+
+constexpr std::size_t kRecordBytes = 1u << 14;
 
 Hash hash_of_certificate(const X509* certificate) {
   Hash hash;
@@ -23,31 +24,29 @@ Hash hash_of_certificate(const X509* certificate) {
 Error describe(const std::string& reason) {
   if (reason.find("did not return a certificate") != std::string::npos)
     return {Code::bad_certificate, "the peer shows no certificate"};
-  if (reason.find("alert") != std::string::npos && (reason.find("certificate") != std::string::npos ||
-                                                    reason.find("unknown ca") != std::string::npos))
+  if (reason.find("no certificates returned") != std::string::npos)
+    return {Code::bad_certificate, "the peer does not show the two certificates of TLCP"};
+  if (reason.find("alert protocol version") != std::string::npos)
+    return {Code::bad_certificate, "the peer does not take our protocol: compare `protocols` and the certificates"};
+  if (reason.find("alert") != std::string::npos &&
+      (reason.find("certificate") != std::string::npos || reason.find("unknown ca") != std::string::npos))
     return {Code::bad_certificate, fmt::format("the peer refuses our certificate: {}", reason)};
   return {Code::bad_frame, fmt::format("TLS: {}", reason)};
 }
 
-// The first is our own; those that follow lead to the authority.
-Result<void> use_chain(SSL_CTX* context, const PemFile& file) {
-  const auto& [path, pem] = file;
-  const auto chain = x509::read_certificates(pem);
-  if (!chain) return fail(Code::bad_config, "{}: no certificate in PEM: {}", path, chain.error().text);
-  bool used = SSL_CTX_use_certificate(context, chain->front().get()) == 1;
-  for (std::size_t i = 1; i < chain->size(); ++i)
-    used = used && SSL_CTX_add1_chain_cert(context, (*chain)[i].get()) == 1;
-  if (!used) return fail(Code::bad_config, "{}: the certificate cannot be used: {}", path, take_openssl_reason());
-  return {};
+// Of what we show in that protocol.
+TlsVerdict judge_own(const TlsTrust& trust, const TlsCredentials& own, TlsProtocol protocol, TlsTrust::Time time) {
+  const auto& chain = protocol == TlsProtocol::tls ? own.standard_chain : own.sm_chain;
+  TlsVerdict verdict = trust.judge_issuers(own.shown_in(protocol), chain, time);
+  if (verdict.good() && protocol == TlsProtocol::tlcp)
+    verdict = trust.judge_issuers(own.encryption.certificate.get(), chain, time);
+  return verdict.good() ? trust.judge_use(own.shown_in(protocol)) : verdict;
 }
 
-Result<void> use_key(SSL_CTX* context, const PemFile& file, const std::string& cert_file) {
-  const auto& [path, pem] = file;
-  const x509::Pkey key(PEM_read_bio_PrivateKey(x509::reader(pem).get(), nullptr, x509::no_password, nullptr));
-  if (!key) return fail(Code::bad_config, "{}: no private key in PEM: {}", path, take_openssl_reason());
-  if (SSL_CTX_use_PrivateKey(context, key.get()) == 1 && SSL_CTX_check_private_key(context) == 1) return {};
-  ERR_clear_error();
-  return fail(Code::bad_certificate, "{} is not the key of the certificate in {}", path, cert_file);
+// The fatal alert protocol_version, in a record that such a client reads.
+Bytes refusal_of(TlsProtocol protocol) {
+  const std::uint8_t version = protocol == TlsProtocol::tlcp ? 1 : 3;
+  return {21, version, version, 0, 2, 2, 70};
 }
 
 Result<void> read_texts(const TlsFiles& files, const std::vector<PemFile*>& wanted) {
@@ -61,51 +60,12 @@ Result<void> read_texts(const TlsFiles& files, const std::vector<PemFile*>& want
 
 }  // namespace
 
-// Where OpenSSL reads from and writes to: the engine's own memory.
-struct TlsPipe {
-  static int read(BIO* bio, char* data, int size) {
-    auto& in = static_cast<TlsEngine*>(BIO_get_data(bio))->in_;
-    BIO_clear_retry_flags(bio);
-    if (in.empty()) {
-      BIO_set_retry_read(bio);
-      return -1;
-    }
-    const std::size_t count = std::min(in.size(), static_cast<std::size_t>(size));
-    std::memcpy(data, in.data(), count);
-    in = in.subspan(count);
-    return static_cast<int>(count);
-  }
-  static int write(BIO* bio, const char* data, int size) {
-    append(static_cast<TlsEngine*>(BIO_get_data(bio))->out_, as_bytes({data, static_cast<std::size_t>(size)}));
-    return size;
-  }
-  // The one moment when OpenSSL tells which certificate is wrong.
-  static int on_verified(int good, X509_STORE_CTX* check) {
-    const auto* ssl = static_cast<SSL*>(X509_STORE_CTX_get_ex_data(check, SSL_get_ex_data_X509_STORE_CTX_idx()));
-    auto& engine = *static_cast<TlsEngine*>(SSL_get_app_data(ssl));
-    if (good && X509_STORE_CTX_get_error_depth(check) > 0) return good;
-    const TlsVerdict verdict =
-        good ? engine.context_->trust().judge(X509_STORE_CTX_get0_chain(check))
-             : TlsVerdict{X509_STORE_CTX_get_error(check), X509_STORE_CTX_get_current_cert(check)};
-    if (verdict.good()) return good;
-    X509_STORE_CTX_set_error(check, verdict.code);
-    engine.certificate_problem_ = verdict.explain();
-    return 0;
-  }
-  static long control(BIO*, int command, long, void*) { return command == BIO_CTRL_FLUSH ? 1 : 0; }
-  static BIO* make(TlsEngine* engine) {
-    static BIO_METHOD* const method = [] {   // a constant table, made once
-      BIO_METHOD* made = BIO_meth_new(BIO_get_new_index() | BIO_TYPE_SOURCE_SINK, "engine memory");
-      CHECK(made && BIO_meth_set_read(made, read) && BIO_meth_set_write(made, write) && BIO_meth_set_ctrl(made, control));
-      return made;
-    }();
-    BIO* bio = BIO_new(method);
-    CHECK(bio);
-    BIO_set_data(bio, engine);
-    BIO_set_init(bio, 1);
-    return bio;
-  }
-};
+std::size_t TlsPipe::take(std::span<std::uint8_t> into) {
+  const std::size_t count = std::min(in.size(), into.size());
+  std::ranges::copy(in.first(count), into.begin());
+  in = in.subspan(count);
+  return count;
+}
 
 std::string revocation_file(const std::string& ca_file) {
   return std::filesystem::path(ca_file).replace_filename("crl.pem").string();
@@ -121,8 +81,10 @@ TlsContext::TlsContext() = default;
 Result<std::shared_ptr<const TlsContext>> TlsContext::from_files(const std::string& ca_file,
                                                                  const std::string& cert_file,
                                                                  const std::string& key_file, TlsPeers peers,
-                                                                 const std::string& other_ca_file) {
+                                                                 const std::string& other_ca_file,
+                                                                 const std::vector<std::string>& protocols) {
   TlsFiles files{.authorities = {ca_file}, .certificate = {cert_file}, .key = {key_file}};
+  if (!protocols.empty()) files.protocols = protocols;
   std::vector<PemFile*> wanted{&files.authorities, &files.certificate, &files.key};
   std::error_code ignored;
   if (const std::string lists = revocation_file(ca_file);
@@ -145,107 +107,144 @@ Result<std::shared_ptr<const TlsContext>> TlsContext::for_browsers(const std::st
 Result<std::shared_ptr<const TlsContext>> TlsContext::from(TlsFiles files, TlsPeers peers) {
   ERR_clear_error();
   std::shared_ptr<TlsContext> made(new TlsContext);
-  SSL_CTX* context = made->context_ = SSL_CTX_new(TLS_method());
-  CHECK(context);
-  CHECK(SSL_CTX_set_min_proto_version(context, peers == TlsPeers::nodes ? TLS1_3_VERSION : TLS1_2_VERSION) == 1);
-  CHECK(SSL_CTX_set_cipher_list(context, "ECDHE+AESGCM:ECDHE+CHACHA20") == 1);  // of 1.2
-  SSL_CTX_set_options(context, SSL_OP_NO_RENEGOTIATION | SSL_OP_NO_TICKET);
-  CHECK(SSL_CTX_set_ciphersuites(context, "TLS_AES_128_GCM_SHA256:TLS_AES_256_GCM_SHA384:TLS_CHACHA20_POLY1305_SHA256") == 1);
-  // TLS 1.2 needs the curve of our certificate among the groups, and public authorities also certify keys of P-384.
-  CHECK(SSL_CTX_set1_groups_list(context, peers == TlsPeers::browsers ? "X25519:P-256:P-384" : "X25519:P-256") == 1);
-  if (peers != TlsPeers::browsers)
-    SSL_CTX_set_verify(context, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, TlsPipe::on_verified);
-  SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_OFF);
-  SSL_CTX_set_num_tickets(context, 0);
-  SSL_CTX_set_mode(context, SSL_MODE_RELEASE_BUFFERS);
   auto trust = TlsTrust::from(files, peers);
   if (!trust) return pass(trust);
+  auto own = TlsCredentials::from(files.certificate, files.key);
+  if (!own) return pass(own);
   made->trust_ = std::make_unique<const TlsTrust>(std::move(*trust));
-  SSL_CTX_set1_cert_store(context, made->trust().store());
-  if (const auto used = use_chain(context, files.certificate); !used) return pass(used);
-  if (const auto used = use_key(context, files.key, files.certificate.path); !used) return pass(used);
-  made->certificate_hash_ = hash_of_certificate(SSL_CTX_get0_certificate(context));
+  made->own_ = std::make_unique<const TlsCredentials>(std::move(*own));
+  const auto items =
+      files.protocols.value_or(std::vector<std::string>(kTlsProtocolNames.begin(), kTlsProtocolNames.end()));
+  for (const std::string& item : items) {
+    const auto protocol = protocol_named(item);
+    if (!protocol) return fail(Code::bad_config, "there is no protocol {}", item);
+    if (const auto offered = made->offer(*protocol, tlcp_suites_in(items)); !offered)
+      return fail(Code::bad_config, "{}: the certificate cannot be used: {}", files.certificate.path,
+                  offered.error().text);
+  }
+  if (made->offers_.empty())
+    return fail(Code::bad_certificate, "{} has {} SM2 certificates, so it is of no use for `protocols = {}`",
+                files.certificate.path, made->own_->signing.certificate ? "only" : "no", fmt::join(items, ", "));
   made->files_ = std::move(files);
   return made;
 }
 
-TlsContext::~TlsContext() { SSL_CTX_free(context_); }
+TlsContext::~TlsContext() = default;
+
+Result<void> TlsContext::offer(TlsProtocol protocol, const std::string& tlcp_suites) {
+  const X509* const shown = own_->shown_in(protocol);
+  if (!shown || find(protocol)) return {};
+  auto method = protocol == TlsProtocol::tls ? openssl_method(*own_, *trust_)
+                                             : tongsuo_method(*own_, *trust_, protocol, tlcp_suites);
+  if (!method) return pass(method);
+  offers_.push_back({protocol, hash_of_certificate(shown), std::move(*method)});
+  return {};
+}
+
+const TlsContext::Offer* TlsContext::find(TlsProtocol protocol) const {
+  const auto found = std::ranges::find(offers_, protocol, &Offer::protocol);
+  return found == offers_.end() ? nullptr : &*found;
+}
+
+ssl_ctx_st* TlsContext::native() const {
+  const Offer* const offer = find(TlsProtocol::tls);
+  return offer ? offer->method->native() : nullptr;
+}
+
+std::vector<Hash> TlsContext::certificate_hashes() const {
+  std::vector<Hash> hashes;
+  std::ranges::transform(offers_, std::back_inserter(hashes), &Offer::certificate_hash);
+  return hashes;
+}
 
 Result<void> TlsContext::check_own_certificate() const {
-  STACK_OF(X509)* chain = nullptr;
-  SSL_CTX_get0_chain_certs(context_, &chain);
-  const TlsVerdict verdict = trust().judge(SSL_CTX_get0_certificate(context_), chain, TlsTrust::Time::counts);
-  if (!verdict.good()) return std::unexpected(verdict.explain());
+  for (const Offer& offer : offers_)
+    if (const TlsVerdict verdict = judge_own(*trust_, *own_, offer.protocol, TlsTrust::Time::counts); !verdict.good())
+      return std::unexpected(verdict.explain());
   return {};
 }
 
 bool TlsContext::is_own_authority_known() const {
-  STACK_OF(X509)* chain = nullptr;
-  SSL_CTX_get0_chain_certs(context_, &chain);
-  const int code = trust().judge(SSL_CTX_get0_certificate(context_), chain, TlsTrust::Time::does_not_count).code;
-  return code == X509_V_OK || code == X509_V_ERR_CERT_REVOKED || code == X509_V_ERR_INVALID_PURPOSE;
+  return std::ranges::all_of(offers_, [this](const Offer& offer) {
+    const int code = judge_own(*trust_, *own_, offer.protocol, TlsTrust::Time::does_not_count).code;
+    return code == X509_V_OK || code == X509_V_ERR_CERT_REVOKED || code == X509_V_ERR_INVALID_PURPOSE;
+  });
 }
 
 TlsEngine::TlsEngine(std::shared_ptr<const TlsContext> context, TlsRole role, std::uint64_t records_per_key)
-    : context_(std::move(context)), own_certificate_(context_->certificate_hash()), records_per_key_(records_per_key) {
-  ssl_ = SSL_new(context_->native());
-  CHECK(ssl_);
-  BIO* const pipe = TlsPipe::make(this);
-  SSL_set_bio(ssl_, pipe, pipe);
-  SSL_set_app_data(ssl_, this);
-  if (role == TlsRole::dialed)
-    SSL_set_connect_state(ssl_);
-  else
-    SSL_set_accept_state(ssl_);
+    : origin_(std::move(context)), judge_(origin_), records_per_key_(records_per_key) {
+  pipe_.trust = judge_->trust_.get();
+  if (role == TlsRole::accepted) return;
+  offer_ = &origin_->offers_.front();
+  session_ = offer_->method->begin(role, pipe_);
 }
 
-TlsEngine::~TlsEngine() { SSL_free(ssl_); }
+TlsEngine::~TlsEngine() = default;
 
 void TlsEngine::feed(BytesView ciphertext) {
-  CHECK(in_.empty());
-  in_ = ciphertext;
+  CHECK(pipe_.in.empty());
+  if (session_) hello_ = Bytes();
+  pipe_.in = ciphertext;
 }
 
-Error TlsEngine::error_of(int status) {
-  if (SSL_get_error(ssl_, status) == SSL_ERROR_ZERO_RETURN) return {Code::unreachable, "the peer closed the session"};
+// Both kinds of TLS have one form of hello, so either answers where the other is not spoken.
+Result<void> TlsEngine::begin_by_hello() {
+  if (!hello_.empty() || !protocol_of_hello(pipe_.in)) append(hello_, std::exchange(pipe_.in, {}));
+  const BytesView received = hello_.empty() ? pipe_.in : BytesView(hello_);
+  const auto protocol = protocol_of_hello(received);
+  if (!protocol) return {};
+  pipe_.in = received;
+  offer_ = origin_->find(*protocol);
+  if (!offer_ && protocol != TlsProtocol::tlcp)
+    offer_ = origin_->find(protocol == TlsProtocol::tls ? TlsProtocol::tls_sm : TlsProtocol::tls);
+  if (offer_) {
+    session_ = offer_->method->begin(TlsRole::accepted, pipe_);
+    return {};
+  }
   broken_ = true;
-  const std::string reason = take_openssl_reason();
-  if (certificate_problem_) return *certificate_problem_;
-  return describe(reason);
+  pipe_.in = {};
+  pipe_.out = refusal_of(*protocol);
+  return fail(Code::bad_certificate, "it came with {}, {}", name_of(*protocol),
+              origin_->own_->shown_in(*protocol) ? "which `protocols` does not allow on this port"
+                                                 : "for which this port has no certificate");
+}
+
+Error TlsEngine::failure(bool is_closed) {
+  if (is_closed) return {Code::unreachable, "the peer closed the session"};
+  broken_ = true;
+  const std::string reason = session_->take_reason();
+  return pipe_.certificate_problem ? *pipe_.certificate_problem : describe(reason);
 }
 
 Result<bool> TlsEngine::handshake() {
-  ERR_clear_error();
-  const int status = SSL_do_handshake(ssl_);
-  if (status == 1) return true;
-  if (SSL_get_error(ssl_, status) == SSL_ERROR_WANT_READ) return false;
-  return std::unexpected(error_of(status));
+  if (!session_)
+    if (const auto begun = begin_by_hello(); !begun) return pass(begun);
+  using enum TlsSession::Status;
+  const TlsSession::Status status = session_ ? session_->handshake() : wants_more;
+  if (status == done || status == wants_more) return status == done;
+  return std::unexpected(failure(status == closed));
 }
 
-// The session has its own hold on the context that it began with.
 Result<void> TlsEngine::judge_by(std::shared_ptr<const TlsContext> context) {
-  if (context == context_) return {};
-  context_ = std::move(context);
-  const TlsTrust& trust = context_->trust();
-  CHECK(SSL_set1_verify_cert_store(ssl_, trust.store()) == 1);
-  X509* const peer = SSL_get0_peer_certificate(ssl_);
-  if (!peer) return {};
-  const TlsVerdict verdict = trust.judge(peer, SSL_get_peer_cert_chain(ssl_), TlsTrust::Time::does_not_count);
+  if (context == judge_) return {};
+  judge_ = std::move(context);
+  pipe_.trust = judge_->trust_.get();
+  const TlsVerdict verdict = session_ ? session_->judge_again() : TlsVerdict();
   if (!verdict.good()) return std::unexpected(verdict.explain());
   return {};
 }
 
 Result<std::size_t> TlsEngine::read(std::span<std::uint8_t> plaintext) {
   if (!is_established()) {
-    const auto done = handshake();
-    if (!done) return pass(done);
-    if (!*done) return std::size_t{0};
+    const auto established = handshake();
+    if (!established) return pass(established);
+    if (!*established) return std::size_t{0};
   }
-  ERR_clear_error();
+  using enum TlsSession::Status;
   std::size_t count = 0;
-  const int status = SSL_read_ex(ssl_, plaintext.data(), plaintext.size(), &count);
-  if (status == 1) return count;
-  if (SSL_get_error(ssl_, status) != SSL_ERROR_WANT_READ) return std::unexpected(error_of(status));
+  const TlsSession::Status status = session_->read(plaintext, count);
+  if (status == done) return count;
+  if (status != wants_more) return std::unexpected(failure(status == closed));
   if (is_established()) return std::size_t{0};
   broken_ = true;   // nothing could be written until the rest of the message came, if ever
   return fail(Code::bad_frame, "TLS: a message after the handshake came in pieces");
@@ -253,26 +252,23 @@ Result<std::size_t> TlsEngine::read(std::span<std::uint8_t> plaintext) {
 
 void TlsEngine::write(BytesView plaintext) {
   if (plaintext.empty() || broken_) return;
-  records_ += 1 + plaintext.size() / SSL3_RT_MAX_PLAIN_LENGTH;
-  if (records_ > records_per_key_ && SSL_version(ssl_) == TLS1_3_VERSION) {
-    CHECK(SSL_key_update(ssl_, SSL_KEY_UPDATE_NOT_REQUESTED) == 1);  // leaves with what is written next
-    records_ = 0;
-  }
-  std::size_t count = 0;
-  CHECK(SSL_write_ex(ssl_, plaintext.data(), plaintext.size(), &count) == 1);   // the pipe takes everything
-  CHECK(count == plaintext.size());
+  records_ += 1 + plaintext.size() / kRecordBytes;
+  if (records_ > records_per_key_ && session_->renew_key()) records_ = 0;  // it leaves with what is written next
+  broken_ = !session_->write(plaintext);
+  if (protocol() == TlsProtocol::tlcp && (bytes_ += plaintext.size()) > records_per_key_ * kRecordBytes) close();
 }
 
-bool TlsEngine::is_established() const { return SSL_is_init_finished(ssl_) == 1; }
+bool TlsEngine::is_established() const { return session_ && session_->is_established(); }
 
 void TlsEngine::close() {
-  if (!broken_ && SSL_is_init_finished(ssl_)) SSL_shutdown(ssl_);
+  if (!broken_ && is_established()) session_->close();
   broken_ = true;
-  ERR_clear_error();
 }
 
+std::string TlsEngine::suite() const { return session_->suite(); }
+
 TlsPeer TlsEngine::peer() const {
-  const X509* certificate = SSL_get0_peer_certificate(ssl_);
+  const X509* certificate = session_->peer_certificate();
   CHECK(certificate);   // a session without one is not established
   TlsPeer peer{hash_of_certificate(certificate), {}, subject_of(certificate)};
   unsigned char* key = nullptr;
@@ -283,10 +279,6 @@ TlsPeer TlsEngine::peer() const {
   return peer;
 }
 
-Hash TlsEngine::export_key(std::string_view label) const {
-  Hash key;
-  CHECK(SSL_export_keying_material(ssl_, key.bytes.data(), key.kSize, label.data(), label.size(), nullptr, 0, 0) == 1);
-  return key;
-}
+Hash TlsEngine::export_key(std::string_view label) const { return session_->export_key(label); }
 
 }  // namespace hanse::net

@@ -6,6 +6,8 @@
 // clientAuth, no authority). Names are not: who a node is, the gateway's handshake proves. No resumption: each session
 // shows its certificate anew.
 //
+// With SM2 certificates the same holds of TLCP and of RFC 8998, which a listener tells from TLS by the first record.
+//
 // A context never changes. Files that were replaced give a new one, by which open sessions are judged again.
 #pragma once
 
@@ -14,11 +16,11 @@
 #include <span>
 #include <string>
 
+#include "access/net/tls_protocol.hpp"
 #include "base/bytes.hpp"
 #include "base/result.hpp"
 
 struct ssl_ctx_st;
-struct ssl_st;
 
 namespace hanse::net {
 
@@ -26,7 +28,11 @@ namespace hanse::net {
 // have no peer(): who they are, a login tells.
 enum class TlsPeers : std::uint8_t { nodes, clients, browsers };
 
-class TlsTrust;  // tls_trust.hpp, for the sources of this room
+// For the sources of this room.
+class TlsTrust;
+class TlsMethod;
+class TlsSession;
+struct TlsCredentials;
 
 // Where the revocation lists of a bundle of authorities are looked for: crl.pem beside it.
 std::string revocation_file(const std::string& ca_file);
@@ -38,39 +44,53 @@ struct PemFile {
 };
 struct TlsFiles {
   PemFile authorities, revocation_lists, other_authorities, certificate, key;
+  // What is spoken (protocol_named), as far as there are certificates for it; we dial with the first. None: all.
+  std::optional<std::vector<std::string>> protocols;
   static void fields(auto& self, auto&& field) {
     field(1, self.authorities), field(2, self.revocation_lists), field(3, self.other_authorities);
-    field(4, self.certificate), field(5, self.key);
+    field(4, self.certificate), field(5, self.key), field(6, self.protocols);
   }
 };
 
 class TlsContext {
  public:
-  // PEM files; `cert_file` may hold a chain, `ca_file` several authorities, of whose revocation lists any number may
-  // stand in revocation_file(), among those of the authorities in `other_ca_file`. Errors name the file: io,
-  // bad_encoding and bad_config (no PEM, or PEM of something else), bad_key (encrypted), bad_certificate (the key of
-  // another certificate, a list that none of the authorities signed).
+  // PEM files; `cert_file` may hold a chain and SM2 certificates, `ca_file` several authorities, of whose revocation
+  // lists any number may stand in revocation_file(), among those of the authorities in `other_ca_file`. Errors name the
+  // file: io, bad_encoding and bad_config (no PEM, or PEM of something else), bad_key (encrypted), bad_certificate (the
+  // key of another certificate, a list that none of the authorities signed).
   static Result<std::shared_ptr<const TlsContext>> from_files(const std::string& ca_file, const std::string& cert_file,
                                                               const std::string& key_file,
                                                               TlsPeers peers = TlsPeers::nodes,
-                                                              const std::string& other_ca_file = {});
+                                                              const std::string& other_ca_file = {},
+                                                              const std::vector<std::string>& protocols = {});
   static Result<std::shared_ptr<const TlsContext>> for_browsers(const std::string& cert_file,
                                                                 const std::string& key_file);
   static Result<std::shared_ptr<const TlsContext>> from(TlsFiles files, TlsPeers peers);
   ~TlsContext();
 
   const TlsFiles& files() const { return files_; }
-  const Hash& certificate_hash() const { return certificate_hash_; }   // SHA-256 of our certificate's DER
-  Result<void> check_own_certificate() const;                          // what a peer with the same CA would say of it
-  bool is_own_authority_known() const;  // whether one of ours issued our certificate, whatever else is wrong with it
-  ssl_ctx_st* native() const { return context_; }
-  const TlsTrust& trust() const { return *trust_; }
+  // SHA-256 of the DER of our certificates, by protocol; the first is the one that we dial with.
+  std::vector<Hash> certificate_hashes() const;
+  const Hash& certificate_hash() const { return offers_.front().certificate_hash; }
+  Result<void> check_own_certificate() const;  // what a peer with the same CA would say of them
+  bool is_own_authority_known() const;         // whether ours issued our certificates, whatever else is wrong with them
+  ssl_ctx_st* native() const;                  // of TLS; null: it is not spoken
 
  private:
+  friend class TlsEngine;
+  struct Offer {
+    TlsProtocol protocol;
+    Hash certificate_hash;
+    std::unique_ptr<TlsMethod> method;
+  };
+
   TlsContext();
-  ssl_ctx_st* context_ = nullptr;
+  Result<void> offer(TlsProtocol protocol, const std::string& tlcp_suites);
+  const Offer* find(TlsProtocol protocol) const;
+
   std::unique_ptr<const TlsTrust> trust_;
-  Hash certificate_hash_;
+  std::unique_ptr<const TlsCredentials> own_;
+  std::vector<Offer> offers_;
   TlsFiles files_;
 };
 
@@ -84,11 +104,21 @@ struct TlsPeer {
   std::string name() const;  // "node0"
 };
 
+// Between an engine and the library that speaks its protocol.
+struct TlsPipe {
+  BytesView in;
+  Bytes out;
+  const TlsTrust* trust = nullptr;
+  std::optional<Error> certificate_problem;
+
+  std::size_t take(std::span<std::uint8_t> into);  // from `in`
+};
+
 // Used by one thread at a time. Once it is broken only out() is of use: it may hold an alert for the peer.
 class TlsEngine {
  public:
   // Under TLS 1.3 the key for what we send is renewed after so many records; AES-GCM is good for 2^24.5 (RFC
-  // 8446, 5.5).
+  // 8446, 5.5). TLCP cannot renew it, so its session is closed when it has sent as much as so many full records hold.
   static constexpr std::uint64_t kRecordsPerKey = 1u << 22;
   TlsEngine(std::shared_ptr<const TlsContext> context, TlsRole role, std::uint64_t records_per_key = kRecordsPerKey);
   ~TlsEngine();
@@ -108,27 +138,29 @@ class TlsEngine {
   void close();                      // appends the closing alert
   bool is_broken() const { return broken_; }   // after close(), or an error that is not the peer's end
   bool is_established() const;                 // or was
-  Bytes& out() { return out_; }      // ciphertext to send; the caller takes it away
-
-  const Hash& own_certificate() const { return own_certificate_; }  // SHA-256 of the DER of what this side shows
+  Bytes& out() { return pipe_.out; }           // ciphertext to send; the caller takes it away
 
   // Once established.
+  const Hash& own_certificate() const { return offer_->certificate_hash; }  // of what this side shows
+  TlsProtocol protocol() const { return offer_->protocol; }
+  std::string suite() const;  // as its standard names it
   TlsPeer peer() const;
   Hash export_key(std::string_view label) const;   // RFC 5705 / RFC 8446 §7.5: equal on both sides, unique to the session
 
  private:
-  friend struct TlsPipe;
-  Error error_of(int status);
+  Result<void> begin_by_hello();
+  Error failure(bool is_closed);
 
-  std::shared_ptr<const TlsContext> context_;   // second owner: whoever makes the next session
-  const Hash own_certificate_;
-  ssl_st* ssl_ = nullptr;
-  BytesView in_;
-  Bytes out_;
+  // Second owners: whoever makes the next session. The first has made this one, the second judges its peer.
+  const std::shared_ptr<const TlsContext> origin_;
+  std::shared_ptr<const TlsContext> judge_;
+  TlsPipe pipe_;
+  Bytes hello_;                               // a client's first bytes, where they came in pieces
+  const TlsContext::Offer* offer_ = nullptr;  // null, and no session, until they have told the protocol
+  std::unique_ptr<TlsSession> session_;
   const std::uint64_t records_per_key_;
-  std::uint64_t records_ = 0;  // under the present key
+  std::uint64_t records_ = 0, bytes_ = 0;  // under the present key
   bool broken_ = false;
-  std::optional<Error> certificate_problem_;
 };
 
 }  // namespace hanse::net

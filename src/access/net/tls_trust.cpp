@@ -4,12 +4,15 @@
 
 #include <openssl/x509v3.h>
 
+#include "access/net/tls_credentials.hpp"
 #include "base/check.hpp"
 
 namespace hanse::net {
 namespace {
 
 using StoreContext = OpensslHandle<X509_STORE_CTX, X509_STORE_CTX_free>;
+
+void free_stack(STACK_OF(X509) * stack) { sk_X509_free(stack); }  // not its certificates
 
 std::string time_of(const ASN1_TIME* time) {
   const x509::Bio text(BIO_new(BIO_s_mem()));
@@ -47,8 +50,15 @@ Error TlsVerdict::explain() const {
     case X509_V_ERR_UNABLE_TO_VERIFY_LEAF_SIGNATURE:
     case X509_V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT:
     case X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN:
-    case X509_V_ERR_CERT_SIGNATURE_FAILURE:
       return because("comes from another CA than ours");
+    case X509_V_ERR_CERT_SIGNATURE_FAILURE:
+      return because(X509_get_signature_nid(certificate) == NID_SM2_with_SM3
+                         ? "comes from another CA than ours, or was signed under another identity than 1234567812345678"
+                         : "comes from another CA than ours");
+    case X509_V_ERR_KEYUSAGE_NO_DIGITAL_SIGNATURE:
+      return because("stands first, but is no SM2 certificate for signing");
+    case X509_V_ERR_INVALID_EXTENSION:
+      return because("is not followed by an SM2 certificate for encryption");
     case X509_V_ERR_INVALID_PURPOSE:
       return because("is not one of a node: it lacks serverAuth or clientAuth, or belongs to an authority");
     default:
@@ -103,25 +113,60 @@ bool TlsTrust::is_revoked(X509* certificate, const X509* issuer) const {
   return false;
 }
 
-TlsVerdict TlsTrust::judge(const STACK_OF(X509) * chain) const {
-  X509* const shown = sk_X509_value(chain, 0);
-  if (peers_ == TlsPeers::nodes && !is_of_a_node(shown)) return {X509_V_ERR_INVALID_PURPOSE, shown};
+TlsVerdict TlsTrust::find_revoked(const STACK_OF(X509) * chain) const {
   for (int i = 0; i + 1 < sk_X509_num(chain); ++i)
     if (X509* const one = sk_X509_value(chain, i); is_revoked(one, sk_X509_value(chain, i + 1)))
       return {X509_V_ERR_CERT_REVOKED, one};
   return {};
 }
 
+TlsVerdict TlsTrust::judge_use(X509* certificate) const {
+  if (peers_ == TlsPeers::nodes && !is_of_a_node(certificate)) return {X509_V_ERR_INVALID_PURPOSE, certificate};
+  return {};
+}
+
+TlsVerdict TlsTrust::judge(const STACK_OF(X509) * chain) const {
+  const TlsVerdict use = judge_use(sk_X509_value(chain, 0));
+  return use.good() ? find_revoked(chain) : use;
+}
+
 TlsVerdict TlsTrust::judge(X509* certificate, STACK_OF(X509) * others, Time time) const {
+  const TlsVerdict issuers = judge_issuers(certificate, others, time);
+  return issuers.good() ? judge_use(certificate) : issuers;
+}
+
+TlsVerdict TlsTrust::judge_issuers(X509* certificate, STACK_OF(X509) * others, Time time) const {
   const StoreContext check(X509_STORE_CTX_new());
   CHECK(check && X509_STORE_CTX_init(check.get(), store(), certificate, others) == 1);
   if (time == Time::does_not_count) X509_STORE_CTX_set_flags(check.get(), X509_V_FLAG_NO_CHECK_TIME);
   const bool good = X509_verify_cert(check.get()) == 1;
-  const TlsVerdict verdict =
-      good ? judge(X509_STORE_CTX_get0_chain(check.get()))
-           : TlsVerdict{X509_STORE_CTX_get_error(check.get()), X509_STORE_CTX_get_current_cert(check.get())};
+  const int code = X509_STORE_CTX_get_error(check.get());
+  const TlsVerdict verdict = good ? find_revoked(X509_STORE_CTX_get0_chain(check.get()))
+                                  : TlsVerdict{code == X509_V_OK ? X509_V_ERR_UNSPECIFIED : code,
+                                               X509_STORE_CTX_get_current_cert(check.get())};
   ERR_clear_error();
   return verdict;
+}
+
+TlsVerdict TlsTrust::judge_issuers(X509* certificate, std::span<const x509::X509Handle> others, Time time) const {
+  const OpensslHandle<STACK_OF(X509), free_stack> stack(sk_X509_new_null());
+  for (const x509::X509Handle& one : others) CHECK(sk_X509_push(stack.get(), one.get()) > 0);
+  return judge_issuers(certificate, stack.get(), time);
+}
+
+TlsVerdict TlsTrust::judge_sm(std::span<const x509::X509Handle> shown, TlsRole role, Encryption encryption,
+                              Time time) const {
+  X509* const first = shown.front().get();
+  if (!is_for_signing(first)) return {X509_V_ERR_KEYUSAGE_NO_DIGITAL_SIGNATURE, first};
+  if (const TlsVerdict issuers = judge_issuers(first, shown, time); !issuers.good()) return issuers;
+  if (X509_check_purpose(first, role == TlsRole::dialed ? X509_PURPOSE_SSL_SERVER : X509_PURPOSE_SSL_CLIENT, 0) != 1)
+    return {X509_V_ERR_INVALID_PURPOSE, first};
+  if (const TlsVerdict use = judge_use(first); !use.good() || encryption == Encryption::none) return use;
+  const auto others = shown.subspan(1);
+  const auto found = std::ranges::find_if(others, is_for_encryption, &x509::X509Handle::get);
+  if (found == others.end() || (encryption == Encryption::second && found != others.begin()))
+    return {X509_V_ERR_INVALID_EXTENSION, first};
+  return judge_issuers(found->get(), shown, time);
 }
 
 }  // namespace hanse::net

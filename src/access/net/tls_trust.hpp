@@ -27,15 +27,22 @@ struct TlsVerdict {
 class TlsTrust {
  public:
   enum class Time : std::uint8_t { counts, does_not_count };
+  enum class Encryption : std::uint8_t { none, anywhere, second };  // where a certificate for it must stand
 
   // Errors: as TlsContext::from_files.
   static Result<TlsTrust> from(const TlsFiles& files, TlsPeers peers);
 
+  TlsPeers peers() const { return peers_; }
   X509_STORE* store() const { return store_.get(); }
   // Of a chain that OpenSSL found good, with the certificate that was shown first and an authority last.
   TlsVerdict judge(const STACK_OF(X509) * chain) const;
   // Of a certificate and those that were shown with it.
   TlsVerdict judge(X509* certificate, STACK_OF(X509) * others, Time time) const;
+  // Of all that was shown with SM2, the certificate for signing first. `role` is ours.
+  TlsVerdict judge_sm(std::span<const x509::X509Handle> shown, TlsRole role, Encryption encryption, Time time) const;
+  // Of a certificate of any use, with those that lead to its authority.
+  TlsVerdict judge_issuers(X509* certificate, std::span<const x509::X509Handle> others, Time time) const;
+  TlsVerdict judge_use(X509* certificate) const;
 
  private:
   struct List {
@@ -45,6 +52,8 @@ class TlsTrust {
   using Authorities = std::vector<x509::X509Handle>;
   static Result<Authorities> read_authorities(const PemFile& file);
   Result<void> read_lists(const PemFile& file, const Authorities& authorities, const Authorities& others);
+  TlsVerdict judge_issuers(X509* certificate, STACK_OF(X509) * others, Time time) const;
+  TlsVerdict find_revoked(const STACK_OF(X509) * chain) const;
   bool is_revoked(X509* certificate, const X509* issuer) const;
 
   OpensslHandle<X509_STORE, X509_STORE_free> store_;

@@ -154,7 +154,7 @@ Result<void> set_up_native(const RpcConfig& config, const Log& log, net::HttpSer
 Result<std::shared_ptr<const net::TlsContext>> read_tls(const RpcConfig& config) {
   if (config.ca_file.empty() || !config.native_port) return nullptr;
   return net::TlsContext::from_files(config.ca_file, config.cert_file, config.key_file, net::TlsPeers::clients,
-                                     config.node_ca_file);
+                                     config.node_ca_file, config.protocols);
 }
 
 struct Server::Parts {

@@ -61,6 +61,7 @@ struct RpcConfig {
   // PEM files of the native port (net::TlsContext); none: without TLS only.
   std::string ca_file, cert_file, key_file;
   std::string node_ca_file;  // of the port between nodes, whose revocation lists may stand among those for clients
+  std::vector<std::string> protocols;       // as in net::TlsFiles
   net::Plain plain = net::Plain::loopback;  // who may come to the native port without TLS
   std::string client_version = std::string("hanse/") + kVersion;
   std::size_t body_bytes_max = 10'240'000;

@@ -141,7 +141,8 @@ class SiteLink : public std::enable_shared_from_this<SiteLink> {
 }  // namespace
 
 Result<net::LinkConfig> link_config(const LinkSettings& settings, Role own, Role peer) {
-  auto tls = net::TlsContext::from_files(settings.ca_file, settings.cert_file, settings.key_file);
+  auto tls = net::TlsContext::from_files(settings.ca_file, settings.cert_file, settings.key_file, net::TlsPeers::nodes,
+                                         {}, {"tlcp", "tls"});
   if (!tls) return pass(tls);
   if (const auto valid = (*tls)->check_own_certificate(); !valid)
     return fail(Code::bad_certificate, "[site] certificate {}: {}", settings.cert_file, valid.error().text);

@@ -139,8 +139,8 @@ Result<std::string> Authority::revoke(const std::vector<std::string>& certificat
   return lists;
 }
 
-Result<x509::Identity> Authority::replace(CertificateChange& change) const {
-  auto next = x509::create_authority(next_name(name()), x509::Validity::days(days_));
+Result<x509::Identity> Authority::replace(Suite suite, CertificateChange& change) const {
+  auto next = x509::create_authority(next_name(name()), x509::Validity::days(days_), suite);
   if (!next) return next;
   const auto as_saved = [this](const std::string& key) {
     return password_.empty() ? Result<std::string>(key) : x509::close_key(key, password_);

@@ -42,13 +42,14 @@ class Authority {
                              CertificateChange& change) const;
   // Copies what somebody else issued, or an earlier release.
   void keep(const std::string& certificate, CertificateChange& change) const;
+  Suite suite() const { return x509::suite_of(identity_.certificate); }
   // All copies of a name that have not expired.
   Result<std::vector<std::string>> issued_to(const std::string& name) const;
   // Lists with these certificates on them, signed by whichever authority of the folder issued each. Without any the
   // issuing one signs its list anew.
   Result<std::string> revoke(const std::vector<std::string>& certificates);
   // The next one, whose name says that it follows this one. It issues from then on.
-  Result<x509::Identity> replace(CertificateChange& change) const;
+  Result<x509::Identity> replace(Suite suite, CertificateChange& change) const;
 
  private:
   Result<x509::Identity> read(const std::string& name);

@@ -18,25 +18,28 @@ namespace {
 struct Options {
   std::string folder, file, answer;
   AuthorityOptions authority;
-  bool new_key = false;
+  bool new_key = false, sm = false;
 };
 
 struct Row {
   std::string node, kind, name, issuer, serial, file;
   std::int64_t until_s = 0;
+  Suite suite = Suite::standard;
   bool revoked = false;
 };
 
 Result<std::vector<Row>> rows_of(const node::NodeConfig& node) {
   const std::string& file = node.gateway.cert_file;
-  const auto own = x509::load_certificate(file);
+  const auto own = x509::load_own_certificates(file);
   if (!own) return pass(own);
-  std::vector<Row> rows{{node.name, "node", own->name, own->issuer, own->serial, file, own->valid_until_s}};
+  std::vector<Row> rows;
+  for (const x509::Certificate& one : *own)
+    rows.push_back({node.name, "node", one.name, one.issuer, one.serial, file, one.valid_until_s, one.suite});
   for (const std::string& bundle : bundles_of(node)) {
     const auto authorities = x509::load_certificates(bundle);
     if (!authorities) return pass(authorities);
     for (const x509::Certificate& one : *authorities)
-      rows.push_back({node.name, "authority", one.name, one.issuer, one.serial, bundle, one.valid_until_s});
+      rows.push_back({node.name, "authority", one.name, one.issuer, one.serial, bundle, one.valid_until_s, one.suite});
     const std::string path = net::revocation_file(bundle);
     std::error_code none;
     if (!std::filesystem::exists(path, none)) continue;
@@ -45,7 +48,7 @@ Result<std::vector<Row>> rows_of(const node::NodeConfig& node) {
     for (const x509::RevocationList& one : *lists) {
       rows.push_back(
           {node.name, "revoked", fmt::format("{} certificates", one.serials.size()), one.issuer, "", path, one.next_s});
-      rows[0].revoked |= x509::revokes(one, *own);
+      for (std::size_t i = 0; i < own->size(); ++i) rows[i].revoked |= x509::revokes(one, (*own)[i]);
     }
   }
   return rows;
@@ -62,11 +65,13 @@ Result<Answer> show(const Options& options) {
     if (!rows) return pass(rows);
     for (const Row& row : *rows) {
       const std::string until = row.until_s == 0 ? "-" : date_of(row.until_s);
-      answer.text += fmt::format("{:<8}  {:<9}  {:<20}  by {:<20}  until {}{}\n", row.node, row.kind, row.name,
-                                 row.issuer, until, row.revoked ? "  REVOKED" : "");
+      answer.text +=
+          fmt::format("{:<8}  {:<9}  {:<20}  by {:<20}  until {}{}{}\n", row.node, row.kind, row.name, row.issuer,
+                      until, row.suite == Suite::sm ? "  SM2" : "", row.revoked ? "  REVOKED" : "");
       json.begin_object().key("node").text(row.node).key("kind").text(row.kind).key("name").text(row.name);
       json.key("issuer").text(row.issuer).key("serial").text(row.serial).key("file").text(row.file);
-      json.key("valid_until").number(row.until_s).key("revoked").boolean(row.revoked).end_object();
+      json.key("valid_until").number(row.until_s).key("revoked").boolean(row.revoked);
+      json.key("sm2").boolean(row.suite == Suite::sm).end_object();
     }
   }
   answer.json = json.end_array().end_object().take();
@@ -93,15 +98,16 @@ Result<Answer> renew(const Options& options) {
   CertificateChange change;
   CertificateReport report;
   for (const node::NodeConfig& node : *nodes) {
-    const auto key =
+    const auto present =
         options.new_key ? Result<std::string>(x509::create_key()) : read_open_key_file(node.gateway.key_file);
-    if (!key) return pass(key);
-    const auto request = request_of(node, *key);
+    if (!present) return pass(present);
+    const std::string key = x509::complete_key(*present, authority->suite());
+    const auto request = request_of(node, key);
     if (!request) return pass(request);
     if (const auto before = read_pem_file(node.gateway.cert_file)) authority->keep(*before, change);
     const auto certificate = authority->answer(*request, "", x509::Usage::node, change);
     if (!certificate) return pass(certificate);
-    if (options.new_key) change.write(node.gateway.key_file, *key, kSecretMode);
+    if (options.new_key || key != *present) change.write(node.gateway.key_file, key, kSecretMode);
     change.write(node.gateway.cert_file, *certificate, kPublicMode);
     report.done.push_back(fmt::format("{}: renewed by {} until {}", node.name, authority->name(),
                                       date_of(x509::parse_certificate(*certificate)->valid_until_s)));
@@ -122,10 +128,14 @@ Result<node::NodeConfig> one_node(const std::string& folder) {
 Result<Answer> request(const Options& options) {
   const auto node = one_node(options.folder);
   if (!node) return pass(node);
-  const auto key = read_open_key_file(node->gateway.key_file);
-  if (!key) return pass(key);
-  const auto text = request_of(*node, *key);
+  const auto present = read_open_key_file(node->gateway.key_file);
+  if (!present) return pass(present);
+  const std::string key = x509::complete_key(*present, options.sm ? Suite::sm : Suite::standard);
+  const auto text = request_of(*node, key);
   if (!text) return pass(text);
+  CertificateChange change;
+  if (key != *present) change.write(node->gateway.key_file, key, kSecretMode);
+  if (const auto applied = change.apply({}); !applied) return pass(applied);
   if (const auto written = write_small_file(options.file, *text, kPublicMode); !written) return pass(written);
   return CertificateReport{
       {fmt::format("{} asks for a certificate for {}; the key stays in its folder", options.file, name_of(*node))},
@@ -204,6 +214,7 @@ void add_certificate(Commands& commands) {
   CLI::App& asked = add("request", "ask another one's authority for a certificate (PKCS#10)",
                         "hanse certificate request ./node0 node0.csr", request);
   asked.add_option("FILE", options->file, "the request that is written")->required();
+  asked.add_flag("--sm", options->sm, "for TLCP too: the node gets two SM2 keys, if it has none");
   CLI::App& issued = add("issue", "answer the request of a node with the authority in `ca`",
                          "hanse certificate issue ./mychain node7.csr node7.crt", issue);
   issued.add_option("REQUEST", options->file, "what `hanse certificate request` wrote")->required();

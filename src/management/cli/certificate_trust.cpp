@@ -22,6 +22,7 @@ struct Options {
   std::string folder, file;
   std::vector<std::string> who;
   AuthorityOptions authority;
+  bool sm = false;
 };
 
 // Bundles of authorities as they will be.
@@ -60,6 +61,7 @@ Result<void> add_authority(const std::string& file, const std::string& pem, Bund
   const auto parsed = x509::parse_certificate(pem);
   if (!parsed) return pass(parsed);
   if (!parsed->authority) return fail(Code::bad_certificate, "{} is no authority", parsed->name);
+  if (!belongs_in(file, parsed->suite)) return {};
   const auto is_there = trusts(bundles, file, *parsed);
   if (!is_there) return pass(is_there);
   if (*is_there) return {};
@@ -173,15 +175,17 @@ Result<Answer> new_authority(const Options& options) {
   const auto authority = Authority::open(options.authority, options.folder);
   if (!authority) return pass(authority);
   CertificateChange change;
-  const auto next = authority->replace(change);
+  const auto next = authority->replace(options.sm ? Suite::sm : authority->suite(), change);
   if (!next) return pass(next);
-  const x509::Certificate before = *x509::parse_certificate(authority->certificate());
+  const std::vector<x509::Certificate> before = *x509::parse_certificates(authority->certificate());
+  const std::vector<std::string> parts = *x509::split_certificates(next->certificate);
   Bundles bundles;
   for (const std::string& file : all_bundles(*nodes, options.folder)) {
-    const auto trusted = trusts(bundles, file, before);
+    const auto part = std::ranges::find_if(before, [&](const auto& one) { return belongs_in(file, one.suite); });
+    const auto trusted = part == before.end() ? Result<bool>(false) : trusts(bundles, file, *part);
     if (!trusted) return pass(trusted);
-    if (!*trusted) continue;
-    if (const auto added = add_authority(file, next->certificate, bundles); !added) return pass(added);
+    for (const std::string& one : parts)
+      if (const auto added = *trusted ? add_authority(file, one, bundles) : Result<void>(); !added) return pass(added);
   }
   bundles.write(change);
   if (const auto applied = change.apply(*nodes); !applied) return pass(applied);
@@ -218,7 +222,7 @@ Result<std::vector<std::string>> certificates_of(const std::string& who, const N
   }
   auto found = authority.issued_to(who);
   if (!found) return found;
-  std::vector<std::string> files{client_folder(folder, who) + "/sdk.crt"};
+  std::vector<std::string> files = client_certificates(client_folder(folder, who));
   for (const node::NodeConfig& node : nodes)
     if (node.name == who) files.push_back(node.gateway.cert_file);
   for (const std::string& file : files)
@@ -317,8 +321,10 @@ void add_certificate_trust(Commands& commands, CLI::App& certificate) {
       "hanse certificate distrust ./mychain chain0-ca", distrust)
       .add_option("NAME", options->file, "as `hanse certificate show` names it, or the first digits of its fingerprint")
       ->required();
-  options->authority.add_to(add("new-authority", "begin to replace the authority in `ca`: a new one beside it",
-                                "hanse certificate new-authority ./mychain", new_authority));
+  CLI::App& replaced = add("new-authority", "begin to replace the authority in `ca`: a new one beside it",
+                           "hanse certificate new-authority ./mychain", new_authority);
+  replaced.add_flag("--sm", options->sm, "it issues certificates for TLCP too; it does anyway if the present one does");
+  options->authority.add_to(replaced);
 }
 
 }  // namespace hanse::cli

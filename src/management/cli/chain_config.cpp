@@ -114,6 +114,7 @@ node::NodeConfig planned_config(const ChainPlan& plan, const std::string& folder
   config.gateway.ca_file = folder + "/conf/ca.crt";
   config.gateway.cert_file = folder + "/conf/tls.crt";
   config.gateway.key_file = folder + "/conf/tls.key";
+  if (plan.certificates == Suite::sm) config.gateway.protocols = {"tlcp", "tls"};
   config.rpc.native_port = port(plan.rpc_port);
   if (has_web3(plan)) config.rpc.web3_port = port(plan.web3_port);
   config.rpc.console_port = port(plan.console_port);

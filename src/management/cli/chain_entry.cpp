@@ -55,6 +55,17 @@ Result<void> set_peers(const LocalNode& node, std::vector<std::string> peers) {
                           set_value(*text, "p2p", "peers", fmt::format("{}", fmt::join(peers, ", "))), kPublicMode);
 }
 
+// Where each authority has a twin for SM2, every member speaks TLCP.
+Result<void> choose_protocols(const LocalNode& node, const std::string& authorities) {
+  const auto all = x509::parse_certificates(authorities);
+  if (!all) return pass(all);
+  const auto twin_count = static_cast<std::size_t>(std::ranges::count(*all, Suite::sm, &x509::Certificate::suite));
+  if (2 * twin_count != all->size() || !node.config.gateway.protocols.empty()) return {};
+  const auto text = read_text_file(config_file(node));
+  if (!text) return pass(text);
+  return write_small_file(config_file(node), set_value(*text, "p2p", "protocols", "tlcp, tls"), kPublicMode);
+}
+
 // Where others reach it: as its request says, or where it listens. Empty: nobody here knows.
 std::string p2p_address(const LocalNode& node) {
   const gateway::GatewayConfig& p2p = node.config.gateway;
@@ -102,6 +113,7 @@ Result<void> enter(const LocalNode& node, const Invitation& chain) {
   const auto authorities = authorities_for(node, chain);
   if (!authorities) return pass(authorities);
   if (auto written = write_small_file(node.config.gateway.ca_file, *authorities, kPublicMode); !written) return written;
+  if (auto chosen = choose_protocols(node, *authorities); !chosen) return chosen;
   std::vector<std::string> others = chain.peers;
   std::erase(others, p2p_address(node));
   return set_peers(node, std::move(others));

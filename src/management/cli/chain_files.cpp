@@ -48,7 +48,7 @@ Result<GroupFiles> make_group(const ChainPlan& plan, std::size_t index, TimeMs n
 
 Result<void> write_identities(FolderWriter& writer, const ChainPlan& plan) {
   const auto validity = x509::Validity::days(plan.certificate_days);
-  const auto authority = write_authority(writer, plan.chain_id + "-ca", validity);
+  const auto authority = write_authority(writer, plan.chain_id + "-ca", validity, plan.certificates);
   if (!authority) return pass(authority);
   for (std::size_t i = 0; i < plan.node_count; ++i) {
     const std::string name = node_name(i);

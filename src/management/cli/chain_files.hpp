@@ -3,7 +3,7 @@
 // What `hanse chain new` and `hanse dev` make: a folder with everything that a chain of N nodes on one machine needs.
 //
 //   ca/ca.crt ca.key                  the chain's certificate authority
-//   sdk/ca.crt sdk.crt sdk.key        for programs that connect over TLS
+//   sdk/ca.crt sdk.crt sdk.key        for programs that connect over TLS: client_files.hpp
 //   node<i>/config.ini                node/folder/node_config.hpp
 //   node<i>/conf/ca.crt tls.crt tls.key
 //   node<i>/groups/<id>/genesis node.key       one folder a group; the node adds data/
@@ -78,6 +78,7 @@ struct ChainPlan {
   BlockNumber history_blocks = node::NodeConfig().history_blocks;
   std::string log_file = "log/node.log";
   std::int64_t certificate_days = 3650;
+  Suite certificates = Suite::standard;  // sm: SM2 beside P-256, and nodes dial with TLCP
   node::ConsoleConfig console;
   SitePlan site;
   ConsensusPlan consensus;  // of each group

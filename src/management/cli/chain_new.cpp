@@ -74,6 +74,7 @@ Result<Answer> chain_new(const Options& options) {
   auto groups = options.groups.parse();
   if (!groups) return pass(groups);
   plan.groups = std::move(*groups);
+  if (options.groups.sm) plan.certificates = Suite::sm;
   if (auto written = write_chain(plan, options.folder); !written) return pass(written);
   return Answer{as_text(options, plan), as_json(options, plan)};
 }

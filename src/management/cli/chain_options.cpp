@@ -23,7 +23,8 @@ void add_group_options(CLI::App& app, GroupOptions& options, ChainPlan& plan) {
       ->allow_extra_args(false)
       ->capture_default_str();
   app.add_option("--chain", plan.chain_id, "the chain's id")->capture_default_str();
-  app.add_flag("--sm", options.sm, "SM2 and SM3 for every group that names no suite");
+  app.add_flag("--sm", options.sm,
+               "SM2 and SM3 for every group that names no suite; a new chain also gets certificates for TLCP");
 }
 
 void add_consensus_options(CLI::App& app, ConsensusPlan& plan) {

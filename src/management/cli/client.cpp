@@ -16,22 +16,39 @@ namespace fs = std::filesystem;
 struct Options {
   std::string folder, name, file, to;
   AuthorityOptions authority;
+  bool sm = false;
 };
 
+void write_files(const std::string& folder, const std::vector<ClientFile>& files, CertificateChange& change) {
+  for (const ClientFile& file : files) change.write(folder + "/" + file.name, file.text, file.mode);
+}
+
+// The request for the keys that a client has, and for new ones where it lacks some.
+Result<std::string> request_for(const std::string& folder, const std::string& name, const std::string& present,
+                                Suite suite, CertificateChange& change) {
+  const std::string key = present.empty() ? x509::create_key(suite) : x509::complete_key(present, suite);
+  auto request = x509::make_request(name, key);
+  if (request && key != present) write_files(folder, client_files("", "", key), change);
+  return request;
+}
+
 // Of an answered request all that its SDK needs but the key.
-Result<CertificateReport> write_answer(const Options& options, const std::string& request, const std::string& name,
-                                       const std::string& to, CertificateChange& change) {
+Result<CertificateReport> write_answer(const Options& options, const std::string& name, const std::string& to,
+                                       const std::function<Result<std::string>(Suite, CertificateChange&)>& ask) {
   const auto nodes = nodes_in(options.folder);
   if (!nodes) return pass(nodes);
   const auto authority = Authority::open(options.authority, options.folder);
   if (!authority) return pass(authority);
-  if (const auto before = read_pem_file(to + "/sdk.crt")) authority->keep(*before, change);
-  const auto certificate = authority->answer(request, name, x509::Usage::client, change);
+  CertificateChange change;
+  const auto request = ask(authority->suite(), change);
+  if (!request) return pass(request);
+  for (const std::string& file : client_certificates(to))
+    if (const auto before = read_pem_file(file)) authority->keep(*before, change);
+  const auto certificate = authority->answer(*request, name, x509::Usage::client, change);
   if (!certificate) return pass(certificate);
   const auto trusted = read_pem_file(nodes->front().gateway.ca_file);
   if (!trusted) return pass(trusted);
-  change.write(to + "/sdk.crt", *certificate, kPublicMode);
-  change.write(to + "/ca.crt", *trusted, kPublicMode);
+  write_files(to, client_files(*trusted, *certificate, ""), change);
   if (const auto applied = change.apply({}); !applied) return pass(applied);
   const x509::Certificate issued = *x509::parse_certificate(*certificate);
   return CertificateReport{{fmt::format("{}: {} certifies the client {} until {}", to, authority->name(), issued.name,
@@ -45,12 +62,9 @@ Result<Answer> make(const Options& options) {
   std::error_code none;
   if (fs::exists(to, none))
     return fail(Code::in_use, "{} is there already; `hanse client renew` issues another certificate", to);
-  const std::string key = x509::create_key();
-  const auto request = x509::make_request(options.name, key);
-  if (!request) return pass(request);
-  CertificateChange change;
-  change.write(to + "/sdk.key", key, kSecretMode);
-  auto report = write_answer(options, *request, "", to, change);
+  auto report = write_answer(options, "", to, [&](Suite suite, CertificateChange& change) {
+    return request_for(to, options.name, "", suite, change);
+  });
   if (!report) return pass(report);
   report->next.push_back("give the client that folder, which its SDK takes as certPath, and keep no copy of sdk.key");
   return report->answer();
@@ -58,13 +72,12 @@ Result<Answer> make(const Options& options) {
 
 Result<Answer> renew(const Options& options) {
   const std::string to = client_folder(options.folder, options.name);
-  const auto key = read_open_key_file(to + "/sdk.key");
+  const auto key = read_client_keys(to);
   if (!key)
     return fail(key.error().code, "{}; a client that keeps its key asks with `hanse client request`", key.error().text);
-  const auto request = x509::make_request(options.name, *key);
-  if (!request) return pass(request);
-  CertificateChange change;
-  const auto report = write_answer(options, *request, "", to, change);
+  const auto report = write_answer(options, "", to, [&](Suite suite, CertificateChange& change) {
+    return request_for(to, options.name, *key, suite, change);
+  });
   return report ? report->answer() : Result<Answer>(pass(report));
 }
 
@@ -72,13 +85,11 @@ Result<Answer> renew(const Options& options) {
 Result<Answer> request(const Options& options) {
   const std::string key_file = options.to + "/sdk.key", file = options.to + "/sdk.csr";
   std::error_code none;
-  const bool is_there = fs::exists(key_file, none);
-  const auto key = is_there ? read_open_key_file(key_file) : Result<std::string>(x509::create_key());
+  const auto key = fs::exists(key_file, none) ? read_client_keys(options.to) : Result<std::string>("");
   if (!key) return pass(key);
-  const auto text = x509::make_request(options.name, *key);
-  if (!text) return pass(text);
   CertificateChange change;
-  if (!is_there) change.write(key_file, *key, kSecretMode);
+  const auto text = request_for(options.to, options.name, *key, options.sm ? Suite::sm : Suite::standard, change);
+  if (!text) return pass(text);
   change.write(file, *text, kPublicMode);
   if (const auto applied = change.apply({}); !applied) return pass(applied);
   return CertificateReport{
@@ -91,29 +102,14 @@ Result<Answer> request(const Options& options) {
 Result<Answer> issue(const Options& options) {
   const auto asked = read_pem_file(options.file);
   if (!asked) return pass(asked);
-  CertificateChange change;
-  auto report = write_answer(options, *asked, options.name, options.to, change);
+  auto report = write_answer(options, options.name, options.to, [&](Suite, CertificateChange&) { return *asked; });
   if (!report) return pass(report);
   report->next.push_back(
-      fmt::format("give the client ca.crt and sdk.crt of {}, for the folder where its sdk.key is", options.to));
+      fmt::format("give the client the certificates in {}, for the folder where its sdk.key is", options.to));
   return report->answer();
 }
 
 }  // namespace
-
-std::string client_folder(const std::string& chain_folder, const std::string& name) {
-  return name == "sdk" ? chain_folder + "/sdk" : fmt::format("{}/clients/{}", chain_folder, name);
-}
-
-std::vector<std::string> client_bundles(const std::string& chain_folder) {
-  std::vector<std::string> files{chain_folder + "/sdk/ca.crt"};
-  std::error_code none;
-  for (const auto& entry : fs::directory_iterator(chain_folder + "/clients", none))
-    files.push_back((entry.path() / "ca.crt").string());
-  std::erase_if(files, [&](const std::string& file) { return !fs::exists(file, none); });
-  std::ranges::sort(files);
-  return files;
-}
 
 void add_client(Commands& commands) {
   auto options = std::make_shared<Options>();
@@ -134,6 +130,7 @@ void add_client(Commands& commands) {
                         "hanse client request ./tls payments", request);
   asked.add_option("FOLDER", options->to, "where sdk.key stays and sdk.csr is written")->required();
   asked.add_option("NAME", options->name, "the client's name")->required();
+  asked.add_flag("--sm", options->sm, "for TLCP too: the client gets two SM2 keys, if it has none");
   CLI::App& issued =
       add("issue", "answer the request of a client", "hanse client issue ./mychain sdk.csr ./for-payments", issue);
   issued.add_option("DIR", options->folder, "the chain's folder")->required();

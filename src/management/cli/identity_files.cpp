@@ -3,19 +3,20 @@
 #include "management/cli/identity_files.hpp"
 
 #include "crypto/pem_file.hpp"
+#include "management/cli/client_files.hpp"
 
 namespace hanse::cli {
 
-Result<x509::Identity> write_authority(FolderWriter& writer, std::string_view name, x509::Validity validity) {
-  auto authority = x509::create_authority(name, validity);
+Result<x509::Identity> write_authority(FolderWriter& writer, std::string_view name, x509::Validity validity,
+                                       Suite suite) {
+  auto authority = x509::create_authority(name, validity, suite);
   if (!authority) return authority;
   writer.file("ca/ca.crt", authority->certificate, kPublicMode);
   writer.file("ca/ca.key", authority->key, kSecretMode);
   const auto sdk = x509::issue(*authority, "sdk", x509::Usage::client, validity);
   if (!sdk) return sdk;
-  writer.file("sdk/ca.crt", authority->certificate, kPublicMode);
-  writer.file("sdk/sdk.crt", sdk->certificate, kPublicMode);
-  writer.file("sdk/sdk.key", sdk->key, kSecretMode);
+  for (const ClientFile& file : client_files(authority->certificate, sdk->certificate, sdk->key))
+    writer.file("sdk/" + file.name, file.text, file.mode);
   return authority;
 }
 

@@ -15,7 +15,8 @@ constexpr std::int64_t kCertificateDays = 3650;
 constexpr const char* kClientAuthority = "conf/clients-ca.crt";  // of a node that lets in other clients than nodes
 
 // ca/ and sdk/, of a new authority.
-Result<x509::Identity> write_authority(FolderWriter& writer, std::string_view name, x509::Validity validity);
+Result<x509::Identity> write_authority(FolderWriter& writer, std::string_view name, x509::Validity validity,
+                                       Suite suite);
 // Errors: io, which says who can issue certificates instead.
 Result<x509::Identity> load_authority(const std::string& folder);
 

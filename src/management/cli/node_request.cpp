@@ -96,16 +96,23 @@ std::vector<RequestedGroup> read_groups(ConfigFile& file, Fields& fields) {
   return groups;
 }
 
+// Of its certificate; where it has one for SM2 too, of both.
+Hash fingerprint_of(const std::vector<x509::Certificate>& authority) {
+  Bytes all;
+  for (const x509::Certificate& one : authority) append(all, one.fingerprint);
+  return authority.size() == 1 ? authority.front().fingerprint : sha256(all);
+}
+
 Result<void> check_authority(const NodeRequest& request, const Hash& named, const std::string& name) {
-  const auto certificate = x509::parse_certificate(request.authority);
-  if (!certificate) return fail(Code::bad_certificate, "{}: {}", name, certificate.error().text);
-  if (certificate->fingerprint != named)
+  const auto certificates = x509::parse_certificates(request.authority);
+  if (!certificates) return fail(Code::bad_certificate, "{}: {}", name, certificates.error().text);
+  if (fingerprint_of(*certificates) != named)
     return fail(Code::bad_signature, "{}: the certificate is not the one that was signed: the request was changed",
                 name);
-  if (!certificate->authority || certificate->issuer != certificate->name ||
-      organisation_of(certificate->name) != request.organisation)
-    return fail(Code::bad_certificate, "{}: the certificate is not that of {}'s own authority", name,
-                request.organisation);
+  for (const x509::Certificate& one : *certificates)
+    if (!one.authority || one.issuer != one.name || organisation_of(one.name) != request.organisation)
+      return fail(Code::bad_certificate, "{}: the certificate is not that of {}'s own authority", name,
+                  request.organisation);
   return {};
 }
 
@@ -149,9 +156,9 @@ Result<void> check_address(std::string_view address) {
 
 Result<std::string> sign_request(const NodeRequest& request, std::span<const GroupKeys> keys) {
   CHECK(keys.size() == request.groups.size() && std::ranges::is_sorted(request.groups, {}, &RequestedGroup::id));
-  const auto authority = x509::parse_certificate(request.authority);
+  const auto authority = x509::parse_certificates(request.authority);
   if (!authority) return pass(authority);
-  const std::string text = signed_text(request, authority->fingerprint);
+  const std::string text = signed_text(request, fingerprint_of(*authority));
   std::string nodes, governors;
   for (std::size_t i = 0; i < keys.size(); ++i) {
     const RequestedGroup& group = request.groups[i];
@@ -169,8 +176,10 @@ Result<NodeRequest> read_request(std::string_view saved, const std::string& name
   const auto text = decode_text(saved, name);
   if (!text) return pass(text);
   const auto certificates = split_certificates(*text);
-  if (certificates.size() != 1 ||
-      trimmed(certificates.front()) != trimmed(std::string_view(*text).substr(text->find(kCertificateBegins))))
+  const std::string authority_text = fmt::format("{}", fmt::join(certificates, ""));
+  const bool has_twin = certificates.size() == 2 && x509::suite_of(certificates.back()) == Suite::sm;
+  if ((certificates.size() != 1 && !has_twin) ||
+      trimmed(authority_text) != trimmed(std::string_view(*text).substr(text->find(kCertificateBegins))))
     return fail(Code::bad_config, "{} is no whole request: it ends with one certificate, and nothing after it", name);
   auto file = ConfigFile::parse(std::string_view(*text).substr(0, text->find(kCertificateBegins)), name);
   if (!file) return pass(file);
@@ -181,7 +190,7 @@ Result<NodeRequest> read_request(std::string_view saved, const std::string& name
                       .node = fields.name("request", "node"),
                       .address = fields.text("request", "address"),
                       .groups = {},
-                      .authority = certificates.front()};
+                      .authority = authority_text};
   const Hash authority = fields.bytes<Hash::kSize>("request", "authority");
   const auto time = file->number_or("request", "time_ms", 0, 0, std::numeric_limits<TimeMs>::max());
   if (!time) return pass(time);

@@ -25,6 +25,13 @@ std::string listen_host(const std::string& host) {
   return host.find(':') == host.npos ? "0.0.0.0" : "::";
 }
 
+// Without those of authorities above it.
+std::string own_certificates(const x509::Identity& authority) {
+  const std::vector<std::string> all = split_certificates(authority.certificate);
+  const bool has_twin = all.size() > 1 && x509::split_keys(authority.key).size() > 1;
+  return has_twin ? all[0] + all[1] : all.front();
+}
+
 Result<KeyPair> load_governor(const std::string& folder, Suite suite) {
   const std::string file = (fs::path(folder) / governor_file(suite)).string();
   std::error_code failed;
@@ -79,7 +86,8 @@ std::string governor_file(Suite suite) { return suite == Suite::sm ? "governor-s
 Result<void> write_organisation(const std::string& folder, const std::string& name, const std::vector<Suite>& suites) {
   if (auto good = check_organisation_name(name); !good) return good;
   return write_folder(folder, true, [&](FolderWriter& writer) -> Result<void> {
-    const auto authority = write_authority(writer, name + "-ca", x509::Validity::days(kCertificateDays));
+    const auto authority =
+        write_authority(writer, name + "-ca", x509::Validity::days(kCertificateDays), std::ranges::max(suites));
     if (!authority) return pass(authority);
     for (const Suite suite : suites) writer.file(governor_file(suite), to_pem(KeyPair::generate(suite)), kSecretMode);
     return {};
@@ -116,7 +124,7 @@ Result<RequestedNode> request_node(const Organisation& organisation, ChainPlan p
                       .address = net::to_text({host, port}),
                       .time_ms = now_ms,
                       .groups = {},
-                      .authority = split_certificates(organisation.authority.certificate).front()};
+                      .authority = own_certificates(organisation.authority)};
   std::vector<GroupKeys> keys;
   for (const GroupPlan& group : plan.groups) {
     const auto governor = load_governor(organisation.folder, group.suite);

@@ -38,7 +38,10 @@ std::string certified_name(const LocalProcess& process) {
 }
 
 Result<SiteAuthority> SiteAuthority::create(const std::string& site_folder, SiteChange& change) {
-  auto identity = x509::create_authority(fmt::format("site{}-ca", index_of(site_folder)), kSiteAuthorityValidity);
+  const auto config = node::load_node_config(site_folder);
+  const auto own = config ? read_pem_file(config->gateway.cert_file) : pass(config);
+  auto identity = x509::create_authority(fmt::format("site{}-ca", index_of(site_folder)), kSiteAuthorityValidity,
+                                         own ? x509::suite_of(*own) : Suite::standard);
   if (!identity) return pass(identity);
   change.files.write(site_folder + "/site/ca.key", identity->key, kSecretMode);
   SiteAuthority authority;
@@ -75,7 +78,7 @@ Result<std::string> SiteAuthority::issue(const LocalProcess& process, const std:
 }
 
 Result<void> SiteAuthority::certify(const LocalProcess& process, SiteChange& change) const {
-  const std::string key = x509::create_key();
+  const std::string key = x509::create_key(x509::suite_of(identity_.certificate));
   const auto certificate = issue(process, key, kCertificateDays, change);
   if (!certificate) return pass(certificate);
   change.new_folders.push_back(process.role == Role::node ? process.folder + "/site" : process.folder);

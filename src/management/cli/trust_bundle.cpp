@@ -2,6 +2,9 @@
 // Copyright the Hanse authors
 #include "management/cli/trust_bundle.hpp"
 
+#include <algorithm>
+#include <set>
+
 #include "crypto/x509.hpp"
 
 namespace hanse::cli {
@@ -28,14 +31,17 @@ std::string organisation_of(std::string_view authority) {
 }
 
 Result<std::string> add_authority(std::string_view bundle, std::string_view certificate) {
-  const auto added = x509::parse_certificate(certificate);
-  if (!added) return pass(added);
-  for (const std::string& each : split_certificates(bundle)) {
-    const auto known = x509::parse_certificate(each);
-    if (!known) return pass(known);
-    if (known->fingerprint == added->fingerprint) return std::string(bundle);
+  if (const auto first = x509::parse_certificate(certificate); !first) return pass(first);
+  std::string text(bundle);
+  std::set<Hash> known;
+  const std::vector<std::string> present = split_certificates(bundle);
+  for (const std::string& each : split_certificates(fmt::format("{}\n{}", bundle, certificate))) {
+    const auto parsed = x509::parse_certificate(each);
+    if (!parsed) return pass(parsed);
+    if (known.insert(parsed->fingerprint).second && std::ranges::count(present, each) == 0)
+      text += (text.empty() || text.ends_with('\n') ? "" : "\n") + each;
   }
-  return fmt::format("{}{}{}", bundle, bundle.empty() || bundle.ends_with('\n') ? "" : "\n", certificate);
+  return text;
 }
 
 }  // namespace hanse::cli

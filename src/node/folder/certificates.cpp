@@ -14,6 +14,15 @@ namespace {
 using Certificate = NetworkFacts::Certificate;
 using Kind = Certificate::Kind;
 
+// An authority and its twin for SM2 are one line, with the earlier end.
+void add_once(Certificate one, std::vector<Certificate>& out) {
+  const auto twin = std::ranges::find_if(out, [&](const Certificate& other) {
+    return other.kind == one.kind && other.file == one.file && other.name == one.name;
+  });
+  if (twin == out.end()) out.push_back(std::move(one));
+  else if (one.until_ms < twin->until_ms) *twin = std::move(one);
+}
+
 // Also marks the own certificates that one of them names.
 Result<void> add_lists(const std::string& file, const std::string& folder, std::vector<Certificate>& out) {
   std::error_code ignored;
@@ -23,8 +32,9 @@ Result<void> add_lists(const std::string& file, const std::string& folder, std::
   for (const x509::RevocationList& one : *lists) {
     for (Certificate& listed : out)
       if (listed.kind == Kind::own)
-        if (const auto own = x509::load_certificate(listed.file)) listed.revoked |= x509::revokes(one, *own);
-    if (one.next_s != 0) out.push_back({file, one.next_s * 1000, Kind::revocation_list, one.issuer, folder});
+        if (const auto own = x509::load_own_certificates(listed.file))
+          for (const x509::Certificate& each : *own) listed.revoked |= x509::revokes(one, each);
+    if (one.next_s != 0) add_once({file, one.next_s * 1000, Kind::revocation_list, one.issuer, folder}, out);
   }
   return {};
 }
@@ -39,17 +49,18 @@ Result<std::vector<Certificate>> certificates_of(const NodeConfig& config) {
   };
   for (const std::string& file : {config.gateway.cert_file, clients.cert_file}) {
     if (!is_new(file)) continue;
-    const auto own = x509::load_certificate(file);
+    const auto own = x509::load_own_certificates(file);
     if (!own) return pass(own);
-    out.push_back({file, own->valid_until_s * 1000, Kind::own, own->name, config.folder, own->valid_from_s * 1000});
+    const x509::Certificate first = std::ranges::min(*own, {}, &x509::Certificate::valid_until_s);
+    out.push_back({file, first.valid_until_s * 1000, Kind::own, first.name, config.folder, first.valid_from_s * 1000});
   }
   for (const std::string& file : {config.gateway.ca_file, clients.ca_file}) {
     if (!is_new(file)) continue;
     const auto authorities = x509::load_certificates(file);
     if (!authorities) return pass(authorities);
     for (const x509::Certificate& one : *authorities)
-      out.push_back(
-          {file, one.valid_until_s * 1000, Kind::authority, one.name, config.folder, one.valid_from_s * 1000});
+      add_once({file, one.valid_until_s * 1000, Kind::authority, one.name, config.folder, one.valid_from_s * 1000},
+               out);
     const std::string lists = net::revocation_file(file);
     if (!is_new(lists)) continue;
     if (const auto added = add_lists(lists, config.folder, out); !added) return pass(added);

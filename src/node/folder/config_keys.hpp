@@ -13,6 +13,7 @@
 #include <set>
 
 #include "access/net/address.hpp"
+#include "access/net/tls_protocol.hpp"
 #include "access/site/config.hpp"
 #include "base/config_file.hpp"
 #include "base/hex.hpp"
@@ -82,6 +83,8 @@ inline constexpr List kRareAddresses{kAddresses.items, kAddresses.is_one, false}
 inline constexpr List kNodeIds{"node ids of 128 hex digits",
                                [](const std::string& item) { return fixed_from_hex<NodeId::kSize>(item).has_value(); }};
 
+inline constexpr List kProtocols{"`tls`, `tlcp`, `tls-sm`, or suites of TLCP",
+                                 [](const std::string& item) { return net::protocol_named(item).has_value(); }, false};
 inline constexpr List kGroupIds{"group ids", [](const std::string&) { return true; }, false};
 
 // One of the names of an enum's values, which stand in the order of the enum.
@@ -205,6 +208,7 @@ void rpc_keys(rpc::RpcConfig& rpc, const Path& path, auto&& key) {
   key("rpc", "ca", rpc.ca_file, path, "the authority that certifies FISCO BCOS's clients; without this key that of `[p2p]`");
   key("rpc", "certificate", rpc.cert_file, path, "the certificate that FISCO BCOS's clients are shown; without this key that of `[p2p]`");
   key("rpc", "key", rpc.key_file, path, "the key of that certificate; without this key that of `[p2p]`");
+  key("rpc", "protocols", rpc.protocols, kProtocols, "what FISCO BCOS's clients may speak (`SM.md`); without this key all for which there are certificates");
   key("rpc", "plain", rpc.plain, Choice{"all, loopback, none"}, "which of FISCO BCOS's clients may come without TLS; `loopback` are those on this machine");
   key("rpc", "body_bytes_max", rpc.body_bytes_max, Number{1024, 256u << 20, "bytes"}, "the longest request");
   key("rpc", "javascript_tracers", rpc.javascript_tracers, Choice{"no, yes"}, "whether `debug_trace…` runs tracers that clients wrote in JavaScript: at most two at once, each in a process of its own");

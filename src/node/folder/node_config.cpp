@@ -46,6 +46,7 @@ void for_each_key(auto& config, auto&& key) {
   key("p2p", "ca", p2p.ca_file, path, "required: the certificate of the chain's authority, in PEM");
   key("p2p", "certificate", p2p.cert_file, path, "required: this node's certificate, in PEM");
   key("p2p", "key", p2p.key_file, path, "required: the key of that certificate, in PEM");
+  key("p2p", "protocols", p2p.protocols, kProtocols, "what other nodes may speak (`SM.md`); the node dials with the first. Without this key all for which there are certificates, `tls` first");
   key("p2p", "allow", p2p.allow, kNodeIds, "the only nodes that may connect; an empty list admits everybody whom the authority certified");
   key("p2p", "deny", p2p.deny, kNodeIds, "nodes that may not connect");
   key("p2p", "frame_bytes_max", p2p.frame_bytes_max, Number{kMiB, 256 * kMiB, "bytes"}, "the longest message between nodes");

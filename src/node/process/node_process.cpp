@@ -3,8 +3,8 @@
 #include "node/process/node_process.hpp"
 
 #include "access/amop/amop.hpp"
+#include "access/net/tls.hpp"
 #include "computing/executor/code_caches.hpp"
-#include "crypto/x509.hpp"
 #include "management/console/console.hpp"
 #include "node/development/development.hpp"
 #include "node/executors/executors.hpp"
@@ -239,7 +239,7 @@ void NodeProcess::Impl::start_amop(const NodeConfig& config) {
   constexpr std::size_t kDataBytesMax = 16u << 20, kBesideData = 64u << 10;
   amop::Identity self{.chain_id = config.chain_id, .process = {}};
   if (!development)
-    if (const auto own = x509::load_certificate(config.gateway.cert_file)) self.process = own->fingerprint;
+    if (const auto own = gateway::read_tls(served_gateway(config))) self.process = (*own)->certificate_hash();
   if (config.site.rpc_port) self.instance = read_be<std::uint64_t>(self.process.bytes.data()) | 1;
   hello.amop = self;
   const bool on_disk = config.storage != StorageEngine::memory;

@@ -43,7 +43,7 @@ class Chain:
         self.clients = [self.connect(node) for node in range(len(self.settings["peers"]))]
 
     def connect(self, node):
-        return sdk.Sdk(self.library, self.settings["certificates"], self.settings["peers"][node])
+        return sdk.Sdk(self.library, self.settings["certificates"], self.settings["peers"][node], self.settings["tlcp"])
 
 
 class Counter:

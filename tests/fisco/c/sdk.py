@@ -13,11 +13,16 @@ WAIT_S = 20
 CONFIGURATION = """[common]
 thread_pool_size = 2
 [cert]
-ssl_type = ssl
+ssl_type = {}
 ca_path = {}
 ca_cert = ca.crt
 sdk_key = sdk.key
 sdk_cert = sdk.crt
+sm_ca_cert = sm_ca.crt
+sm_sdk_key = sm_sdk.key
+sm_sdk_cert = sm_sdk.crt
+sm_ensdk_key = sm_ensdk.key
+sm_ensdk_cert = sm_ensdk.crt
 [peers]
 node.0 = {}
 """
@@ -101,9 +106,9 @@ class Sdk:
     """A client that knows one node. Groups, topics and the like are bytes, as the library takes them."""
     callbacks = []                   # they stay: the library may call them late
 
-    def __init__(self, library, certificates, peer):
+    def __init__(self, library, certificates, peer, tlcp):
         file = pathlib.Path(f"{peer.replace(':', '-')}.ini").absolute()
-        file.write_text(CONFIGURATION.format(certificates, peer), encoding="utf-8")
+        file.write_text(CONFIGURATION.format("sm_ssl" if tlcp else "ssl", certificates, peer), encoding="utf-8")
         self.library = library
         self.blocks = Inbox()        # of group0
         self.pointer = c_void_p(library.bcos_sdk_create_by_config_file(str(file).encode()))

@@ -25,6 +25,7 @@ final class Chain {
     final Client client; // of group0, over `sdk`
 
     private final Path certificates;
+    private final boolean tlcp;
     private final JsonNode contracts;
 
     Chain(Path settings) throws Exception {
@@ -33,6 +34,7 @@ final class Chain {
         folder = settings.getParent();
         program = json.get("program").asText();
         certificates = Path.of(json.get("certificates").asText());
+        tlcp = json.get("tlcp").asBoolean();
         contracts = json.get("contracts");
         sdk = BcosSDK.build(config("all", peers));
         client = sdk.getClient("group0");
@@ -44,12 +46,13 @@ final class Chain {
         String text = """
                 [cryptoMaterial]
                 certPath = "%s"
+                useSMCrypto = "%s"
                 [network]
                 peers = [%s]
                 defaultGroup = "group0"
                 [account]
                 keyStoreDir = "%s"
-                """.formatted(certificates, quoted, folder.resolve("account"));
+                """.formatted(certificates, tlcp, quoted, folder.resolve("account"));
         return Files.writeString(folder.resolve(name + ".toml"), text).toString();
     }
 

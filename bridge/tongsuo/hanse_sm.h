@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// TLCP (GB/T 38636) and TLS 1.3 with SM2, SM3 and SM4 (RFC 8998), by Tongsuo. A session has no socket and trusts nobody
+// by itself: its host moves the bytes and judges the certificates. A context may be used by any thread, a session by
+// one at a time.
+#pragma once
+
+#include <stddef.h>
+#include <stdint.h>
+
+#ifdef __cplusplus
+extern "C" {
+#endif
+
+struct hanse_sm_context;
+struct hanse_sm_session;
+
+struct hanse_sm_bytes {
+  const uint8_t* data;
+  size_t size;
+};
+
+// Certificates and keys (PKCS#8) are DER.
+struct hanse_sm_settings {
+  int is_tlcp;
+  const char* suites;  // in the order of preference, separated by colons
+  int asks_for_certificate;
+  struct hanse_sm_bytes signing_certificate, signing_key, encryption_certificate, encryption_key;
+  const struct hanse_sm_bytes* chain;
+  size_t chain_count;
+};
+
+struct hanse_sm_host {
+  void* self;
+  size_t (*read)(void* self, uint8_t* data, size_t size);  // ciphertext; 0: there is none yet
+  void (*write)(void* self, const uint8_t* data, size_t size);
+  // The peer's certificates in the order in which it sent them. Answers X509_V_OK or an X509_V_ERR_….
+  int (*judge)(void* self, const struct hanse_sm_bytes* certificates, size_t count);
+};
+
+enum hanse_sm_status { HANSE_SM_DONE, HANSE_SM_WANTS_MORE, HANSE_SM_CLOSED, HANSE_SM_FAILED };
+
+struct hanse_sm_context* hanse_sm_context_new(const struct hanse_sm_settings* settings);  // null: see the reason
+void hanse_sm_context_free(struct hanse_sm_context* context);
+
+// The context and the host outlive the session.
+struct hanse_sm_session* hanse_sm_session_new(struct hanse_sm_context* context, const struct hanse_sm_host* host,
+                                              int is_server);
+void hanse_sm_session_free(struct hanse_sm_session* session);
+
+enum hanse_sm_status hanse_sm_handshake(struct hanse_sm_session* session);
+enum hanse_sm_status hanse_sm_read(struct hanse_sm_session* session, uint8_t* data, size_t size, size_t* count);
+int hanse_sm_write(struct hanse_sm_session* session, const uint8_t* data, size_t size);  // 1: all was written
+int hanse_sm_renew_key(struct hanse_sm_session* session);                                // 0: TLCP cannot
+void hanse_sm_close(struct hanse_sm_session* session);
+int hanse_sm_is_established(const struct hanse_sm_session* session);
+uint16_t hanse_sm_suite(const struct hanse_sm_session* session);  // its number on the wire; 0: none is chosen yet
+
+// 32 bytes that both sides of an established session share, and no other session. 1: done.
+int hanse_sm_export_key(struct hanse_sm_session* session, struct hanse_sm_bytes label, uint8_t* key);
+
+// Why this thread's last call failed; the text lives as long as the program.
+const char* hanse_sm_take_reason(void);
+
+#ifdef __cplusplus
+}
+#endif

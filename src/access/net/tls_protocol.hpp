@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The three protocols that share a port: how a configuration names them, and how the first bytes of a client tell them
+// apart.
+#pragma once
+
+#include <array>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "base/bytes.hpp"
+
+namespace hanse::net {
+
+enum class TlsProtocol : std::uint8_t {
+  tls,     // RFC 8446 and RFC 5246
+  tlcp,    // GB/T 38636
+  tls_sm,  // RFC 8998
+};
+constexpr std::array<std::string_view, 3> kTlsProtocolNames{"tls", "tlcp", "tls-sm"};
+constexpr std::string_view name_of(TlsProtocol protocol) {
+  return kTlsProtocolNames.at(static_cast<std::size_t>(protocol));
+}
+
+// In the order that a listener prefers. ECDHE with CBC is last, because the clients of FISCO BCOS offer it and cannot
+// complete it: they send their authority where their certificate for encryption belongs.
+struct TlcpSuite {
+  std::string_view name;
+  std::uint16_t number;
+  bool is_ephemeral;  // its key exchange uses the client's certificate for encryption
+};
+inline constexpr std::array<TlcpSuite, 4> kTlcpSuites{
+    TlcpSuite{"ECDHE_SM4_GCM_SM3", 0xe051, true}, TlcpSuite{"ECC_SM4_GCM_SM3", 0xe053, false},
+    TlcpSuite{"ECC_SM4_CBC_SM3", 0xe013, false}, TlcpSuite{"ECDHE_SM4_CBC_SM3", 0xe011, true}};
+constexpr std::uint16_t kSm4GcmSm3 = 0x00c6, kSm4CcmSm3 = 0x00c7;  // the suites of RFC 8998
+
+// An item of a list of protocols, in any letter case: a protocol's name, or a suite's for TLCP with that suite.
+std::optional<TlsProtocol> protocol_named(std::string_view item);
+// The suites of TLCP that such a list allows, separated by colons.
+std::string tlcp_suites_in(std::span<const std::string> items);
+
+// None: more bytes are needed, never more than one record. What is no handshake counts as TLS, which then refuses it.
+// A client that offers the suites of RFC 8998 behind others of TLS 1.3 gets those others.
+std::optional<TlsProtocol> protocol_of_hello(BytesView received);
+
+}  // namespace hanse::net
