@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "codec/tars.hpp"
 #include "node/queries/test_chain.hpp"
 #include "protocol/proof/verifier.hpp"
 
