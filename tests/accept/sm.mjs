@@ -5,6 +5,7 @@
 // while it runs, sites, and organisations. FISCO BCOS's own clients: `./dev accept fisco --tlcp`.
 //   --stages suites,downgrade,lifetime,upgrade,sites,organisations
 import { spawnSync } from 'node:child_process';
+import { X509Certificate } from 'node:crypto';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connectTls, served } from './tls-client.mjs';
@@ -76,9 +77,14 @@ async function lifetime(chain) {
   chain.run('certificate', 'new-authority', chain.dir);
   chain.run('certificate', 'renew', chain.dir, '--new-key');
   chain.run('client', 'renew', chain.dir, 'sdk');
-  chain.run('certificate', 'distrust', chain.dir, 'chain0-ca');
+  const digits = new X509Certificate(readFileSync(join(chain.dir, 'ca/chain0-ca.crt'))).fingerprint256.replaceAll(':', '').toLowerCase();
+  chain.run('certificate', 'distrust', chain.dir, digits.slice(0, 16));
+  assert(!chain.json('certificate', 'show', node2).certificates.some(one => one.name === 'chain0-ca'), 'the twin of an authority stays');
   await peers(chain, 3, 3, 3, 3);
   await pays(chain);
+  chain.run('certificate', 'revoke', chain.dir, join(chain.dir, 'sdk/sm_sdk.crt'));
+  const lists = chain.json('certificate', 'show', node2).certificates.filter(one => one.kind === 'revoked').map(one => one.name);
+  assert(lists.sort().join() === '1 certificates,2 certificates', `one file of a client revokes ${lists}`);
   chain.run('client', 'request', join(chain.dir, 'away'), 'away', '--sm');
   chain.run('client', 'issue', chain.dir, join(chain.dir, 'away/sdk.csr'), join(chain.dir, 'away'));
   for (const folder of ['sdk', 'away']) checkClient(join(chain.dir, folder));
@@ -98,7 +104,11 @@ function checkClient(folder) {
 
 async function upgrade(chain) {
   chain.start();
-  assert(!existsSync(join(chain.dir, 'sdk/sm_ca.crt')), 'a standard chain has SM2 certificates');
+  chain.run('org', 'new', join(chain.dir, 'other'), '--name', 'other', '--sm');
+  chain.run('certificate', 'trust', chain.dir, join(chain.dir, 'other/ca/ca.crt'));
+  chain.run('client', 'renew', chain.dir, 'sdk');
+  assert(!existsSync(join(chain.dir, 'sdk/sm_ca.crt')), 'a client without SM2 keys has a bundle for them');
+  chain.run('certificate', 'distrust', chain.dir, 'other-ca');
   chain.run('certificate', 'new-authority', chain.dir, '--sm');
   chain.run('certificate', 'renew', chain.dir);
   chain.run('client', 'renew', chain.dir, 'sdk');

@@ -187,7 +187,7 @@ TEST_F(Tlcp, NamesASignatureUnderAnotherIdentity) {
 
 TEST_F(Tlcp, BrowsersShowNoCertificate) {
   const auto console = TlsContext::for_browsers(files.path("b.crt"), files.path("b.key")).value();
-  Pair pair(context("sdk", {"ECC_SM4_GCM_SM3"}, TlsPeers::clients), console);
+  Pair pair(context("sdk", {"tlcp"}, TlsPeers::clients), console);
   const auto [at_client, at_server] = pair.handshake();
   EXPECT_EQ(at_client, true);
   EXPECT_EQ(at_server, true);

@@ -100,6 +100,9 @@ Result<std::shared_ptr<const TlsContext>> TlsContext::from_files(const std::stri
 Result<std::shared_ptr<const TlsContext>> TlsContext::for_browsers(const std::string& cert_file,
                                                                    const std::string& key_file) {
   TlsFiles files{.certificate = {cert_file}, .key = {key_file}};
+  files.protocols = {"tls", "tls-sm"};
+  for (const TlcpSuite& suite : kTlcpSuites)
+    if (!suite.is_ephemeral) files.protocols->emplace_back(suite.name);  // the others need a client's certificate
   const auto read = read_texts(files, {&files.certificate, &files.key});
   return read ? from(std::move(files), TlsPeers::browsers) : pass(read);
 }

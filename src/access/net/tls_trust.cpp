@@ -135,10 +135,11 @@ TlsVerdict TlsTrust::judge(X509* certificate, STACK_OF(X509) * others, Time time
   return issuers.good() ? judge_use(certificate) : issuers;
 }
 
-TlsVerdict TlsTrust::judge_issuers(X509* certificate, STACK_OF(X509) * others, Time time) const {
+TlsVerdict TlsTrust::judge_issuers(X509* certificate, STACK_OF(X509) * others, Time time, int purpose) const {
   const StoreContext check(X509_STORE_CTX_new());
   CHECK(check && X509_STORE_CTX_init(check.get(), store(), certificate, others) == 1);
   if (time == Time::does_not_count) X509_STORE_CTX_set_flags(check.get(), X509_V_FLAG_NO_CHECK_TIME);
+  if (purpose != 0) CHECK(X509_STORE_CTX_set_purpose(check.get(), purpose) == 1);
   const bool good = X509_verify_cert(check.get()) == 1;
   const int code = X509_STORE_CTX_get_error(check.get());
   const TlsVerdict verdict = good ? find_revoked(X509_STORE_CTX_get0_chain(check.get()))
@@ -148,19 +149,19 @@ TlsVerdict TlsTrust::judge_issuers(X509* certificate, STACK_OF(X509) * others, T
   return verdict;
 }
 
-TlsVerdict TlsTrust::judge_issuers(X509* certificate, std::span<const x509::X509Handle> others, Time time) const {
+TlsVerdict TlsTrust::judge_issuers(X509* certificate, std::span<const x509::X509Handle> others, Time time,
+                                   int purpose) const {
   const OpensslHandle<STACK_OF(X509), free_stack> stack(sk_X509_new_null());
   for (const x509::X509Handle& one : others) CHECK(sk_X509_push(stack.get(), one.get()) > 0);
-  return judge_issuers(certificate, stack.get(), time);
+  return judge_issuers(certificate, stack.get(), time, purpose);
 }
 
 TlsVerdict TlsTrust::judge_sm(std::span<const x509::X509Handle> shown, TlsRole role, Encryption encryption,
                               Time time) const {
   X509* const first = shown.front().get();
   if (!is_for_signing(first)) return {X509_V_ERR_KEYUSAGE_NO_DIGITAL_SIGNATURE, first};
-  if (const TlsVerdict issuers = judge_issuers(first, shown, time); !issuers.good()) return issuers;
-  if (X509_check_purpose(first, role == TlsRole::dialed ? X509_PURPOSE_SSL_SERVER : X509_PURPOSE_SSL_CLIENT, 0) != 1)
-    return {X509_V_ERR_INVALID_PURPOSE, first};
+  const int purpose = role == TlsRole::dialed ? X509_PURPOSE_SSL_SERVER : X509_PURPOSE_SSL_CLIENT;
+  if (const TlsVerdict issuers = judge_issuers(first, shown, time, purpose); !issuers.good()) return issuers;
   if (const TlsVerdict use = judge_use(first); !use.good() || encryption == Encryption::none) return use;
   const auto others = shown.subspan(1);
   const auto found = std::ranges::find_if(others, is_for_encryption, &x509::X509Handle::get);

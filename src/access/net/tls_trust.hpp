@@ -40,8 +40,9 @@ class TlsTrust {
   TlsVerdict judge(X509* certificate, STACK_OF(X509) * others, Time time) const;
   // Of all that was shown with SM2, the certificate for signing first. `role` is ours.
   TlsVerdict judge_sm(std::span<const x509::X509Handle> shown, TlsRole role, Encryption encryption, Time time) const;
-  // Of a certificate of any use, with those that lead to its authority.
-  TlsVerdict judge_issuers(X509* certificate, std::span<const x509::X509Handle> others, Time time) const;
+  // Of a certificate and those that lead to its authority. `purpose`: an X509_PURPOSE_… that all must allow.
+  TlsVerdict judge_issuers(X509* certificate, std::span<const x509::X509Handle> others, Time time,
+                           int purpose = 0) const;
   TlsVerdict judge_use(X509* certificate) const;
 
  private:
@@ -52,7 +53,7 @@ class TlsTrust {
   using Authorities = std::vector<x509::X509Handle>;
   static Result<Authorities> read_authorities(const PemFile& file);
   Result<void> read_lists(const PemFile& file, const Authorities& authorities, const Authorities& others);
-  TlsVerdict judge_issuers(X509* certificate, STACK_OF(X509) * others, Time time) const;
+  TlsVerdict judge_issuers(X509* certificate, STACK_OF(X509) * others, Time time, int purpose = 0) const;
   TlsVerdict find_revoked(const STACK_OF(X509) * chain) const;
   bool is_revoked(X509* certificate, const X509* issuer) const;
 

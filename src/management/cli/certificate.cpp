@@ -90,6 +90,15 @@ Result<std::string> request_of(const node::NodeConfig& node, const std::string& 
   return request;
 }
 
+// The parts of a suite that the authority does not certify: another one issued them, and they stay.
+std::string not_renewed(const std::string& before, const std::string& renewed) {
+  const std::vector<x509::Certificate> fresh = *x509::parse_certificates(renewed);
+  std::string rest;
+  for (const std::string& one : x509::split_certificates(before).value_or(std::vector<std::string>()))
+    if (std::ranges::count(fresh, x509::suite_of(one), &x509::Certificate::suite) == 0) rest += one;
+  return rest;
+}
+
 Result<Answer> renew(const Options& options) {
   const auto nodes = nodes_in(options.folder);
   if (!nodes) return pass(nodes);
@@ -104,11 +113,12 @@ Result<Answer> renew(const Options& options) {
     const std::string key = x509::complete_key(*present, authority->suite());
     const auto request = request_of(node, key);
     if (!request) return pass(request);
-    if (const auto before = read_pem_file(node.gateway.cert_file)) authority->keep(*before, change);
+    const std::string before = read_pem_file(node.gateway.cert_file).value_or("");
+    authority->keep(before, change);
     const auto certificate = authority->answer(*request, "", x509::Usage::node, change);
     if (!certificate) return pass(certificate);
     if (options.new_key || key != *present) change.write(node.gateway.key_file, key, kSecretMode);
-    change.write(node.gateway.cert_file, *certificate, kPublicMode);
+    change.write(node.gateway.cert_file, *certificate + not_renewed(before, *certificate), kPublicMode);
     report.done.push_back(fmt::format("{}: renewed by {} until {}", node.name, authority->name(),
                                       date_of(x509::parse_certificate(*certificate)->valid_until_s)));
   }

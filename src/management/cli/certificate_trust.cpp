@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <map>
+#include <set>
 
 #include "access/net/tls.hpp"
 #include "base/hex.hpp"
@@ -150,11 +151,31 @@ Result<Answer> trust(const Options& options) {
   return report.answer();
 }
 
+// The fingerprints of those that are called so, and of their twins: an SM2 authority stands behind the standard one.
+Result<std::set<Hash>> authorities_called(const std::string& name, const Nodes& nodes, const std::string& folder) {
+  std::set<Hash> found;
+  for (const std::string& file : all_bundles(nodes, folder)) {
+    const auto all = x509::load_certificates(file);
+    if (!all) return pass(all);
+    const x509::Certificate* before = nullptr;
+    for (const x509::Certificate& one : *all) {
+      if (is_called(one, name)) found.insert(one.fingerprint);
+      const bool are_twins = before && before->name == one.name && before->suite < one.suite;
+      if (are_twins && (is_called(one, name) || is_called(*before, name)))
+        found.insert({before->fingerprint, one.fingerprint});
+      before = &one;
+    }
+  }
+  return found;
+}
+
 Result<Answer> distrust(const Options& options) {
   const auto nodes = nodes_in(options.folder);
   if (!nodes) return pass(nodes);
   CertificateChange change;
-  const auto is_meant = [&](const x509::Certificate& one) { return is_called(one, options.file); };
+  const auto meant = authorities_called(options.file, *nodes, options.folder);
+  if (!meant) return pass(meant);
+  const auto is_meant = [&](const x509::Certificate& one) { return meant->contains(one.fingerprint); };
   const auto found = take_out_authorities(*nodes, options.folder, is_meant, change);
   if (!found) return pass(found);
   if (!*found)
@@ -211,23 +232,35 @@ std::string full_name(const std::string& who, const Nodes& nodes) {
   return node == nodes.end() ? who : node->name;
 }
 
+// The certificates in a file, and those that were issued with them.
+Result<std::vector<std::string>> with_other_parts(const std::string& file, const Authority& authority) {
+  const auto pem = read_pem_file(file);
+  if (!pem) return pass(pem);
+  std::vector<std::string> all{*pem};
+  const auto first = x509::parse_certificate(*pem);
+  if (!first) return all;
+  auto known = authority.issued_to(first->name);
+  if (!known) return known;
+  known->push_back(read_client_certificates(fs::absolute(file).parent_path().string()));
+  for (const std::string& text : *known)
+    if (const auto parts = x509::parse_certificates(text);
+        parts && std::ranges::count(*parts, first->fingerprint, &x509::Certificate::fingerprint) > 0)
+      all.push_back(text);
+  return all;
+}
+
 // What a word means: a file, or all that a node or client of that name has.
 Result<std::vector<std::string>> certificates_of(const std::string& who, const Nodes& nodes, const std::string& folder,
                                                  const Authority& authority) {
   std::error_code none;
-  if (fs::is_regular_file(who, none)) {
-    auto pem = read_pem_file(who);
-    if (!pem) return pass(pem);
-    return std::vector<std::string>{std::move(*pem)};
-  }
+  if (fs::is_regular_file(who, none)) return with_other_parts(who, authority);
   auto found = authority.issued_to(who);
   if (!found) return found;
-  std::vector<std::string> files = client_certificates(client_folder(folder, who));
+  if (std::string own = read_client_certificates(client_folder(folder, who)); !own.empty())
+    found->push_back(std::move(own));
   for (const node::NodeConfig& node : nodes)
-    if (node.name == who) files.push_back(node.gateway.cert_file);
-  for (const std::string& file : files)
-    if (fs::exists(file, none)) {
-      auto pem = read_pem_file(file);
+    if (node.name == who && fs::exists(node.gateway.cert_file, none)) {
+      auto pem = read_pem_file(node.gateway.cert_file);
       if (!pem) return pass(pem);
       found->push_back(std::move(*pem));
     }

@@ -42,8 +42,7 @@ Result<CertificateReport> write_answer(const Options& options, const std::string
   CertificateChange change;
   const auto request = ask(authority->suite(), change);
   if (!request) return pass(request);
-  for (const std::string& file : client_certificates(to))
-    if (const auto before = read_pem_file(file)) authority->keep(*before, change);
+  authority->keep(read_client_certificates(to), change);
   const auto certificate = authority->answer(*request, name, x509::Usage::client, change);
   if (!certificate) return pass(certificate);
   const auto trusted = read_pem_file(nodes->front().gateway.ca_file);
@@ -66,7 +65,7 @@ Result<Answer> make(const Options& options) {
     return request_for(to, options.name, "", suite, change);
   });
   if (!report) return pass(report);
-  report->next.push_back("give the client that folder, which its SDK takes as certPath, and keep no copy of sdk.key");
+  report->next.push_back("give the client that folder, which its SDK takes as certPath, and keep no copy of its keys");
   return report->answer();
 }
 

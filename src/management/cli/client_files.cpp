@@ -40,11 +40,11 @@ std::vector<std::string> client_bundles(const std::string& chain_folder) {
   return files;
 }
 
-std::vector<std::string> client_certificates(const std::string& folder) {
-  std::vector<std::string> files;
-  std::ranges::transform(kOwnNames, std::back_inserter(files),
-                         [&](std::string_view name) { return fmt::format("{}/{}.crt", folder, name); });
-  return files;
+std::string read_client_certificates(const std::string& folder) {
+  std::string all;
+  for (const std::string_view name : kOwnNames)
+    if (const auto one = read_pem_file(fmt::format("{}/{}.crt", folder, name))) all += *one + '\n';
+  return all;
 }
 
 std::vector<ClientFile> client_files(std::string_view authorities, std::string_view certificates,
@@ -53,6 +53,7 @@ std::vector<ClientFile> client_files(std::string_view authorities, std::string_v
   std::array<std::string, kBundleNames.size()> bundles;
   for (const std::string& one : certificates_in(authorities))
     bundles.at(std::to_underlying(x509::suite_of(one))) += one;
+  if (x509::suite_of(certificates) != Suite::sm) bundles.back().clear();
   for (std::size_t i = 0; i < bundles.size(); ++i)
     if (!bundles.at(i).empty()) files.push_back({std::string(kBundleNames.at(i)), bundles.at(i), kPublicMode});
   std::size_t sm2_count = 0;

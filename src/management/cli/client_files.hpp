@@ -19,7 +19,8 @@ struct ClientFile {
 
 std::string client_folder(const std::string& chain_folder, const std::string& name);
 std::vector<std::string> client_bundles(const std::string& chain_folder);  // each ca.crt and sm_ca.crt
-std::vector<std::string> client_certificates(const std::string& folder);   // where they would be
+// As one text; what cannot be read is left out.
+std::string read_client_certificates(const std::string& folder);
 
 // The parts of these texts (crypto/x509.hpp), each in its file. A text may be empty.
 std::vector<ClientFile> client_files(std::string_view authorities, std::string_view certificates,
