@@ -18,6 +18,12 @@ find_package(ZLIB REQUIRED)                     # comes with librocksdb-dev
 pkg_check_modules(zstd REQUIRED IMPORTED_TARGET libzstd)             # libzstd-dev
 pkg_check_modules(jemalloc REQUIRED IMPORTED_TARGET jemalloc)        # libjemalloc-dev
 pkg_check_modules(xxhash REQUIRED IMPORTED_TARGET libxxhash)         # libxxhash-dev
+find_library(GMP_LIBRARY gmp REQUIRED)                               # libgmp-dev; shared, as the LGPL suggests
+
+# Its archive: only ristretto255 is taken from it.
+find_library(SODIUM_ARCHIVE libsodium.a REQUIRED)                    # libsodium-dev
+add_library(privacy_libraries INTERFACE)
+target_link_libraries(privacy_libraries INTERFACE ${GMP_LIBRARY} ${SODIUM_ARCHIVE})
 
 # Its archive: a node without a console then loads nothing of it.
 find_library(SQLITE_ARCHIVE libsqlite3.a REQUIRED)                   # libsqlite3-dev

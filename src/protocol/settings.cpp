@@ -80,7 +80,7 @@ struct NamedFlag {
   std::string_view needs = {};  // another flag, first
 };
 constexpr std::string_view kSharding = "feature_sharding", kTimestamp = "feature_evm_timestamp";
-constexpr std::string_view kTermWeightFlag = "feature_rpbft_term_weight";
+constexpr std::string_view kTermWeightFlag = "feature_rpbft_term_weight", kPaillier = "feature_paillier";
 constexpr NamedFlag kFlags[] = {
     {"feature_dmc2serial", Flag::always},
     {"feature_evm_cancun", Flag::always},
@@ -94,8 +94,8 @@ constexpr NamedFlag kFlags[] = {
     {kRotationFlag, Flag::may_be_set},  // after kAllowRotation
     {kTermWeightFlag, Flag::always},    // where the group rotates
     {"feature_rpbft_vrf_type_secp256k1", Flag::absent},
-    {"feature_paillier", Flag::absent},
-    {"feature_paillier_add_raw", Flag::absent},
+    {kPaillier, Flag::always},  // both where the group has Feature::privacy_contracts
+    {"feature_paillier_add_raw", Flag::always},
     {"feature_evm_address", Flag::absent},
     {"bugfix_revert", Flag::always},
     {"bugfix_statestorage_hash", Flag::always},
@@ -135,7 +135,9 @@ constexpr NamedFlag kFlags[] = {
 constexpr std::string_view kVersion = "compatibility_version", kGasPrice = "tx_gas_price",
                            kAuthCheck = "auth_check_status", kBalanceTransfer = "balance_transfer";
 constexpr std::string_view kTexts[] = {kVersion, kGasPrice, kAuthCheck, kBalanceTransfer};  // neither numbers nor flags
-constexpr std::string_view kStateTrie = "feature_state_trie";
+// Keys that give a group a feature which it was not founded with.
+constexpr NamedFeature kSwitches[] = {{Feature::state_trie, "feature_state_trie"},
+                                      {Feature::privacy_contracts, "feature_privacy_contracts"}};
 constexpr std::string_view kVersionAtFirst = "3.16.4";  // whose clients and contracts this ledger serves
 
 // Of a governed group it cannot be switched off, and of another one only its sealers' owners switch it on.
@@ -144,6 +146,7 @@ std::string_view auth_check(const GroupConfig& config) { return config.features.
 Flag kind_of(const GroupConfig& config, const NamedFlag& flag) {
   if (flag.name == kSharding && config.features.has(Feature::sharding)) return Flag::always;
   if (flag.name == kTimestamp && config.features.has(Feature::native_rules)) return Flag::may_be_set;
+  if (flag.name.starts_with(kPaillier) && !config.features.has(Feature::privacy_contracts)) return Flag::absent;
   if (flag.name == kTermWeightFlag && !config.rotation) return Flag::absent;
   if (flag.name == kRotationFlag && config.rotation) return Flag::always;
   if (flag.name == kRotationFlag && !setting_of(config, kAllowRotation)) return Flag::absent;
@@ -207,7 +210,8 @@ std::optional<std::string> value_at_first(const GroupConfig& config, std::string
   if (key == kVersion) return std::string(kVersionAtFirst);
   if (key == kGasPrice) return config.gas_price.to_quantity();
   if (key == kAuthCheck) return std::string(auth_check(config));
-  if (key == kBalanceTransfer || (key == kStateTrie && config.features.has(Feature::state_trie))) return "1";
+  const NamedFeature* switched = find(kSwitches, key);
+  if (key == kBalanceTransfer || (switched && config.features.has(switched->feature))) return "1";
   return std::nullopt;
 }
 
@@ -288,7 +292,7 @@ Result<void> apply(GroupConfig& config, std::string_view key, std::string_view v
 
 bool is_known(const GroupConfig& config, std::string_view key) {
   if (key == kAllowRotation) return consensus_of(config) != ConsensusKind::raft;
-  return key == kStateTrie || number_key(config, key) || find(kFlags, key) ||
+  return find(kSwitches, key) || number_key(config, key) || find(kFlags, key) ||
          std::ranges::find(kTexts, key) != std::end(kTexts);
 }
 
@@ -311,14 +315,15 @@ Result<void> change_setting(GroupConfig& config, std::string_view key, std::stri
   constexpr std::size_t kShown = 100;
   const Features before = config.features;
   if (Sealer* sealer = sealer_named(config, key)) return change_term_weight(*sealer, value);
-  const bool is_switch = key == kAllowRotation || key == kStateTrie;
+  const NamedFeature* switched = find(kSwitches, key);
+  const bool is_switch = key == kAllowRotation || switched != nullptr;
   if (!is_known(config, key) || (is_switch && value != "1"))  // in the words of releases without that key
     return fail(Code::refused, "unsupported key {}", key.substr(0, kShown));
   if (value.empty()) return fail(Code::refused, "The value for {} must be non-empty.", key);
   if (value.size() > kShown) return fail(Code::refused, "The value for {} is too long.", key);
   if (const auto applied = apply(config, key, value); !applied) return applied;
   if (key == kRotationFlag && !config.rotation) switch_rotation_on(config, enabled_at);
-  if (key == kStateTrie) config.features.set(Feature::state_trie);
+  if (switched) config.features.set(switched->feature);
   // FISCO BCOS knows no limit of a block: whoever raises that of a transaction does not think of the other.
   if (key == kTxGasLimit && config.tx_gas_limit > config.block_gas_limit && config.features.has(Feature::native_limits))
     if (const auto raised = change_setting(config, kBlockGasLimit, value, enabled_at); !raised) return raised;

@@ -106,6 +106,7 @@ TEST_F(Settings, FlagsSayWhatThisLedgerDoes) {
   config.features.set(Feature::membership);
   EXPECT_EQ(change("allow_rpbft", "0"), "unsupported key allow_rpbft");
   EXPECT_EQ(change("allow_rpbft", "1"), "");
+  config.features.set(Feature::privacy_contracts);
   for (const std::string_view flag : flags_to_set()) EXPECT_EQ(change(flag, "1"), "") << flag;
   EXPECT_EQ(change("auth_check_status", "0"), "");
   EXPECT_NE(change("auth_check_status", "1"), "") << "nobody would be checked";
@@ -140,6 +141,19 @@ TEST_F(Settings, NativeGroupsReadMillisecondsUntilTheySetTheFlag) {
   EXPECT_EQ(change("feature_evm_timestamp", "1"), "");
   EXPECT_EQ(value("feature_evm_timestamp"), "1 from 8");
   EXPECT_FALSE(contracts_read_ms(config));
+}
+
+TEST_F(Settings, PaillierIsOnWhereTheGroupHasThePrivacyContracts) {
+  EXPECT_EQ(change("feature_paillier", "1"), "feature_paillier is not available in this ledger");
+  EXPECT_FALSE(setting_of(config, "feature_paillier_add_raw"));
+  EXPECT_FALSE(setting_of(config, "feature_privacy_contracts"));
+  EXPECT_EQ(change("feature_privacy_contracts", "0"), "unsupported key feature_privacy_contracts");
+  EXPECT_FALSE(config.features.has(Feature::privacy_contracts));
+  EXPECT_EQ(change("feature_privacy_contracts", "1"), "");
+  EXPECT_TRUE(config.features.has(Feature::privacy_contracts));
+  EXPECT_EQ(value("feature_privacy_contracts"), "1 from 8");
+  EXPECT_EQ(value("feature_paillier_add_raw"), "1 from 0");
+  EXPECT_EQ(change("feature_paillier", "1"), "");
 }
 
 TEST_F(Settings, ShardingIsOnWhereTheGroupKeepsItsNames) {

@@ -28,6 +28,7 @@ export const pages: Page[] = [
   { path: 'search', title: ['Search', '搜索'], component: () => import('./pages/SearchPage.vue') },
   { path: 'workbench', title: ['Workbench', '合约工作台'], section: 'build', component: () => import('./pages/WorkbenchPage.vue') },
   { path: 'keys', title: ['Keys', '密钥'], section: 'build', component: () => import('./pages/KeysPage.vue') },
+  { path: 'privacy', title: ['Privacy', '隐私合约'], section: 'build', component: () => import('./pages/PrivacyPage.vue') },
   { path: 'amop', title: ['AMOP tester', 'AMOP 测试'], section: 'build', isOfNode: true, component: () => import('./pages/AmopPage.vue') },
   { path: 'nodes', title: ['Nodes and consensus', '节点与共识'], section: 'operate', component: () => import('./pages/NodesPage.vue') },
   { path: 'groups', title: ['Groups', '群组'], section: 'operate', isOfNode: true, component: () => import('./pages/GroupsPage.vue') },

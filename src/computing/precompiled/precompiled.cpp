@@ -8,6 +8,7 @@
 #include "computing/precompiled/committee.hpp"
 #include "computing/precompiled/contract.hpp"
 #include "computing/precompiled/permission_gate.hpp"
+#include "computing/precompiled/privacy_contracts.hpp"
 #include "computing/precompiled/table_rows.hpp"
 #include "protocol/rotation.hpp"
 
@@ -21,11 +22,12 @@ struct BuiltIn {
   Feature feature;
   std::optional<Address> conflict_key;
   std::map<std::uint32_t, Function> functions;  // by selector
+  const Function* fallback = nullptr;           // for every other selector
 
   const Function* find(BytesView input) const {
     if (input.size() < kSelector) return nullptr;
     const auto found = functions.find(read_be<std::uint32_t>(input.data()));
-    return found == functions.end() ? nullptr : &found->second;
+    return found == functions.end() ? fallback : &found->second;
   }
 };
 using BuiltIns = std::map<Address, BuiltIn>;
@@ -37,14 +39,17 @@ std::uint32_t selector_of(Suite suite, std::string_view signature) {
 BuiltIns all(Suite suite) {
   BuiltIns contracts;
   for (const Contract& contract :
-       {system_config(),    tables(),       table_manager(),   consensus(),         contract_auth(),
-        key_value_tables(), crypto_tools(), dag_transfer(),    file_system(),       cast_tools(),
-        sharding(),         balance(),      account_manager(), committee_manager(), committee_info(),
-        proposal_manager(), cpu_heavy(),    small_bank(),      sealers_acts(),      working_sealer_manager()}) {
+       {system_config(),    tables(),           table_manager(),   consensus(),          contract_auth(),
+        key_value_tables(), crypto_tools(),     dag_transfer(),    file_system(),        cast_tools(),
+        sharding(),         balance(),          account_manager(), committee_manager(),  committee_info(),
+        proposal_manager(), cpu_heavy(),        small_bank(),      sealers_acts(),       working_sealer_manager(),
+        paillier(),         group_signatures(), ring_signatures(), discrete_log_proofs()}) {
     BuiltIn& one =
         contracts.emplace(contract.address, BuiltIn{contract.feature, contract.conflict_key, {}}).first->second;
-    for (const Function& function : contract.functions)
-      one.functions.emplace(selector_of(suite, function.signature), function);
+    for (const Function& function : contract.functions) {
+      if (function.signature == kFallback) one.fallback = &function;
+      else one.functions.emplace(selector_of(suite, function.signature), function);
+    }
   }
   return contracts;
 }

@@ -4,6 +4,7 @@
 #include "management/cli/archive.hpp"
 #include "management/cli/command.hpp"
 #include "management/cli/light.hpp"
+#include "management/cli/privacy_command.hpp"
 
 int main(int argc, char** argv) {
   using namespace hanse::cli;
@@ -37,6 +38,7 @@ int main(int argc, char** argv) {
   add_contract(commands);
   add_query(commands);
   add_proof(commands);
+  add_crypto(commands);
   add_light(commands);
   add_amop(commands);
   add_console(commands);

@@ -35,6 +35,7 @@ constexpr std::pair<std::int64_t, std::string_view> kReturnCodes[] = {
     {-51506, "a row has this key"},
     {-51507, "no row has this key"},
     {-51508, "no row has this key"},
+    {-51600, "they are not two ciphertexts for one Paillier key"},
     {-51900, "it is a contract"},
     {-53001, "nothing has this path"},
     {-53002, "this name is taken"},

@@ -62,8 +62,10 @@ void write_node(JsonWriter& json, const Info& info) {
   json.key("compatibilityVersion").number(kCompatibilityVersion).end_object();
   json.key("featureKeys").begin_array();
   const bool may_rotate = info.config.rotation || setting_of(info.config, kAllowRotation);
-  for (const std::string_view flag : flags_to_set())
+  for (const std::string_view flag : flags_to_set()) {
+    if (flag.starts_with("feature_paillier") && !info.config.features.has(Feature::privacy_contracts)) continue;
     if (may_rotate || !flag.starts_with(kRotationFlag)) json.text(flag);
+  }
   json.end_array().key("supportConfigs").begin_array();
   for (const std::string_view key : keys_of_settings(info.config)) json.text(key);
   json.end_array().end_object();

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The contracts of Feature::privacy_contracts (docs/PRIVACY.md). Their mathematics is in computing/privacy.
+#pragma once
+
+#include "computing/precompiled/contract.hpp"
+
+namespace hanse::precompiled {
+
+// In place of a signature: the function that answers every selector which no other has.
+constexpr std::string_view kFallback = "fallback";
+
+Contract paillier();             // 0x5003
+Contract group_signatures();     // 0x5004
+Contract ring_signatures();      // 0x5005
+Contract discrete_log_proofs();  // 0x5100
+
+}  // namespace hanse::precompiled

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "computing/privacy/paillier.hpp"
+
+namespace hanse::privacy::paillier {
+namespace {
+
+struct Ciphertext {
+  BigNumber modulus, value;
+};
+
+Result<void> check_modulus(const BigNumber& modulus) {
+  const std::size_t size = byte_size(modulus);
+  if (size != 128 && size != 256 && size != 512)
+    return fail(Code::bad_key, "a Paillier key has 1024, 2048 or 4096 bits, not {}", bit_size(modulus));
+  if (modulus % 2 != 1) return fail(Code::bad_key, "the modulus of a Paillier key is odd");
+  return {};
+}
+
+Result<Ciphertext> decode(BytesView bytes) {
+  const std::size_t size = bytes.size() < 2 ? 0 : read_be<std::uint16_t>(bytes.data());
+  if (size == 0 || bytes.size() > kCiphertextSizeMax || bytes.size() != ciphertext_size(8 * size) || bytes[2] == 0)
+    return fail(Code::bad_encoding, "{} bytes are no Paillier ciphertext: its length, key and value do not fit",
+                bytes.size());
+  Ciphertext ciphertext{from_big_endian(bytes.subspan(2, size)), from_big_endian(bytes.subspan(2 + size))};
+  if (const auto sound = check_modulus(ciphertext.modulus); !sound) return pass(sound);
+  // A multiple of n, such as zero, would wipe out every sum that it enters.
+  if (ciphertext.value >= ciphertext.modulus * ciphertext.modulus || gcd(ciphertext.value, ciphertext.modulus) != 1)
+    return fail(Code::bad_encoding, "no value has this Paillier ciphertext");
+  return ciphertext;
+}
+
+Bytes encode(const Ciphertext& ciphertext) {
+  const std::size_t size = byte_size(ciphertext.modulus);
+  Bytes bytes;
+  append_be(bytes, static_cast<std::uint16_t>(size));
+  append(bytes, to_big_endian(ciphertext.modulus, size));
+  append(bytes, to_big_endian(ciphertext.value, 2 * size));
+  return bytes;
+}
+
+BigNumber value_max(const BigNumber& modulus) { return BigNumber(1) << (bit_size(modulus) / 2); }
+
+}  // namespace
+
+Result<Bytes> add(BytesView first, BytesView second) {
+  const auto a = decode(first);
+  if (!a) return pass(a);
+  const auto b = decode(second);
+  if (!b) return pass(b);
+  if (a->modulus != b->modulus) return fail(Code::bad_key, "the ciphertexts are for different keys");
+  return encode({a->modulus, reduced(a->value * b->value, a->modulus * a->modulus)});
+}
+
+Result<Bytes> encrypt(const BigNumber& modulus, const BigNumber& value, const RandomSource& random) {
+  if (const auto sound = check_modulus(modulus); !sound) return pass(sound);
+  if (abs(value) > value_max(modulus))
+    return fail(Code::too_large, "this key encrypts values of at most {} bits", bit_size(modulus) / 2);
+  const BigNumber square = modulus * modulus;
+  const BigNumber mask = secret_power(random_below(modulus, random), modulus, square);
+  return encode({modulus, reduced((1 + value * modulus) * mask, square)});
+}
+
+Result<BigNumber> decrypt(const SecretKey& key, BytesView ciphertext) {
+  const auto read = decode(ciphertext);
+  if (!read) return pass(read);
+  const BigNumber modulus = key.p * key.q, totient = (key.p - 1) * (key.q - 1);
+  const auto factor = read->modulus == modulus ? inverse(totient, modulus) : std::nullopt;
+  if (!factor) return fail(Code::bad_key, "the ciphertext is for another key");
+  BigNumber value = reduced((secret_power(read->value, totient, modulus * modulus) - 1) / modulus * *factor, modulus);
+  if (value > value_max(modulus)) value -= modulus;
+  return value;
+}
+
+}  // namespace hanse::privacy::paillier

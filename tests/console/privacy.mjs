@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The page Privacy: both examples run to their end, and the chain holds what the page says and no secret before its time.
+import assert from 'node:assert/strict';
+import { ethers, rpc } from '../accept/chain.mjs';
+import { go, look, press, see, type, withBrowser } from './browser.mjs';
+import { withDev } from './nodes.mjs';
+
+const rowsOf = panel => panel.locator('tbody tr');
+const addressIn = panel => panel.getByRole('link').first().getAttribute('title');
+
+async function inputsOnChain(web3) {
+  const inputs = [];
+  for (let number = Number(await rpc(web3, 'eth_blockNumber')); number > 0; number--)
+    inputs.push(...(await rpc(web3, 'eth_getBlockByNumber', ethers.toQuantity(number), true)).transactions.map(one => one.input));
+  return inputs.join();
+}
+
+async function holdAuction(page, web3) {
+  const panel = page.getByRole('region', { name: 'Sealed auction' }), amounts = [123_456_789, 987_654_321, 0];
+  const isOnChain = async amount => (await inputsOnChain(web3)).includes(ethers.toBeHex(amount, 32).slice(2));
+  await press(panel, 'Start an auction');
+  await type(panel, 'Amount', '1.5');
+  await press(panel, 'Seal and bid');
+  await see(panel, 'Type a whole number');
+  for (const [i, amount] of amounts.entries()) {
+    await page.getByLabel('Who signs').selectOption({ index: i });
+    await type(panel, 'Amount', ` ${amount} `);
+    await press(panel, 'Seal and bid');
+    await see(rowsOf(panel).nth(i), 'sealed');
+    await panel.getByRole('button', { name: 'Seal and bid' }).click({ trial: true });
+  }
+  assert(!await isOnChain(amounts[1]), 'a sealed amount is on the chain');
+  await press(panel, 'End the bidding');
+  await see(panel, 'only the seller ends the bidding');
+  await page.getByLabel('Who signs').selectOption({ index: 0 });
+  await press(panel, 'End the bidding');
+
+  await go(page, 'group0/blocks');
+  await panel.waitFor({ state: 'detached' });
+  await go(page, 'group0/privacy');
+  await press(rowsOf(panel).nth(1), 'Claim 1 more');
+  await see(panel, 'this is not the amount that was sealed');
+  for (const [i, amount] of amounts.entries()) {
+    await press(rowsOf(panel).nth(i), 'Open');
+    await rowsOf(panel).nth(i).getByRole('cell', { name: amount.toLocaleString('en'), exact: true }).waitFor();
+  }
+  await see(panel, 'The highest opened bid is 987,654,321');
+  assert(await isOnChain(amounts[1]));
+  assert.equal(Number(await rpc(web3, 'eth_call', { to: await addressIn(panel), data: ethers.id('highest()').slice(0, 10) }, 'latest')), amounts[1]);
+}
+
+async function holdEvaluation(page) {
+  const panel = page.getByRole('region', { name: 'Blind evaluation' });
+  await press(panel, 'Start an evaluation');
+  await type(panel, 'Score', '101');
+  await press(panel, 'Encrypt and send');
+  await see(panel, 'Type a whole number from 0 to 100');
+  for (const [i, score] of [87, 87, 62].entries()) {
+    await type(panel, 'Score', String(score));
+    await press(panel, 'Encrypt and send');
+    await rowsOf(panel).nth(i + 1).waitFor();
+    await panel.getByRole('button', { name: 'Encrypt and send' }).click({ trial: true });
+  }
+  assert.equal(new Set(await panel.locator('td.mono').allTextContents()).size, 4, 'equal scores have different ciphertexts');
+  await press(panel, 'Decrypt the total');
+  await see(panel, 'The scores add up to 236');
+}
+
+export const run = () => withDev(({ url, web3 }) => withBrowser(async newTab => {
+  const page = await newTab();
+  await page.goto(`${url}/#/group0/privacy`);
+  await holdAuction(page, web3);
+  await holdEvaluation(page);
+  await look(page, 'privacy');
+}));

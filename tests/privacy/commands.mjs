@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Every verb of `hanse crypto` as a user types it. What they make comes back as cases, for the node and the oracles.
+import { deepStrictEqual as same, match } from 'node:assert';
+import { spawnSync } from 'node:child_process';
+import { createPrivateKey } from 'node:crypto';
+import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { ethers, hanse } from '../accept/chain.mjs';
+import { ciphertextOf, paillierLibrary } from './oracles.mjs';
+
+class Shell {
+  constructor(folder) {
+    this.folder = folder;
+    mkdirSync(folder);
+  }
+  spawn(line, input = '') { return spawnSync(hanse, ['crypto', ...line.split(' ')], { cwd: this.folder, input, encoding: 'utf8' }); }
+  run(line, input) {
+    const { status, stdout, stderr } = this.spawn(line, input);
+    same(status, 0, `${line}: ${stderr}`);
+    return stdout.trim();
+  }
+  json(line, input) { return JSON.parse(this.run(`${line} -o json`, input)); }
+  refuses(line, cause, input) {
+    const { status, stderr } = this.spawn(line, input);
+    same(status, 1, `${line}: ${stderr}`);
+    match(stderr, cause);
+  }
+  read(name) { return readFileSync(join(this.folder, name), 'utf8').trim(); }
+  // As PowerShell redirects.
+  save(name, text) { writeFileSync(join(this.folder, name), Buffer.from(`\ufeff${text}\n`.replaceAll('\n', '\r\n'), 'utf16le')); }
+  isSecret(name) { same(statSync(join(this.folder, name)).mode & 0o777, 0o600, name); }
+}
+
+function usePaillier(shell) {
+  shell.run('paillier new chair');
+  shell.run('paillier new other');
+  shell.isSecret('chair/secret.pem');
+  shell.save('score', ' -050 ');
+  const first = shell.run('paillier encrypt score --key chair/public.pem'), { ciphertext: second } = shell.json('paillier encrypt --key chair/public.pem', '8\n');
+  shell.save('first', first.toLowerCase().replace(/.{76}/g, '$&\n'));
+  const sum = shell.run('paillier add first -', `0x${second}`);
+  same(shell.json('paillier decrypt - --key chair/secret.pem', sum), { value: '-42' });
+  shell.refuses('paillier decrypt first --key other/secret.pem', /another key/);
+  shell.refuses('paillier decrypt first --key chair/public.pem', /is a public key/);
+  shell.refuses('paillier encrypt --key chair/public.pem', /one whole number/, '1 000');
+  shell.refuses('paillier encrypt --key chair/public.pem', /at most 1024 bits/, '9'.repeat(400));
+  shell.refuses('paillier new chair', /chair/);
+
+  const jwk = createPrivateKey(shell.read('chair/secret.pem')).export({ format: 'jwk' });
+  const [n, p, q] = [jwk.n, jwk.p, jwk.q].map(text => ethers.toBigInt(Buffer.from(text, 'base64url')));
+  const { PublicKey, PrivateKey } = paillierLibrary(), key = new PublicKey(n, n + 1n), totient = (p - 1n) * (q - 1n);
+  const scaled = new PrivateKey(totient, 1n, key).decrypt(BigInt(`0x${second.slice(-1024)}`));
+  same(scaled, 8n * totient % n, 'another library decrypts it');
+  same(shell.run('paillier decrypt - --key chair/secret.pem', ciphertextOf(key, key.encrypt(1234n))), '1234');
+  return [`paillier ${sum} ${first} ${second}`];
+}
+
+function useGroup(shell, bits) {
+  const message = ethers.id('approved').slice(2);
+  shell.run(`group new jury --bits ${bits}`);
+  const certificates = ['ann', 'bob'].map(name => shell.run(`group join jury ${name}.key`));
+  ['jury/manager.key', 'bob.key'].forEach(name => shell.isSecret(name));
+  shell.refuses('group join jury bob.key', /bob.key exists/);
+  const signature = shell.run(`group sign jury ${message} --key bob.key`);
+  shell.save('signature', signature.replace(/.{76}/g, '$&\n'));
+  same(shell.json(`group verify jury signature ${message}`), { holds: true, signed_bytes: 64 });
+  same(shell.run(`group open jury signature ${message}`), certificates[1]);
+  shell.refuses('group verify jury signature rejected', /no member of the group signed/);
+  shell.refuses(`group sign jury ${message.repeat(5)} --key bob.key`, /sign its hash/);
+  shell.refuses('group sign jury approved --key jury/public.key', /jury\/public.key: the member's key has no A/);
+  const group = `${shell.read('jury/public.key')} ${shell.read('jury/parameters')}`;
+  return [`group yes ${signature} ${message} ${group}`, `group no ${signature} rejected ${group}`];
+}
+
+function useRing(shell) {
+  const keys = [0, 1, 2].map(i => shell.run(`ring new ring${i}.key --position ${i}`));
+  shell.save('ring', keys.join('\n'));
+  shell.save('fewer', keys.slice(0, 2).join('\n'));
+  const signature = shell.run('ring sign approved --key ring2.key --ring ring'), parameters = shell.run('ring parameters');
+  shell.save('parameters', parameters);
+  same(shell.json('ring verify - approved --ring ring --parameters parameters', signature).signer, 2);
+  shell.refuses('ring verify - approved --ring fewer', /another ring/, signature);
+  shell.refuses('ring verify - rejected --ring ring', /no member of the ring signed/, signature);
+  shell.refuses('ring sign approved --key ring2.key --ring fewer', /not in the ring/);
+  return [`ring yes ${signature} approved ${parameters}`, `ring no ${signature} rejected ${parameters}`];
+}
+
+function useProofs(shell) {
+  const commitments = Object.entries({ zero: 0, six: 6, seven: 7, again: 7, sum: 13, product: 42 }).map(([name, value]) => shell.run(`zkp commit ${name}`, String(value)));
+  shell.isSecret('six');
+  shell.save('seven', shell.read('seven'));
+  shell.refuses('zkp commit minus', /whole number/, '-1');
+  shell.refuses('zkp prove sum six seven product', /not the sum/);
+  shell.refuses('zkp prove either six seven zero', /neither/);
+  shell.refuses('zkp prove sum six', /three openings/);
+  same(shell.json('zkp prove Knowledge six').arguments[0], commitments[1]);
+  const ownBases = `--base ${commitments[1]} --base ${commitments[2]}`, withOwnBases = shell.run(`zkp prove knowledge six ${ownBases}`);
+  shell.refuses('zkp verify knowledge -', /other bases/, withOwnBases);
+  shell.run(`zkp verify knowledge - ${ownBases}`, withOwnBases);
+  return ['either seven again zero', 'either zero six zero', 'knowledge six', 'format six', 'sum six seven sum', 'product six seven product', 'equality six'].map(line => {
+    const [kind] = line.split(' '), proof = shell.run(`zkp prove ${line}`);
+    same(shell.json(`zkp verify ${kind} -`, proof), { holds: true });
+    shell.refuses(`zkp verify ${kind} -`, /not one for these points/, proof.replace(/^\w+/, commitments[4]));
+    return `${kind} yes ${proof.replaceAll('\n', ' ')}`;
+  });
+}
+
+function useVrf(shell) {
+  const key = shell.run('vrf new draw.key'), proofs = [1, 2].map(() => shell.run('vrf prove round-7 --key draw.key'));
+  const [value, again] = proofs.map(proof => shell.run(`vrf verify round-7 ${key} ${proof}`));
+  same(value, again);
+  shell.refuses(`vrf verify round-8 ${key} ${proofs[0]}`, /not that of this key/);
+  return [`vrf ${value} ${ethers.hexlify(ethers.toUtf8Bytes('round-7'))} ${key} ${proofs[0]}`];
+}
+
+export function useCommands(folder, groupBits) {
+  const shell = new Shell(folder);
+  return [...usePaillier(shell), ...useGroup(shell, groupBits), ...useRing(shell), ...useProofs(shell), ...useVrf(shell)];
+}
