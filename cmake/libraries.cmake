@@ -23,7 +23,7 @@ find_library(GMP_LIBRARY gmp REQUIRED)                               # libgmp-de
 # Its archive: only ristretto255 is taken from it.
 find_library(SODIUM_ARCHIVE libsodium.a REQUIRED)                    # libsodium-dev
 add_library(privacy_libraries INTERFACE)
-target_link_libraries(privacy_libraries INTERFACE ${GMP_LIBRARY} ${SODIUM_ARCHIVE})
+target_link_libraries(privacy_libraries INTERFACE gmpxx ${GMP_LIBRARY} ${SODIUM_ARCHIVE})
 
 # Its archive: a node without a console then loads nothing of it.
 find_library(SQLITE_ARCHIVE libsqlite3.a REQUIRED)                   # libsqlite3-dev

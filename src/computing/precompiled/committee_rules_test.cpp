@@ -12,6 +12,9 @@ using enum ProposalStatus;
 
 // Any call of a governor or a stranger, directly or through a contract that governs too.
 struct CommitteeRules : CommitteeVotes {
+  // The recorded state holds configurations, and those versions had no such feature.
+  CommitteeRules() { config.features.bits &= ~(1ull << static_cast<int>(Feature::privacy_contracts)); }
+
   const Address proxy = proxy_of(kCommitteeManager, vm::CALL);
   Bytes told;  // all that was answered
   std::size_t passed_count = 0;

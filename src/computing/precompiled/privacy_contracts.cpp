@@ -32,7 +32,8 @@ Result<void> unknown_function(Call& call) { return answer_with_flag(call, kUnkno
 // A failure is a bare number where the caller expects a text, so that a contract in Solidity reverts.
 Result<void> add_ciphertexts(Call& call) {
   const BytesView first = as_bytes(next_text(call)), second = as_bytes(next_text(call));
-  if (std::max(first.size(), second.size()) > privacy::paillier::kCiphertextSizeMax) return answer(call, kInvalidCiphers);
+  if (std::max(first.size(), second.size()) > privacy::paillier::kCiphertextSizeMax)
+    return answer(call, kInvalidCiphers);
   if (const auto paid = call.charge(gas::of_paillier_sum(std::max(first.size(), second.size()))); !paid) return paid;
   const auto sum = privacy::paillier::add(first, second);
   if (!sum) return answer(call, kInvalidCiphers);
@@ -44,7 +45,8 @@ Result<void> add_ciphertexts(Call& call) {
 Result<void> add_hex_ciphertexts(Call& call) {
   const std::string_view first = next_text(call), second = next_text(call);
   const std::size_t size = first.size() / 2;
-  if (first.size() != second.size() || size > privacy::paillier::kCiphertextSizeMax) return answer(call, kInvalidCiphers);
+  if (first.size() != second.size() || size > privacy::paillier::kCiphertextSizeMax)
+    return answer(call, kInvalidCiphers);
   if (const auto paid = call.charge(gas::of_paillier_sum(size) + gas::of_decoding(size)); !paid) return paid;
   const auto a = from_hex(first), b = from_hex(second);
   if (!a || !b || a->size() != size) return answer(call, kInvalidCiphers);
@@ -77,7 +79,8 @@ Result<void> verify_group_signature(Call& call) {
 Result<void> verify_ring_signature(Call& call) {
   namespace ring = privacy::ring;
   const auto signature_text = next_text(call), message = next_text(call), parameters_text = next_text(call);
-  if (const auto paid = call.charge(gas::of_decoding(signature_text.size() + parameters_text.size())); !paid) return paid;
+  if (const auto paid = call.charge(gas::of_decoding(signature_text.size() + parameters_text.size())); !paid)
+    return paid;
   const auto parameters = ring::decode_parameters(parameters_text);
   const auto signature = ring::decode_signature(signature_text);
   if (!parameters || !signature) return answer_with_flag(call, kRingSignatureFailed);

@@ -26,7 +26,8 @@ struct PrivacyContracts : ContractFixture {
 INSTANTIATE_TEST_SUITE_P(PrivacySuites, PrivacyContracts, testing::Values(Suite::standard, Suite::sm));
 
 TEST_P(PrivacyContracts, AnswerWithTheOriginalsCodes) {
-  const auto group = privacy::kept_cases("group").front().arguments, ring = privacy::kept_cases("ring").front().arguments;
+  const auto group = privacy::kept_cases("group").front().arguments,
+             ring = privacy::kept_cases("ring").front().arguments;
   EXPECT_EQ(output(kGroupSigAt, kGroupSigVerify, {group[0], group[1], group[2], group[3]}), with_flag(0));
   EXPECT_EQ(output(kGroupSigAt, kGroupSigVerify, {group[0], "other", group[2], group[3]}), with_flag(-51700));
   EXPECT_EQ(output(kGroupSigAt, kGroupSigVerify, {}), with_flag(-51700));
@@ -54,7 +55,9 @@ TEST_P(PrivacyContracts, TheProductProofHasTwoSelectors) {
 
 TEST_P(PrivacyContracts, AnEmptyShareLeavesASumAsItIs) {
   const std::string point = binary_case("knowledge").front();
-  const auto sum = [&](std::string_view a, std::string_view b) { return output(kZkpAt, "aggregatePoint(bytes,bytes)", {a, b}); };
+  const auto sum = [&](std::string_view a, std::string_view b) {
+    return output(kZkpAt, "aggregatePoint(bytes,bytes)", {a, b});
+  };
   EXPECT_EQ(sum(point, ""), abi::encode({U256(), point}));
   EXPECT_EQ(sum(point, std::string(32, '\0')), abi::encode({U256(), point}));
   EXPECT_EQ(sum("", point), abi::encode({abi::signed_number(-1), ""}));
@@ -69,7 +72,9 @@ TEST_P(PrivacyContracts, AMegabyteIsRefused) {
   EXPECT_EQ(code(kGroupSigAt, kGroupSigVerify, {huge, group[1], group[2], group[3]}), -51700);
   EXPECT_EQ(code(kGroupSigAt, kGroupSigVerify, {group[0], group[1], group[2], huge}), -51700);
   EXPECT_EQ(code(kRingSigAt, kRingSigVerify, {huge, "yes", huge}), -51800);
-  EXPECT_EQ(code(kZkpAt, "verifyKnowledgeProof(bytes,bytes,bytes,bytes)", {proof[0], proof[1] + huge, proof[2], proof[3]}), 0);
+  EXPECT_EQ(
+      code(kZkpAt, "verifyKnowledgeProof(bytes,bytes,bytes,bytes)", {proof[0], proof[1] + huge, proof[2], proof[3]}),
+      0);
 }
 
 TEST_P(PrivacyContracts, ASignatureIsNotVerifiedForLessThanItsPrice) {

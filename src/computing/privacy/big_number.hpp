@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Integers of any size, by GMP. GMP ends the process on a division by zero, so every modulus is checked where it is read.
+// Integers of any size, by GMP. GMP ends the process on a division by zero, so every modulus is checked where it is
+// read.
 #pragma once
 
 #include <gmpxx.h>

@@ -47,13 +47,17 @@ Elements commitments_of(const Statement& statement, const Scalars& m, const Scal
       return {m[0] * p[1] + first + m[3] * h, m[0] * p[0] + first + m[4] * h, m[1] * p[2] + second + m[6] * h,
               m[1] * p[0] + second + m[7] * h};
     }
-    case Kind::knowledge: return {opening(m[0], m[1], p[0])};
-    case Kind::format: return {opening(m[0], m[1], p[0]), m[1] * statement.bases[1] + c * p[1]};
-    case Kind::sum: return {opening(m[0], m[1], p[0]), opening(m[2], m[3], p[1]), opening(m[0] + m[2], m[4], p[2])};
+    case Kind::knowledge:
+      return {opening(m[0], m[1], p[0])};
+    case Kind::format:
+      return {opening(m[0], m[1], p[0]), m[1] * statement.bases[1] + c * p[1]};
+    case Kind::sum:
+      return {opening(m[0], m[1], p[0]), opening(m[2], m[3], p[1]), opening(m[0] + m[2], m[4], p[2])};
     case Kind::product:
       return {opening(m[0], m[1], p[0]), opening(m[2], m[3], p[1]),
               m[0] * m[2] * g + m[4] * h + c * c * p[2] + c * m[2] * p[0] + c * m[0] * p[1]};
-    case Kind::equality: return {m[0] * g + c * p[0], m[0] * h + c * p[1]};
+    case Kind::equality:
+      return {m[0] * g + c * p[0], m[0] * h + c * p[1]};
   }
   std::unreachable();
 }

@@ -18,7 +18,7 @@ struct Shape {
   Kind kind;
   std::string_view name;
   std::size_t point_count, base_count;
-  std::string_view layout;  // of the proof, a letter for 32 bytes: e an element, s a scalar
+  std::string_view layout;                  // of the proof, a letter for 32 bytes: e an element, s a scalar
   std::size_t value_count, blinding_count;  // of the prover's secrets
   std::size_t multiplication_count;         // to verify it
 

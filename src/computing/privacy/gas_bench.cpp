@@ -29,7 +29,8 @@ BigNumber next_prime(BigNumber number) {
 
 void paillier_sum(benchmark::State& state) {
   const RandomSource random = seeded_source(1);
-  const BigNumber modulus = next_prime(of_bits(state.range(0) / 2, random)) * next_prime(of_bits(state.range(0) / 2, random));
+  const BigNumber modulus =
+      next_prime(of_bits(state.range(0) / 2, random)) * next_prime(of_bits(state.range(0) / 2, random));
   const Bytes a = paillier::encrypt(modulus, 1, random).value(), b = paillier::encrypt(modulus, 2, random).value();
   measure(state, gas::of_paillier_sum(a.size()), [&] { return paillier::add(a, b).value(); });
 }
@@ -47,7 +48,8 @@ void proof(benchmark::State& state) {
   const RandomSource random = seeded_source(1);
   const ristretto::Scalar secret = ristretto::random_scalar(random);
   const zkp::Secrets secrets{std::vector(shape.value_count, secret), std::vector(shape.blinding_count, secret)};
-  const auto made = zkp::prove(shape.kind, secrets, std::vector(shape.base_count, zkp::blinding_base()), random).value();
+  const auto made =
+      zkp::prove(shape.kind, secrets, std::vector(shape.base_count, zkp::blinding_base()), random).value();
   const std::vector<BytesView> arguments(made.begin(), made.end());
   state.SetLabel(std::string(shape.name));
   measure(state, gas::of_proof(shape.kind), [&] { return zkp::verify(shape.kind, arguments).has_value(); });
@@ -57,15 +59,24 @@ BENCHMARK(proof)->DenseRange(0, 5)->Unit(benchmark::kMicrosecond);
 // Bits of the field and of the order. The order is any prime, which is dearer than the sparse ones of type A.
 void group_signature(benchmark::State& state) {
   const RandomSource random = seeded_source(1);
-  pairing::Curve curve{0, next_prime(of_bits(state.range(1), random)), of_bits(state.range(0) - state.range(1) - 2, random) * 4};
-  for (; curve.q = curve.order * curve.cofactor - 1, mpz_probab_prime_p(curve.q.get_mpz_t(), 8) == 0;) curve.cofactor += 4;
+  pairing::Curve curve{0, next_prime(of_bits(state.range(1), random)),
+                       of_bits(state.range(0) - state.range(1) - 2, random) * 4};
+  for (; curve.q = curve.order * curve.cofactor - 1, mpz_probab_prime_p(curve.q.get_mpz_t(), 8) == 0;)
+    curve.cofactor += 4;
   const group::Group made = group::create(curve, random);
-  const auto signature = group::sign(curve, made.public_key, group::admit(curve, made, random).value(), "yes", random).value();
+  const auto signature =
+      group::sign(curve, made.public_key, group::admit(curve, made, random).value(), "yes", random).value();
   measure(state, gas::of_group_signature(curve),
           [&] { return group::verify(curve, made.public_key, signature, "yes").has_value(); });
 }
 BENCHMARK(group_signature)
-    ->Args({140, 128})->Args({512, 160})->Args({520, 512})->Args({1036, 1024})->Args({1536, 256})->Args({2100, 128})->Args({2100, 2080})
+    ->Args({140, 128})
+    ->Args({512, 160})
+    ->Args({520, 512})
+    ->Args({1036, 1024})
+    ->Args({1536, 256})
+    ->Args({2100, 128})
+    ->Args({2100, 2080})
     ->Unit(benchmark::kMillisecond);
 
 // Bits of the prime, and members. The time is that of a signature that holds, also without a prime.
@@ -83,7 +94,12 @@ void ring_signature(benchmark::State& state) {
           [&] { return ring::verify(parameters, ring::decode_signature(text).value(), "yes").has_value(); });
 }
 BENCHMARK(ring_signature)
-    ->Args({256, 1})->Args({256, 128})->Args({1024, 4})->Args({1024, 32})->Args({2048, 4})->Args({4096, 4})
+    ->Args({256, 1})
+    ->Args({256, 128})
+    ->Args({1024, 4})
+    ->Args({1024, 32})
+    ->Args({2048, 4})
+    ->Args({4096, 4})
     ->Unit(benchmark::kMillisecond);
 
 }  // namespace

@@ -227,7 +227,8 @@ Result<Signature> sign(const Curve& curve, const PublicKey& group, const MemberK
 Result<Point> open(const Curve& curve, const Group& group, const Signature& signature, std::string_view message) {
   if (const auto sound = check_manager_key(curve, group); !sound) return pass(sound);
   if (const auto holds = verify(curve, group.public_key, signature, message); !holds) return pass(holds);
-  return sum_of(curve, {{signature.t3, 1}, {signature.t1, -group.manager_key.xi1}, {signature.t2, -group.manager_key.xi2}});
+  return sum_of(curve,
+                {{signature.t3, 1}, {signature.t1, -group.manager_key.xi1}, {signature.t2, -group.manager_key.xi2}});
 }
 
 }  // namespace hanse::privacy::group

@@ -53,14 +53,16 @@ TEST_F(GroupSignature, OnlyTheManagerTellsWhoSigned) {
 TEST_F(GroupSignature, RefusesPointsOutsideTheGroup) {
   const Signature good = by(ann);
   const Point of_order_two{0, 0};
-  for (const Point& outside : {of_order_two, pairing::sum_of(curve, {{good.t1, 1}, {of_order_two, 1}}), Point{0, 0, true},
-                               Point{good.t1.x, good.t1.y + 1}, Point{good.t1.x + curve.q, good.t1.y}}) {
+  for (const Point& outside :
+       {of_order_two, pairing::sum_of(curve, {{good.t1, 1}, {of_order_two, 1}}), Point{0, 0, true},
+        Point{good.t1.x, good.t1.y + 1}, Point{good.t1.x + curve.q, good.t1.y}}) {
     for (const auto point : {&Signature::t1, &Signature::t2, &Signature::t3}) {
       Signature changed = good;
       changed.*point = outside;
       EXPECT_EQ(why_not(made.public_key, changed), "a point of the signature is not in the group");
     }
-    for (const auto point : {&PublicKey::g1, &PublicKey::g2, &PublicKey::h, &PublicKey::u, &PublicKey::v, &PublicKey::w}) {
+    for (const auto point :
+         {&PublicKey::g1, &PublicKey::g2, &PublicKey::h, &PublicKey::u, &PublicKey::v, &PublicKey::w}) {
       PublicKey changed = made.public_key;
       changed.*point = outside;
       EXPECT_EQ(why_not(changed, good), "a point of the public key is not in the group");
@@ -89,7 +91,8 @@ TEST_F(GroupSignature, SignsNoMessageThatItWouldNotCover) {
 TEST_F(GroupSignature, ParametersAreBoundedAndConsistent) {
   const auto read = [](const BigNumber& order, const BigNumber& cofactor, int excess = 0) {
     const BigNumber q = order * cofactor - 1 + excess;
-    return pairing::decode_curve(to_base64(fmt::format("type a q {} h {} r {}", q.get_str(), cofactor.get_str(), order.get_str())));
+    return pairing::decode_curve(
+        to_base64(fmt::format("type a q {} h {} r {}", q.get_str(), cofactor.get_str(), order.get_str())));
   };
   EXPECT_TRUE(read(curve.order, 12));
   EXPECT_FALSE(read(curve.order, 12, 4));

@@ -81,7 +81,8 @@ Target squared(const BigNumber& q, const Target& a) {
 Target line_at(const BigNumber& q, const BigNumber& slope, const Jacobian& result, const Point& at) {
   if (result.z == 0) return {};
   const BigNumber zz = reduced(result.z * result.z, q);
-  return {reduced(slope * reduced(at.x * zz + result.x, q) + result.y, q), reduced(reduced(zz * result.z, q) * at.y, q)};
+  return {reduced(slope * reduced(at.x * zz + result.x, q) + result.y, q),
+          reduced(reduced(zz * result.z, q) * at.y, q)};
 }
 
 Target miller_loop(const Curve& curve, const Pair& pair) {
@@ -143,7 +144,8 @@ Result<Curve> decode_curve(std::string_view text) {
   };
   const auto q = number("q", "p"), order = number("r", "n"), cofactor = number("h", "l");
   if (!q || !order || !cofactor)
-    return fail(Code::bad_encoding, "a pairing needs a field, an order and a cofactor of at most {} bits", kFieldBitsMax);
+    return fail(Code::bad_encoding, "a pairing needs a field, an order and a cofactor of at most {} bits",
+                kFieldBitsMax);
   if (*q % 4 != 3 || *order % 2 != 1 || bit_size(*order) < kOrderBitsMin || *order * *cofactor != *q + 1)
     return fail(Code::bad_key, "the parameters describe no group of at least {} bits on the curve", kOrderBitsMin);
   return Curve{*q, *order, *cofactor};

@@ -38,7 +38,8 @@ bool take(std::string_view& json, char mark) {
 
 std::optional<std::string_view> take_text(std::string_view& json) {
   if (!take(json, '"')) return std::nullopt;
-  const auto text = take_while(json, [](char c) { return c != '"' && c != '\\' && static_cast<std::uint8_t>(c) >= ' '; });
+  const auto text =
+      take_while(json, [](char c) { return c != '"' && c != '\\' && static_cast<std::uint8_t>(c) >= ' '; });
   if (!json.starts_with('"')) return std::nullopt;
   json.remove_prefix(1);
   return text;

@@ -40,7 +40,10 @@ BigNumber tag_exponent(const Parameters& parameters, const std::vector<BigNumber
 class Challenges {
  public:
   Challenges(const Parameters& parameters, const Signature& signature, BigNumber tag_base, std::string_view message)
-      : parameters_(parameters), signature_(signature), tag_base_(std::move(tag_base)), prefix_(absorbed(signature.keys)) {
+      : parameters_(parameters),
+        signature_(signature),
+        tag_base_(std::move(tag_base)),
+        prefix_(absorbed(signature.keys)) {
     prefix_.update(as_bytes(text_of(signature.tag)));
     prefix_.update(as_bytes(message));
   }

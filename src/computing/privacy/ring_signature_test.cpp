@@ -64,7 +64,8 @@ TEST_F(RingSignature, RefusesMalleatedNumbersAndThoseOutsideTheGroup) {
 
 TEST_F(RingSignature, SizesAreBounded) {
   const auto with_members = [](std::size_t count) {
-    return decode_signature(encode(Signature{std::vector<BigNumber>(count, 4), std::vector<BigNumber>(count, 1), 1, 4}));
+    return decode_signature(
+        encode(Signature{std::vector<BigNumber>(count, 4), std::vector<BigNumber>(count, 1), 1, 4}));
   };
   EXPECT_FALSE(with_members(0));
   EXPECT_TRUE(with_members(kMemberCountMax));
@@ -74,7 +75,8 @@ TEST_F(RingSignature, SizesAreBounded) {
   EXPECT_TRUE(decode_signature(encode(Signature{longest, longest, 1, most})));
   EXPECT_EQ(decode_signature(std::string(1u << 20, 'A')).error().code, Code::too_large);
   EXPECT_TRUE(decode_parameters(encode(Parameters{most, most / 2, 4})));
-  for (const Parameters& wrong : {Parameters{most * 2 + 1, most, 4}, {0, 0, 0}, {23, 11, 4}, {most, 3, 4}, {most, most / 2, 1}})
+  for (const Parameters& wrong :
+       {Parameters{most * 2 + 1, most, 4}, {0, 0, 0}, {23, 11, 4}, {most, 3, 4}, {most, most / 2, 1}})
     EXPECT_FALSE(decode_parameters(encode(wrong)));
 }
 

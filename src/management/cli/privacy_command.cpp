@@ -42,7 +42,9 @@ void add_paillier_verbs(Scheme scheme) {
   encrypt.add_option("FILE", options.value_file, kValueHelp);
   encrypt.add_option("--key", options.key_file, "the public key")->required();
 
-  scheme.verb("add", "prints the ciphertext of the sum, as the contract does", "first.hex second.hex > sum.hex", paillier_add)
+  scheme
+      .verb("add", "prints the ciphertext of the sum, as the contract does", "first.hex second.hex > sum.hex",
+            paillier_add)
       .add_option("FILES", options.files, "ciphertexts")
       ->required()
       ->expected(2, -1);
@@ -72,7 +74,8 @@ void add_group_signature_verbs(Scheme scheme) {
   sign.add_option("--key", options.key_file, "the member's key")->required();
   for (CLI::App* app :
        {&verb("verify", "checks that a member signed", "jury signature approved", group_signature_verify),
-        &verb("open", "prints the signer's certificate, by the manager's key", "jury signature approved", group_signature_open)}) {
+        &verb("open", "prints the signer's certificate, by the manager's key", "jury signature approved",
+              group_signature_open)}) {
     app->add_option("FILE", options.file, "the signature; - is standard input")->required();
     app->add_option(kMessage, options.message)->required();
   }
@@ -80,13 +83,16 @@ void add_group_signature_verbs(Scheme scheme) {
 
 void add_ring_verbs(Scheme scheme) {
   PrivacyOptions& options = *scheme.options;
-  scheme.verb("parameters", "prints those that the other verbs use unless told otherwise", "> parameters", ring_parameters);
+  scheme.verb("parameters", "prints those that the other verbs use unless told otherwise", "> parameters",
+              ring_parameters);
   CLI::App& make = scheme.verb("new", "writes a secret key and prints the public one", "ann.key >> ring", ring_new);
   make.add_option("FILE", options.key_file)->required();
   make.add_option("--position", options.position, "in the ring, from 0; only FISCO BCOS's signer needs it");
-  CLI::App& sign = scheme.verb("sign", "prints a signature", "approved --key ann.key --ring ring > signature", ring_sign);
+  CLI::App& sign =
+      scheme.verb("sign", "prints a signature", "approved --key ann.key --ring ring > signature", ring_sign);
   sign.add_option("--key", options.key_file, "the secret key")->required();
-  CLI::App& verify = scheme.verb("verify", "checks a signature and tells who made it", "signature approved --ring ring", ring_verify);
+  CLI::App& verify =
+      scheme.verb("verify", "checks a signature and tells who made it", "signature approved --ring ring", ring_verify);
   verify.add_option("FILE", options.file, "the signature; - is standard input")->required();
   for (CLI::App* app : {&sign, &verify}) {
     app->add_option(kMessage, options.message)->required();
@@ -124,7 +130,8 @@ void add_vrf_verbs(Scheme scheme) {
   CLI::App& prove = scheme.verb("prove", "prints the proof for an input", "round-7 --key draw.key", vrf_prove);
   prove.add_option(kMessage, options.message)->required();
   prove.add_option("--key", options.key_file, "the secret key")->required();
-  CLI::App& verify = scheme.verb("verify", "checks a proof and prints its random value", "round-7 0xc4b7… 0x3c0b…", vrf_verify);
+  CLI::App& verify =
+      scheme.verb("verify", "checks a proof and prints its random value", "round-7 0xc4b7… 0x3c0b…", vrf_verify);
   verify.add_option(kMessage, options.message)->required();
   verify.add_option("PUBLIC_KEY", options.public_key)->required();
   verify.add_option("PROOF", options.proof)->required();
@@ -135,7 +142,8 @@ void add_vrf_verbs(Scheme scheme) {
 void add_crypto(Commands& commands) {
   CLI::App& crypto = commands.noun("crypto", "keys, ciphertexts, signatures and proofs for the privacy contracts");
   add_paillier_verbs({commands, crypto, "paillier", "numbers that can be added while they are encrypted"});
-  add_group_signature_verbs({commands, crypto, "group", "signatures that hide the member from all but the group's manager"});
+  add_group_signature_verbs(
+      {commands, crypto, "group", "signatures that hide the member from all but the group's manager"});
   add_ring_verbs({commands, crypto, "ring", "FISCO BCOS's ring signatures, which do not hide the signer"});
   add_zkp_verbs({commands, crypto, "zkp", "commitments, and zero-knowledge proofs about them"});
   add_vrf_verbs({commands, crypto, "vrf", "random values that others can verify"});

@@ -32,7 +32,7 @@ Result<RsaKey> read_rsa_key(const std::string& path) {
   if (!pem) return pass(pem);
   const PemBuffer buffer(BIO_new_mem_buf(pem->data(), static_cast<int>(pem->size())));
   RsaKey key((pem->contains("PRIVATE KEY") ? PEM_read_bio_PrivateKey : PEM_read_bio_PUBKEY)(buffer.get(), nullptr,
-                                                                                          nullptr, nullptr));
+                                                                                            nullptr, nullptr));
   ERR_clear_error();
   if (!key || EVP_PKEY_is_a(key.get(), "RSA") != 1)
     return fail(Code::bad_key, "{} is no Paillier key: `hanse crypto paillier new` makes one", path);
@@ -89,7 +89,8 @@ Result<Answer> paillier_encrypt(const PrivacyOptions& options) {
   if (!key) return pass(key);
   const auto value = read_plaintext(options.value_file);
   if (!value) return pass(value);
-  return ciphertext_answer(privacy::paillier::encrypt(number_of_rsa(*key, OSSL_PKEY_PARAM_RSA_N), *value, system_random));
+  return ciphertext_answer(
+      privacy::paillier::encrypt(number_of_rsa(*key, OSSL_PKEY_PARAM_RSA_N), *value, system_random));
 }
 
 Result<Answer> paillier_add(const PrivacyOptions& options) {
@@ -108,7 +109,8 @@ Result<Answer> paillier_decrypt(const PrivacyOptions& options) {
   if (!key) return pass(key);
   const privacy::paillier::SecretKey secret{number_of_rsa(*key, OSSL_PKEY_PARAM_RSA_FACTOR1),
                                             number_of_rsa(*key, OSSL_PKEY_PARAM_RSA_FACTOR2)};
-  if (secret.p < 2 || secret.q < 2) return fail(Code::bad_key, "{} is a public key: name the secret one", options.key_file);
+  if (secret.p < 2 || secret.q < 2)
+    return fail(Code::bad_key, "{} is a public key: name the secret one", options.key_file);
   const auto ciphertext = read_decoded(options.file, from_hex);
   const auto value = ciphertext ? privacy::paillier::decrypt(secret, *ciphertext) : pass(ciphertext);
   if (!value) return pass(value);

@@ -56,7 +56,9 @@ Result<std::vector<ristretto::Element>> chosen_bases(const PrivacyOptions& optio
 }
 
 // The parser lets no other name through.
-const zkp::Shape& shape_named(std::string_view name) { return *std::ranges::find(zkp::kShapes, name, &zkp::Shape::name); }
+const zkp::Shape& shape_named(std::string_view name) {
+  return *std::ranges::find(zkp::kShapes, name, &zkp::Shape::name);
+}
 
 Result<zkp::Secrets> read_secrets(const zkp::Shape& shape, const std::vector<std::string>& files) {
   if (files.size() != shape.blinding_count)
@@ -91,7 +93,8 @@ Result<Answer> zkp_commit(const PrivacyOptions& options) {
   const auto value = words ? committed_value(words->size() == 1 ? std::string_view(words->front()) : "") : pass(words);
   if (!value) return pass(value);
   const ristretto::Scalar blinding = ristretto::random_scalar(system_random);
-  const auto written = write_new_secret(options.file, fmt::format("{}\n{}", words->front(), to_hex0x(blinding.encoding)));
+  const auto written =
+      write_new_secret(options.file, fmt::format("{}\n{}", words->front(), to_hex0x(blinding.encoding)));
   if (!written) return pass(written);
   return single_value("commitment", to_hex0x((*value * bases->front() + blinding * bases->back()).encoding));
 }
@@ -118,7 +121,8 @@ Result<Answer> zkp_verify(const PrivacyOptions& options) {
   std::vector<Bytes> arguments;
   for (const std::string& word : *words) {
     auto bytes = from_hex(word);
-    if (!bytes) return fail(Code::bad_hex, "{}, argument {}: {}", options.file, arguments.size() + 1, bytes.error().text);
+    if (!bytes)
+      return fail(Code::bad_hex, "{}, argument {}: {}", options.file, arguments.size() + 1, bytes.error().text);
     arguments.push_back(std::move(*bytes));
   }
   const zkp::Shape& shape = shape_named(options.kind);

@@ -98,16 +98,18 @@ Result<Answer> group_signature_verify(const PrivacyOptions& options) {
   if (const auto holds = bbs::verify(read->curve, read->keys.public_key, *signature, options.message); !holds)
     return pass(holds);
   const std::size_t covered = std::min(options.message.size(), bbs::signed_size_max(read->curve));
-  return Answer{covered == options.message.size()
-                    ? "A member of the group signed it."
-                    : fmt::format("A member of the group signed its first {} bytes. Anybody can have written the rest.", covered),
-                fmt::format(R"({{"holds":true,"signed_bytes":{}}})", covered)};
+  return Answer{
+      covered == options.message.size()
+          ? "A member of the group signed it."
+          : fmt::format("A member of the group signed its first {} bytes. Anybody can have written the rest.", covered),
+      fmt::format(R"({{"holds":true,"signed_bytes":{}}})", covered)};
 }
 
 Result<Answer> group_signature_open(const PrivacyOptions& options) {
   const auto read = read_signature_group(options.folder, WithManagerKey::yes);
   const auto signature = read ? read_on_curve(options.file, read->curve, bbs::decode_signature) : pass(read);
-  const auto certificate = signature ? bbs::open(read->curve, read->keys, *signature, options.message) : pass(signature);
+  const auto certificate =
+      signature ? bbs::open(read->curve, read->keys, *signature, options.message) : pass(signature);
   if (!certificate) return pass(certificate);
   return single_value("certificate", bbs::hex_of(read->curve, *certificate));
 }
@@ -139,12 +141,14 @@ Result<Answer> ring_verify(const PrivacyOptions& options) {
   const auto keys = parameters ? read_ring_keys(options.ring_file) : pass(parameters);
   const auto signature = keys ? read_decoded(options.file, lsag::decode_signature) : pass(keys);
   if (!signature) return pass(signature);
-  if (signature->keys != *keys) return fail(Code::bad_signature, "the signature is by another ring than {}", options.ring_file);
+  if (signature->keys != *keys)
+    return fail(Code::bad_signature, "the signature is by another ring than {}", options.ring_file);
   if (const auto holds = lsag::verify(*parameters, *signature, options.message); !holds) return pass(holds);
   const auto signer = lsag::signer_of(*parameters, *signature);
   if (!signer) return fail(Code::bad_key, "the link tag is no member's: the parameters are not those of a prime");
-  return Answer{fmt::format("The member with key {} of the ring signed it, counted from 0. Everybody can tell that.", *signer),
-                fmt::format(R"({{"holds":true,"signer":{},"tag":"{}"}})", *signer, signature->tag.get_str())};
+  return Answer{
+      fmt::format("The member with key {} of the ring signed it, counted from 0. Everybody can tell that.", *signer),
+      fmt::format(R"({{"holds":true,"signer":{},"tag":"{}"}})", *signer, signature->tag.get_str())};
 }
 
 }  // namespace hanse::cli

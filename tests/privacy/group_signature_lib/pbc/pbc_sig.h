@@ -5,9 +5,9 @@
 
 #include <pbc/pbc.h>
 
-#define RECORD(name, ...)                  \
-  typedef struct name##_s {                \
-    __VA_ARGS__;                           \
+#define RECORD(name, ...)   \
+  typedef struct name##_s { \
+    __VA_ARGS__;            \
   } name##_t[1], *name##_ptr
 
 RECORD(bbs_sys_param, pairing_ptr pairing; int signature_length);
