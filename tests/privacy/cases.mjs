@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // A case (README.md) as a call of a built-in contract, and the bytes that it must answer.
-import { assert, ethers, post } from '../accept/chain.mjs';
+import { assert, ethers, post, sleep } from '../accept/chain.mjs';
 
 const coder = ethers.AbiCoder.defaultAbiCoder();
 const flag = (code, answer) => coder.encode(['int32', 'bool'], [answer === 'yes' ? 0 : code, answer === 'yes']);
@@ -46,6 +46,7 @@ export function callOf(line) {
 // Asks the node each case, and answers { kind: { right, wrong } }: how many held and how many did not.
 export async function compare(url, lines) {
   const counts = {}, batchSize = 50;
+  await sleep(100);  // an oracle blocks this program for minutes, and fetch has yet to notice that its idle connection was closed
   for (let from = 0; from < lines.length; from += batchSize) {
     const cases = lines.slice(from, from + batchSize).map(callOf);
     const batch = cases.map(({ call }, id) => ({ jsonrpc: '2.0', id, method: 'eth_call', params: [call, 'latest'] }));
