@@ -4,6 +4,7 @@
 
 #include <openssl/bn.h>
 
+#include <algorithm>
 #include <ctime>
 
 #include "base/check.hpp"
@@ -140,6 +141,14 @@ Result<std::vector<Issuer>> open_issuers(const Identity& authority) {
       return fail(Code::bad_certificate, "the authority's key is not the key of its certificate");
     issuers.push_back({std::move(*own), std::move(key)});
   }
+  const auto is_twin = [&](const X509Handle& one) {
+    return one && is_sm2(X509_get0_pubkey(one.get())) != is_sm2(issuers.front().key.get()) &&
+           common_name(X509_get_subject_name(one.get())) ==
+               common_name(X509_get_subject_name(issuers.front().certificate.get()));
+  };
+  if (std::ranges::any_of(*certificates, is_twin))
+    return fail(Code::bad_certificate,
+                "the authority has two certificates and only one key; openssl converts only the first key of a file");
   return issuers;
 }
 

@@ -149,6 +149,7 @@ async function kills(chain) {
   const [primary] = await inStep(site);
   if (tikv.kill) {
     await tikv.kill();
+    assert(/nothing was changed, as TiKV/.test(said('site', 'switch', site.node.folder)), 'site switch ran without TiKV');
     await says(primary, /bring TiKV back/);
     await tikv.start();
     await allReady([primary]);
@@ -211,6 +212,12 @@ async function disasters(chain) {
   for (const command of ['switch', 'upgrade'])
     assert(/nothing was changed, as etcd/.test(said('site', command, site.node.folder)), `site ${command} ran without etcd`);
   await goesOn();
+  rmSync(join(chain.dir, '../etcd'), { recursive: true });
+  await etcd.start();
+  for (const command of ['switch', 'upgrade'])
+    assert(/nothing was changed.*etcd has lost its data/.test(said('site', command, site.node.folder)), `site ${command} ran with an empty etcd`);
+  await says(primary, /hanse site promote/);
+  await goesOn();
 
   await chain.jsonLater('chain', 'stop', site.node.folder);
   for (const { name, folder } of [primary, standby]) {
@@ -219,12 +226,11 @@ async function disasters(chain) {
     assert(/is one of a pair's stores/.test(said('node', 'run', '--dir', folder)), `${name} ran alone`);
     editFile(file, () => right);
   }
-  rmSync(join(chain.dir, '../etcd'), { recursive: true });
-  await etcd.start();
   for (const one of [primary, standby]) spawn(hanse, ['node', 'run', '--dir', one.folder], { stdio: 'ignore' });
   for (const one of [primary, standby]) await says(one, /etcd has lost its data/);
   assert(/stop both processes/.test(said('site', 'promote', primary.folder, '--votes')), 'a running pair was promoted');
   await chain.jsonLater('chain', 'stop', site.node.folder);
+  assert(/has led later/.test(said('site', 'promote', standby.folder, '--votes')), 'the process with less was promoted');
   chain.run('site', 'promote', primary.folder, '--votes');
   await chain.jsonLater('chain', 'start', chain.dir);
   await inStep(site);
@@ -272,13 +278,21 @@ async function mistakes(chain) {
   for (const one of [node, standby0]) await says(one, /it does not lead/);
   await stop();
   assert(/silent for ever/.test(promote(standby0)), 'the only sealer was silenced');
+  assert(/has led later/.test(promote(node, '--votes')), 'a backup was promoted over a newer store');
+  renameSync(standby0.folder, aside('away'));
   chain.run('site', 'promote', node.folder, '--votes');   // the wrong one, put right; its file comes back as from another machine
+  renameSync(aside('away'), standby0.folder);
   const leftover = readFileSync(join(node.folder, 'promote'));
   chain.run('site', 'promote', standby0.folder, '--votes');
   await leadsAfterStart(standby0);
   assert(/nothing is wrong/.test(said('doctor', node.folder)), said('doctor', node.folder));
-  chain.run('backup', node.folder, aside('second'));
+  const [{ block_number: last }] = chain.json('backup', node.folder, aside('second')).groups;
+  process.kill(pidOf(node), 'SIGKILL');
+  await pay();
+  const backsUpAll = name => assert(chain.json('backup', node.folder, aside(name)).groups[0].block_number > last, `${name}: an old store was backed up`);
+  backsUpAll('beside the primary');
   await stop();
+  backsUpAll('of a stopped pair');
   await chain.jsonLater('chain', 'start', standby0.folder);
   writeFileSync(join(node.folder, 'promote'), leftover);
   await leadsAfterStart(standby0);
@@ -297,6 +311,9 @@ async function mistakes(chain) {
   wipe(node);
   await leadsAfterStart(standby0);
 
+  editFile(join(standby0.folder, 'config.ini'), setKey('deny', 'ab'.repeat(64)));
+  assert(/files differ/.test(said('site', 'switch', node.folder)), 'a pair with different lists switched');
+  assert(/no longer says `deny = abab/.test(said('site', 'sync', node.folder)), 'a list was replaced in silence');
   await chain.jsonLater('site', 'switch', node.folder);
   await inStep(site);
   await stop();

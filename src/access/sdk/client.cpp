@@ -34,6 +34,10 @@ Result<std::string> JsonRpcClient::call(std::string_view method, std::string_vie
   }
   const auto response = parts_->http->post_and_wait(parts_->target, request_text(method, params));
   if (!response) return pass(response);
+  if (response->status == 403)
+    return fail(Code::bad_encoding,
+                "{}: {} was answered with HTTP status 403; does `[rpc] plain` let this machine in without TLS?",
+                parts_->url, method);
   if (response->status != 200)
     return fail(Code::bad_encoding, "{}: {} was answered with HTTP status {}; is it a JSON-RPC port?", parts_->url, method,
                 response->status);

@@ -154,4 +154,12 @@ Result<x509::Identity> Authority::replace(Suite suite, CertificateChange& change
   return next;
 }
 
+void note_unanswered_parts(std::string_view request, std::string_view answer, CertificateReport& report) {
+  constexpr std::string_view kBegin = "-----BEGIN ";
+  if (x509::suite_of(answer) == Suite::standard && request.find(kBegin) != request.rfind(kBegin))
+    report.next.emplace_back(
+        "its SM2 keys are not certified, so it cannot speak TLCP: the authority needs `hanse certificate new-authority "
+        "DIR --sm`");
+}
+
 }  // namespace hanse::cli

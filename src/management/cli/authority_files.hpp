@@ -61,4 +61,7 @@ class Authority {
   x509::Certificate certificate_;
 };
 
+// Says so where the authority has certified only some of the keys of a request.
+void note_unanswered_parts(std::string_view request, std::string_view answer, CertificateReport& report);
+
 }  // namespace hanse::cli

@@ -40,12 +40,9 @@ Answer report(const node::BackedUpGroups& groups, std::string_view folder, std::
   return answer;
 }
 
-Result<Answer> back_up(const std::string& node_folder, const std::string& to) {
-  if (stands_by(process_at(node_folder, Role::node))) {
-    for (const LocalProcess& process : processes_of_site(site_of(node_folder)))
-      if (leads(process)) return back_up(process.folder, to);
+Result<Answer> back_up_process(const std::string& node_folder, const std::string& to) {
+  if (stands_by(process_at(node_folder, Role::node)))
     return fail(Code::refused, "{} stands by: back up the primary, on its machine", node_folder);
-  }
   const auto config = node::load_node_config(node_folder);
   if (!config) return pass(config);
   if (const auto local = node::check_ledger_is_local(*config); !local) return pass(local);
@@ -63,6 +60,11 @@ Result<Answer> back_up(const std::string& node_folder, const std::string& to) {
   }
   if (!written) return pass(written);
   return report(*written, to, "backed up");
+}
+
+Result<Answer> back_up(const std::string& node_folder, const std::string& to) {
+  const auto later = later_leader(node_folder);
+  return back_up_process(later ? later->folder : node_folder, to);
 }
 
 Result<Answer> restore(const std::string& from, const std::string& node_folder, bool votes) {

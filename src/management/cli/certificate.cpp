@@ -102,6 +102,9 @@ std::string not_renewed(const std::string& before, const std::string& renewed) {
 Result<Answer> renew(const Options& options) {
   const auto nodes = nodes_in(options.folder);
   if (!nodes) return pass(nodes);
+  if (nodes->front().failover.begins_as_standby)
+    return fail(Code::refused,
+                "a standby has the certificate of its node: hanse certificate renew SITE, then hanse site sync SITE");
   const auto authority = Authority::open(options.authority, options.folder);
   if (!authority) return pass(authority);
   CertificateChange change;
@@ -167,12 +170,13 @@ Result<Answer> issue(const Options& options) {
   change.write(options.answer, *certificate, kPublicMode);
   if (const auto applied = change.apply({}); !applied) return pass(applied);
   const x509::Certificate issued = *x509::parse_certificate(*certificate);
-  return CertificateReport{
+  CertificateReport report{
       {fmt::format("{}: {} certifies {} until {}", options.answer, authority->name(), issued.name,
                    date_of(issued.valid_until_s))},
       {},
-      {fmt::format("where the request came from: hanse certificate install DIR {}", options.answer)}}
-      .answer();
+      {fmt::format("where the request came from: hanse certificate install DIR {}", options.answer)}};
+  note_unanswered_parts(*asked, *certificate, report);
+  return report.answer();
 }
 
 // What another organisation answered or published: a certificate for this node's key, or revocation lists.

@@ -50,10 +50,12 @@ Result<CertificateReport> write_answer(const Options& options, const std::string
   write_files(to, client_files(*trusted, *certificate, ""), change);
   if (const auto applied = change.apply({}); !applied) return pass(applied);
   const x509::Certificate issued = *x509::parse_certificate(*certificate);
-  return CertificateReport{{fmt::format("{}: {} certifies the client {} until {}", to, authority->name(), issued.name,
+  CertificateReport report{{fmt::format("{}: {} certifies the client {} until {}", to, authority->name(), issued.name,
                                         date_of(issued.valid_until_s))},
                            {},
                            {}};
+  note_unanswered_parts(*request, *certificate, report);
+  return report;
 }
 
 Result<Answer> make(const Options& options) {

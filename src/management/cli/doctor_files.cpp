@@ -138,6 +138,13 @@ void look_at_certificates(const Patient& node, std::chrono::system_clock::time_p
   if (const auto own = (*context)->check_own_certificate(); !own)
     out.push_back({true, "certificate", fmt::format("{}: {}", p2p.cert_file, own.error().text),
                    "put certificate, key and authority back that belong together"});
+  if (const auto for_clients = rpc::read_tls(served_rpc(node.config)); !for_clients)
+    out.push_back({true, "certificate", for_clients.error().text, "put [rpc] or its files right"});
+  if (!p2p.protocols.empty() && net::protocol_named(p2p.protocols.front()) != net::TlsProtocol::tls &&
+      x509::suite_of((*context)->files().certificate.text) != Suite::sm)
+    out.push_back({false, "certificate",
+                   fmt::format("{} has no SM2 certificates, so the node dials with TLS", p2p.cert_file),
+                   "docs/SM.md, \"A chain that runs\""});
 }
 
 void look_at_keys(const Patient& node, Findings& out) {

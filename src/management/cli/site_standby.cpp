@@ -4,6 +4,7 @@
 
 #include <filesystem>
 #include <random>
+#include <ranges>
 
 #include "access/net/tls.hpp"
 #include "base/hex.hpp"
@@ -71,6 +72,14 @@ Result<void> write_files_for(const node::NodeConfig& home, const node::NodeConfi
   if (!files) return pass(files);
   for (StandbyFile& file : *files) change.files.write(file.path, std::move(file.text), file.mode);
   return {};
+}
+
+// Somebody may have edited the standby's config.ini instead of the node's.
+void note_replaced_lines(const node::NodeConfig& own, const std::string& next, CertificateReport& report) {
+  const std::string present = to_text(own);
+  for (const auto line : std::views::split(present, '\n'))
+    if (const std::string_view text(line.begin(), line.end()); !next.contains(fmt::format("{}\n", text)))
+      report.done.push_back(fmt::format("its config.ini no longer says `{}`: the node's counts", text));
 }
 
 Result<node::NodeConfig> standby_beside(const node::NodeConfig& home, PortAllocator& ports) {
@@ -160,6 +169,7 @@ Result<SiteChange> plan_sync(const std::string& folder) {
   if (const auto written = write_files_for(home.config, *own, change); !written) return pass(written);
   change.reloads = standbys;
   change.report.done.push_back(fmt::format("{} has the files of {}", own->folder, home.name));
+  if (const auto files = files_for(home.config, *own)) note_replaced_lines(*own, files->back().text, change.report);
   change.report.next.push_back("for more than certificates and lists: hanse site upgrade " + home.folder);
   return change;
 }
@@ -170,7 +180,7 @@ Result<void> take_out_standby(const LocalNode& home, SiteChange& change) {
   if (health.leads != true)
     return fail(Code::refused, "{0} must run and be the primary: `hanse chain start {1}`, then `hanse site switch {1}`",
                 home.name, home.folder);
-  if (auto answers = check_etcd(home); !answers) return answers;
+  if (auto could = check_could_start(home); !could) return could;
   change.stops = standbys_in(home.folder);
   const bool runs_here = !change.stops.empty() && change.stops.front().pid != 0;
   if (!runs_here && (health.is_in_step || health.links.contains(kStandbyName)))

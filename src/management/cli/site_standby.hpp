@@ -16,9 +16,13 @@ Result<void> take_out_standby(const LocalNode& home, SiteChange& change);
 std::vector<std::string> stale_files(const LocalProcess& standby);  // that differ from those of a node beside it
 
 // site_switch.cpp
-bool leads(const LocalProcess& process);               // it says that it is the primary of a pair
-bool stands_by(const LocalProcess& process);           // it says that it is the other one
-Result<void> check_etcd(const LocalProcess& process);  // without which one of a pair could not start again
+bool leads(const LocalProcess& process);      // it says that it is the primary of a pair
+bool stands_by(const LocalProcess& process);  // it says that it is the other one
+// Of one of a pair: etcd and TiKV answer, and have their data.
+Result<void> check_could_start(const LocalProcess& process);
+Result<void> check_is_synced(const LocalProcess& process);  // a standby has no stale files
+// The other process of this folder's pair, if it is on this machine and leads, or has led later.
+std::optional<LocalProcess> later_leader(const std::string& folder);
 Result<Answer> site_switch(const std::string& folder, const StartOptions& options);
 Result<Answer> site_promote(const std::string& folder, bool has_votes);
 

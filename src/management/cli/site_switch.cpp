@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <thread>
 
+#include "management/cli/name_list.hpp"
 #include "management/cli/node_process.hpp"
 #include "management/cli/site_health.hpp"
 #include "management/cli/site_standby.hpp"
@@ -31,11 +32,39 @@ Result<void> withdraw_others(const std::string& promoted) {
 
 }  // namespace
 
-Result<void> check_etcd(const LocalProcess& process) {
+Result<void> check_could_start(const LocalProcess& process) {
   const auto config = is_node(process.role) ? node::load_node_config(process.folder) : node::NodeConfig();
   if (!config || !config->failover.port) return {};
   const auto life = node::life_in_etcd(config->failover);
-  return life ? Result<void>() : pass(life);
+  if (!life) return pass(life);
+  if (auto answers = node::check_tikv_answers(*config); !answers) return answers;
+  const ProcessHealth health = health_of({process}).front();
+  if (*life == 0 && health.leads == true)
+    return fail(Code::refused, "nothing was changed, as etcd has lost its data: docs/MAX.md, \"When neither leads\"");
+  for (const NodeProblem& one : health.problems)
+    if (one.text.starts_with("etcd has lost") || (one.name == "disk_failing" && one.text.contains("TiKV")))
+      return fail(Code::refused, "nothing was changed, as {} has a problem: {}", process.name, one.text);
+  return {};
+}
+
+Result<void> check_is_synced(const LocalProcess& process) {
+  const auto stale = process.role == Role::standby ? stale_files(process) : std::vector<std::string>();
+  if (stale.empty()) return {};
+  return fail(Code::refused,
+              "nothing was changed, as the standby's files differ from the node's ({}): hanse site sync {}",
+              some_of(stale), site_of(process.folder));
+}
+
+std::optional<LocalProcess> later_leader(const std::string& folder) {
+  const auto own = node::load_node_config(folder);
+  if (!own || !own->failover.port) return std::nullopt;
+  for (const LocalProcess& process : pair_of(folder)) {
+    const auto other = node::load_node_config(process.folder);
+    if (std::error_code ignored; !other || std::filesystem::equivalent(process.folder, folder, ignored)) continue;
+    if (process.pid != 0 ? leads(process) : !running_process(folder) && node::has_led_later(*other, *own))
+      return process;
+  }
+  return std::nullopt;
 }
 
 bool leads(const LocalProcess& process) { return is_node(process.role) && health_of({process}).front().leads == true; }
@@ -51,12 +80,14 @@ Result<Answer> site_switch(const std::string& folder, const StartOptions& option
   const std::vector<ProcessHealth> health = health_of(both);
   const auto primary = std::ranges::find(health, std::optional(true), &ProcessHealth::leads);
   if (primary == health.end())
-    return fail(Code::not_found, "no primary of a pair runs in {}; `hanse site status` says what does", home);
+    return fail(Code::not_found,
+                "{} is no site in which the primary of a pair runs; `hanse site status` says what does", home);
+  if (const auto could = check_could_start(primary->process); !could) return pass(could);
+  if (const auto synced = check_is_synced(both.front()); !synced) return pass(synced);
   if (!primary->is_in_step)
     return fail(Code::refused, "the standby of {} is not in step; `hanse site status {}` says why",
                 primary->process.name, home);
   LocalProcess old = primary->process;
-  if (const auto answers = check_etcd(old); !answers) return pass(answers);
   if (const auto ours = check_restartable(old); !ours) return pass(ours);
   if (const auto stopped = stop_all(std::span(&old, 1)); !stopped) return pass(stopped);
   const auto until = std::chrono::steady_clock::now() + kTakeoverWithin;
@@ -78,6 +109,11 @@ Result<Answer> site_promote(const std::string& folder, bool has_votes) {
       return fail(Code::in_use, "{} runs: stop both processes of the pair first", label_of(process));
   const auto lock = NodeLock::take(folder);
   if (!lock) return pass(lock);
+  if (const auto later = later_leader(folder))
+    return fail(Code::refused,
+                "{0} has led later, and what only it has would be lost: hanse site promote {0} --votes. If its stores "
+                "are of no use, move them away first",
+                later->folder);
   if (const auto promoted = node::promote(*config, has_votes); !promoted) return pass(promoted);
   if (const auto alone = withdraw_others(folder); !alone) return pass(alone);
   CertificateReport report;

@@ -27,7 +27,8 @@ Result<Processes> choose_for_upgrade(const Processes& all, const std::vector<std
     std::erase_if(unknown, is_its);
     if (const auto ours = check_restartable(process); !ours) return pass(ours);
     if (const auto config = load_process_config(process); !config) return pass(config);
-    if (const auto answers = check_etcd(process); !answers) return pass(answers);
+    if (const auto could = check_could_start(process); !could) return pass(could);
+    if (const auto synced = check_is_synced(process); !synced) return pass(synced);
     chosen.push_back(process);
   }
   if (!unknown.empty())

@@ -6,6 +6,7 @@ namespace hanse::failover {
 namespace {
 
 constexpr std::size_t kInboxMax = 100'000;  // a primary gives its standby up long before
+constexpr char kEtcdWentBack[] = "etcd has lost its data or was restored";
 
 class PairEnd final : public site::Endpoint {
  public:
@@ -104,9 +105,7 @@ void Pair::Impl::ask_etcd(std::optional<PairRow> put) {
 void Pair::Impl::take(Result<Revision>& answer) {
   is_asking = false;
   const bool went_back = answer && role == Role::primary && answer->number < known.number;
-  const std::string why = !answer     ? "etcd does not answer: " + answer.error().text
-                          : went_back ? "etcd has lost its data or was restored"
-                                      : "";
+  const std::string why = !answer ? "etcd does not answer: " + answer.error().text : went_back ? kEtcdWentBack : "";
   if (why != etcd_trouble) why.empty() ? log.info("etcd answers again") : log.warn("{}", why);
   etcd_trouble = why;
   if (freshness == Freshness::asked) freshness = why.empty() ? Freshness::fresh : Freshness::stale;
@@ -136,11 +135,14 @@ void Pair::Impl::publish() {
   using port::Severity;
   std::vector<port::Problem> found;
   if (!etcd_trouble.empty())
-    found.push_back({port::ProblemKind::failover, Severity::error, etcd_trouble,
-                     "bring etcd back: without it nobody can take over, and a primary that loses its standby stops"});
+    found.push_back(
+        {port::ProblemKind::failover, Severity::error, etcd_trouble,
+         etcd_trouble == kEtcdWentBack
+             ? "nobody can take over: stop both processes, and `hanse site promote --votes` this one"
+             : "bring etcd back: without it nobody can take over, and a primary that loses its standby stops"});
   if (!is_in_step) {
     const bool copies = following ? following->sequence > 0 : copy != 0;
-    const std::string why = copies            ? "it is still copying"
+    const std::string why = copies            ? "it is still copying, or etcd has not noted that it is done"
                             : trouble.empty() ? "it does not follow the primary"
                                               : trouble;
     found.push_back({port::ProblemKind::failover, leads ? Severity::warning : Severity::not_ready,

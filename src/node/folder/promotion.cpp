@@ -10,13 +10,14 @@
 #include "node/folder/closed_group.hpp"
 #include "node/folder/open_store.hpp"
 #include "storage/kv/format.hpp"
+#include "storage/kv/tikv/client.hpp"
 
 namespace hanse::node {
 namespace {
 
 using failover::StoreMark;
 
-constexpr std::uint32_t kEtcdAnswersWithinMs = 3'000;
+constexpr std::uint32_t kAnswerWithinMs = 3'000;
 
 using StoreAction = std::function<Result<void>(const StorePlace&, std::unique_ptr<kv::KvStore>, const StoreMark&)>;
 
@@ -38,6 +39,13 @@ Result<void> check_has_ledger(const StorePlace& place, const kv::KvStore& store,
               has_rows ? "half a copy" : "empty");
 }
 
+StoreMark mark_of(const GroupFolder& group) {
+  if (is_given_up(group.data_folder)) return {};
+  const auto store = kv::open_rocksdb(group.data_folder);
+  const StoreMark mark = store ? failover::read_mark(**store).value_or(StoreMark()) : StoreMark();
+  return mark.state == StoreMark::State::incomplete ? StoreMark() : mark;
+}
+
 }  // namespace
 
 std::vector<net::HostPort> etcd_endpoints(const FailoverSettings& failover) {
@@ -50,9 +58,31 @@ std::vector<net::HostPort> etcd_endpoints(const FailoverSettings& failover) {
 Result<std::uint64_t> life_in_etcd(const FailoverSettings& failover) {
   const std::vector<net::HostPort> endpoints = etcd_endpoints(failover);
   if (endpoints.empty()) return fail(Code::unreachable, "etcd is named as HOST:PORT");
-  const auto known = failover::EtcdClient(endpoints, failover.key, kEtcdAnswersWithinMs).read();
+  const auto known = failover::EtcdClient(endpoints, failover.key, kAnswerWithinMs).read();
   if (!known) return fail(Code::unreachable, "nothing was changed, as etcd does not answer: {}", known.error().text);
   return known->row ? known->row->life : 0;
+}
+
+Result<void> check_tikv_answers(const NodeConfig& config) {
+  if (config.storage != StorageEngine::tikv) return {};
+  const auto& [endpoints, ca_file, cert_file, key_file] = config.tikv;
+  const auto client = kv::tikv::Client::make({endpoints, ca_file, cert_file, key_file}, "hanse/",
+                                             std::chrono::milliseconds(kAnswerWithinMs));
+  const kv::tikv::RawRange nothing{{0}, {1}};
+  const auto rows = client ? client->scan({&nothing, 1}, 1, kv::tikv::Fetch::keys) : pass(client);
+  if (!rows) return fail(Code::unreachable, "nothing was changed, as TiKV does not answer: {}", rows.error().text);
+  return {};
+}
+
+// Terms of a pair that was founded again say nothing of the earlier one.
+bool has_led_later(const NodeConfig& one, const NodeConfig& other) {
+  const auto age = [](const StoreMark& mark) { return std::pair(mark.term, mark.state == StoreMark::State::own); };
+  return std::ranges::any_of(one.groups, [&](const GroupFolder& group) {
+    const auto same = std::ranges::find(other.groups, group.id, &GroupFolder::id);
+    if (group.status != GroupStatus::running || same == other.groups.end()) return false;
+    const StoreMark mine = mark_of(group), theirs = mark_of(*same);
+    return mine.term > 0 && (theirs.pair == 0 || theirs.pair == mine.pair) && age(mine) > age(theirs);
+  });
 }
 
 Result<void> promote(const NodeConfig& config, bool has_votes) {

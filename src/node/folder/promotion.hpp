@@ -18,6 +18,12 @@ namespace hanse::node {
 std::vector<net::HostPort> etcd_endpoints(const FailoverSettings& failover);
 Result<std::uint64_t> life_in_etcd(const FailoverSettings& failover);  // 0: there is no row. Errors: unreachable
 
+Result<void> check_tikv_answers(const NodeConfig& config);  // where the ledger is there. Errors: unreachable
+
+// Of two processes that do not run: by the marks of their stores the first has led after the second, in some group. A
+// store that is gone or cannot be read has not.
+bool has_led_later(const NodeConfig& one, const NodeConfig& other);
+
 // Of a process that does not run. Without `has_votes` it is silent at first, as after a lost disk.
 // Errors: refused (its stores cannot lead), unreachable, those of open_store().
 Result<void> promote(const NodeConfig& config, bool has_votes);

@@ -193,7 +193,9 @@ Health judge(const HealthFacts& facts) {
                             "this node must not vote again as it is: docs/OPERATIONS.md, \"A node halted\""});
   if (!facts.disk_trouble.empty())
     out.problems.push_back({ProblemKind::disk_failing, Severity::stopped, "halted: " + facts.disk_trouble,
-                            "free some disk space, or look at the disk: the node goes on by itself"});
+                            facts.disk_trouble.contains("TiKV")
+                                ? "bring TiKV back with its data, or see docs/MAX.md, \"TiKV\""
+                                : "free some disk space, or look at the disk: the node goes on by itself"});
   else if (facts.store_away)
     out.problems.push_back({ProblemKind::disk_failing, Severity::not_ready, facts.store_away->text,
                             "bring TiKV back: the node goes on by itself"});
