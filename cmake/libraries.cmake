@@ -39,3 +39,8 @@ if(CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")   # src/storage/kv/rocksdb/crc32c.c
   set(crc32c_extend _ZN7rocksdb6crc32c6ExtendEjPKcm)
   target_link_options(rocksdb INTERFACE LINKER:--wrap=${crc32c_extend},--undefined=__wrap_${crc32c_extend})
 endif()
+
+# Only the header of PKCS#11: a token's module is loaded at run time.
+find_path(P11_KIT_HEADERS p11-kit/pkcs11.h PATH_SUFFIXES p11-kit-1 REQUIRED)   # libp11-kit-dev
+set_source_files_properties(src/crypto/pkcs11_session.cpp src/crypto/pkcs11_token.cpp
+                            PROPERTIES INCLUDE_DIRECTORIES ${P11_KIT_HEADERS})
