@@ -25,6 +25,11 @@ find_library(SODIUM_ARCHIVE libsodium.a REQUIRED)                    # libsodium
 add_library(privacy_libraries INTERFACE)
 target_link_libraries(privacy_libraries INTERFACE gmpxx ${GMP_LIBRARY} ${SODIUM_ARCHIVE})
 
+# By their names alone, so that no source is compiled with other flags for them.
+find_library(GCRYPT_LIBRARY gcrypt REQUIRED)                         # libgcrypt20-dev
+add_library(disk_encryption INTERFACE)
+target_link_libraries(disk_encryption INTERFACE ${GCRYPT_LIBRARY} ${OPENSSL_SSL_LIBRARY})
+
 # Its archive: a node without a console then loads nothing of it.
 find_library(SQLITE_ARCHIVE libsqlite3.a REQUIRED)                   # libsqlite3-dev
 add_library(sqlite INTERFACE)

@@ -10,6 +10,7 @@
 #include <filesystem>
 
 #include "base/text_encoding.hpp"
+#include "crypto/encryption/encrypted_pem.hpp"
 
 namespace hanse {
 namespace {
@@ -63,6 +64,7 @@ Result<std::string> read_text_file(const std::string& path) {
 
 Result<std::string> read_pem_file(const std::string& path) {
   auto text = read_text_file(path);
+  if (text && encryption::is_encrypted_pem(*text)) return encryption::decrypt_pem(path, *text);
   if (!text || text->find("-----BEGIN ") != text->npos) return text;
   if (is_der(*text))
     return fail(
