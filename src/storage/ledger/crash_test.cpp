@@ -9,7 +9,7 @@
 
 #include "storage/commitment/test_state.hpp"
 #include "storage/kv/rocksdb/failing_disk.hpp"
-#include "storage/kv/rocksdb/rocks_store.hpp"
+#include "storage/kv/rocksdb/test_encryption.hpp"
 #include "storage/ledger/test_block.hpp"
 
 namespace hanse::ledger {
@@ -49,11 +49,11 @@ class RecordingStore final : public kv::KvStore {
 // A process that uses the ledger on a disk. A step answers false when the disk refused: the process ends there.
 class Process {
  public:
-  Process(kv::FailingEnv& env, Journal& journal) : env_(env), journal_(journal) {}
+  Process(kv::FailingEnv& env, Journal& journal, kv::TestCipher cipher) : env_(env), journal_(journal), cipher_(cipher) {}
 
   bool open(const kv::StoreMemory& memory = {}) {
     ledger_.reset();
-    auto store = kv::open_rocksdb_on(env_, "/data", memory);
+    auto store = kv::open_test_store(env_, cipher_, memory);
     if (!store) return note(store.error());
     auto ledger = Ledger::open(std::make_unique<RecordingStore>(std::move(*store), env_, journal_), genesis_of(),
                                kWholeHistory, 0, 0, kTrieBytes);
@@ -98,6 +98,7 @@ class Process {
   bool note(const Error& error) { return error_ = error, false; }
   kv::FailingEnv& env_;
   Journal& journal_;
+  kv::TestCipher cipher_;
   std::unique_ptr<Ledger> ledger_;
   Error error_;
 };
@@ -224,14 +225,14 @@ class Crash : public testing::TestWithParam<Workload> {
     Journal journal;
     disk->fail_at(operation);
     {
-      Process process(env, journal);
+      Process process(env, journal, cipher_);
       finished_ = GetParam()(process, whole() ? 3 : 1);
       ASSERT_TRUE(finished_ || disk->is_off()) << process.error().text;
     }
     disk->restart(loss, prng);
     if (prng.chance(1, 4)) {
       disk->fail_at(1 + prng.below(40));
-      { Process cut_short(env, journal); cut_short.open(); }
+      { Process cut_short(env, journal, cipher_); cut_short.open(); }
       disk->restart(loss, prng);
     }
     look(env, journal);
@@ -239,20 +240,37 @@ class Crash : public testing::TestWithParam<Workload> {
 
   void look(kv::FailingEnv& env, const Journal& journal) {
     {
-      const auto store = kv::open_rocksdb_on(env, "/data");
+      const auto store = kv::open_test_store(env, cipher_);
       ASSERT_TRUE(store) << store.error().text;
       const auto found = rows_of(**store);
       ASSERT_TRUE(survived(journal, found)) << found.size() << " rows are no state between the last synced batch ("
                                             << journal.synced << ") and the last one (" << journal.batches.size() << ")";
     }
     Journal after;
-    Process process(env, after);
+    Process process(env, after, cipher_);
     expect_consistent(process);
     if (!HasFatalFailure() && GetParam() == blocks_with_tries && process.ledger().view()->head().number >= 2)
       expect_the_tries_of_the_state(*process.ledger().view());
   }
 
+  // At every boundary one of each `in_turn` kinds of loss, or, in the long form, all of them.
+  void run_all(std::uint64_t in_turn) {
+    std::uint64_t operation = 1, runs = 0;
+    for (finished_ = false; !finished_ && !HasFatalFailure(); ++operation)
+      for (const Loss loss : kv::kLosses) {
+        if (!whole() && (operation + static_cast<std::uint64_t>(loss)) % in_turn != 0) continue;
+        const bool random = loss == Loss::tails || loss == Loss::names || loss == Loss::zeros;
+        for (std::uint64_t seed = 0; seed < (whole() && random ? 3u : 1u) && !HasFatalFailure(); ++seed, ++runs)
+          run(operation, loss, seed);
+      }
+    EXPECT_GT(operation, 50u);
+    RecordProperty("operations", static_cast<int>(operation));
+    std::printf("%llu boundaries, %llu crashes\n", static_cast<unsigned long long>(operation - 1),
+                static_cast<unsigned long long>(runs));
+  }
+
   bool finished_ = false;
+  kv::TestCipher cipher_;
 };
 std::string workload_name(const testing::TestParamInfo<Workload>& info) {
   constexpr const char* kNames[] = {"ConsensusLogOnly", "BlocksWithState", "EpochsWithVotes",
@@ -264,19 +282,18 @@ INSTANTIATE_TEST_SUITE_P(Workloads, Crash,
                                          logs_that_follow_one_another, blocks_with_tries),
                          workload_name);
 
-TEST_P(Crash, LosesNothingThatWasSyncedAndKeepsNothingHalf) {
-  std::uint64_t operation = 1, runs = 0;
-  for (finished_ = false; !finished_ && !HasFatalFailure(); ++operation)
-    for (const Loss loss : kv::kLosses) {
-      if (!whole() && (operation + static_cast<std::uint64_t>(loss)) % 3 != 0) continue;  // in turn
-      const bool random = loss == Loss::tails || loss == Loss::names || loss == Loss::zeros;
-      for (std::uint64_t seed = 0; seed < (whole() && random ? 3u : 1u) && !HasFatalFailure(); ++seed, ++runs)
-        run(operation, loss, seed);
-    }
-  EXPECT_GT(operation, 50u);
-  RecordProperty("operations", static_cast<int>(operation));
-  std::printf("%llu boundaries, %llu crashes\n", static_cast<unsigned long long>(operation - 1),
-              static_cast<unsigned long long>(runs));
+TEST_P(Crash, LosesNothingThatWasSyncedAndKeepsNothingHalf) { run_all(3); }
+
+TEST_P(Crash, NorWithAes) {
+  cipher_ = encryption::Cipher::aes;
+  run_all(6);
+}
+
+// The files have the same form under both ciphers.
+TEST_P(Crash, NorWithSm4) {
+  if (!whole() && GetParam() != consensus_log_only) GTEST_SKIP() << "in the long form alone";
+  cipher_ = encryption::Cipher::sm4;
+  run_all(6);
 }
 
 }  // namespace

@@ -10,6 +10,8 @@
 #include <limits>
 #include <vector>
 
+#include "storage/kv/rocksdb/encrypted_files.hpp"
+
 namespace hanse::kv {
 namespace {
 
@@ -59,9 +61,21 @@ Result<void> copy(const rocksdb::LiveFileStorageInfo& file, const fs::path& fold
   return copy_beginning(from, to, file.size);  // a file system without links
 }
 
+Result<void> copy(const rocksdb::LiveFileStorageInfo& file, const fs::path& folder, EncryptedFiles& encrypted) {
+  const std::string from = fs::path(file.directory) / file.relative_filename, to = folder / file.relative_filename;
+  if (!file.replacement_contents.empty())
+    return result_of(rocksdb::WriteStringToFile(&encrypted, file.replacement_contents, to, false));
+  std::error_code error;
+  if (file.file_type == rocksdb::kTableFile)
+    fs::create_hard_link(from + kEncryptedSuffix, to + kEncryptedSuffix, error);
+  if (file.file_type == rocksdb::kTableFile && !error) return {};
+  return encrypted.copy_beginning(from, to, file.size);
+}
+
 }  // namespace
 
-Result<void> copy_live_files(rocksdb::DB& db, const std::string& folder) {
+Result<void> copy_live_files(rocksdb::DB& db, EncryptedFiles* encrypted, const std::string& folder) {
+  const auto paused = encrypted ? encrypted->pause_rotation() : std::unique_lock<std::mutex>();
   const KeepFiles kept(db);
   std::vector<rocksdb::LiveFileStorageInfo> files;
   rocksdb::LiveFilesStorageInfoOptions options;
@@ -72,13 +86,12 @@ Result<void> copy_live_files(rocksdb::DB& db, const std::string& folder) {
   std::error_code error;
   fs::create_directories(folder, error);
   if (error) return fail(Code::io, "{} cannot be made: {}", folder, error.message());
-  for (const rocksdb::LiveFileStorageInfo& file : files) {
-    if (auto copied = copy(file, folder); !copied) {
-      fs::remove_all(folder, error);
-      return copied;
-    }
-  }
-  return {};
+  Result<void> copied;
+  for (const rocksdb::LiveFileStorageInfo& file : files)
+    if (copied) copied = encrypted ? copy(file, folder, *encrypted) : copy(file, folder);
+  if (copied && encrypted) copied = encrypted->copy_keys(folder);
+  if (!copied) fs::remove_all(folder, error);
+  return copied;
 }
 
 }  // namespace hanse::kv

@@ -14,8 +14,11 @@ class DB;
 
 namespace hanse::kv {
 
+class EncryptedFiles;
+
 // Into `folder`, which is made, on the same disk: tables never change and are linked, the rest is copied as far as it
 // counts. What was written last may lack its end, as after a crash. Any thread. Errors: io; then nothing is left there.
-Result<void> copy_live_files(rocksdb::DB& db, const std::string& folder);
+// The copy of a store with `encrypted` files has its data keys.
+Result<void> copy_live_files(rocksdb::DB& db, EncryptedFiles* encrypted, const std::string& folder);
 
 }  // namespace hanse::kv

@@ -57,10 +57,17 @@ bool was_whole(std::string_view log, std::size_t at, std::uint32_t checksum) {
 
 std::string_view name_of(const std::string& path) { return std::string_view(path).substr(path.rfind('/') + 1); }
 
+// Encrypted files tell of damage themselves, with their names.
+Result<void> read_whole(rocksdb::Env& env, const std::string& path, std::string& content) {
+  const auto read = rocksdb::ReadFileToString(&env, path, &content);
+  if (read.IsCorruption()) return fail(Code::corrupt, "{}", read.getState());
+  if (!read.ok()) return fail(Code::io, "{} cannot be read: {}", path, read.ToString());
+  return {};
+}
+
 Result<void> check_file(rocksdb::Env& env, const std::string& path, bool mend) {
   std::string log;
-  if (const auto read = rocksdb::ReadFileToString(&env, path, &log); !read.ok())
-    return fail(Code::io, "{} cannot be read: {}", path, read.ToString());
+  if (auto read = read_whole(env, path, log); !read) return read;
   LogEnd end;
   if (const auto damage = check_log(log, end))
     return fail(Code::corrupt, "{} is damaged at byte {}: {}", path, damage->at, damage->what);
@@ -73,8 +80,7 @@ Result<void> check_file(rocksdb::Env& env, const std::string& path, bool mend) {
 // CURRENT is one line that names the MANIFEST in use.
 Result<std::string> manifest_of(rocksdb::Env& env, const std::string& folder, const std::vector<std::string>& files) {
   std::string line;
-  const auto read = rocksdb::ReadFileToString(&env, folder + "/CURRENT", &line);
-  if (!read.ok()) return fail(Code::io, "{}/CURRENT cannot be read: {}", folder, read.ToString());
+  if (const auto read = read_whole(env, folder + "/CURRENT", line); !read) return pass(read);
   const bool whole = line.starts_with("MANIFEST-") && line.ends_with('\n');
   if (whole) line.pop_back();
   if (!whole || std::ranges::find(files, line) == files.end())

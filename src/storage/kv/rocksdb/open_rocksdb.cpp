@@ -14,18 +14,19 @@
 #include <chrono>
 #include <limits>
 
-#include "storage/kv/access_check.hpp"
 #include "storage/kv/erase_ranges.hpp"
 #include "storage/kv/format.hpp"
 #include "storage/kv/rocksdb/compaction_pace.hpp"
 #include "storage/kv/rocksdb/compaction_room.hpp"
 #include "storage/kv/rocksdb/diagnosis.hpp"
+#include "storage/kv/rocksdb/encrypted_files.hpp"
 #include "storage/kv/rocksdb/families.hpp"
 #include "storage/kv/rocksdb/hashed_rows.hpp"
 #include "storage/kv/rocksdb/live_copy.hpp"
 #include "storage/kv/rocksdb/log_check.hpp"
 #include "storage/kv/rocksdb/ordered_logs.hpp"
 #include "storage/kv/rocksdb/rocks_store.hpp"
+#include "storage/kv/rocksdb/store_env.hpp"
 #include "storage/kv/rocksdb/table_check.hpp"
 
 namespace hanse::kv {
@@ -151,23 +152,18 @@ class RocksSnapshot final : public Snapshot {
   rocksdb::ReadOptions options_;
 };
 
-// The files of `below`, seen through a wrapper.
-class StoreEnv final : public rocksdb::EnvWrapper {
- public:
-  StoreEnv(rocksdb::Env& below, std::shared_ptr<rocksdb::FileSystem> files) : EnvWrapper(&below) {
-    file_system_ = std::move(files);
-    system_clock_ = below.GetSystemClock();
-  }
-  static const char* kClassName() { return "StoreEnv"; }
-  const char* Name() const override { return kClassName(); }
-};
+std::shared_ptr<rocksdb::FileSystem> files_of(rocksdb::Env& disk, const std::shared_ptr<EncryptedFiles>& encrypted) {
+  return encrypted ? encrypted : disk.GetFileSystem();
+}
 
 // A store as RocksDB opened it; closed from the last member to the first.
 struct Opened {
-  explicit Opened(rocksdb::Env& below)
-      : logs(std::make_shared<OrderedLogs>(below.GetFileSystem())),
+  Opened(rocksdb::Env& below, const std::shared_ptr<EncryptedFiles>& files)
+      : encrypted(files.get()),
+        logs(std::make_shared<OrderedLogs>(files_of(below, files))),
         room(std::make_shared<CompactionRoom>(logs)),
         env(below, room) {}
+  EncryptedFiles* const encrypted;  // null: it is plain; the next member owns it
   const std::shared_ptr<OrderedLogs> logs;
   const std::shared_ptr<CompactionRoom> room;  // RocksDB's listener holds it too
   StoreEnv env;
@@ -224,7 +220,10 @@ class RocksStore final : public KvStore {
   }
   void forget_below(std::uint64_t number) override { *opened_->forgotten_below = number; }
   std::uint64_t forgotten_below() const override { return *opened_->forgotten_below; }
-  Result<void> copy_to(const std::string& folder) const override { return copy_live_files(db_, folder); }
+  Result<void> copy_to(const std::string& folder) const override {
+    return copy_live_files(db_, opened_->encrypted, folder);
+  }
+  void keep(std::jthread thread) { thread_ = std::move(thread); }
 
   Result<void> erase_range(const KeyRange& range) {
     rocksdb::ColumnFamilyHandle* family = families_.of(range.first);
@@ -306,6 +305,7 @@ class RocksStore final : public KvStore {
   Families& families_;
   CompactionPace pace_;
   rocksdb::WriteBatch rows_;  // of the last write: its memory serves the next one
+  std::jthread thread_;
 };
 
 rocksdb::BlockBasedTableOptions table_with(const StoreMemory& most) {
@@ -392,10 +392,10 @@ rocksdb::ColumnFamilyOptions options_of(const std::string& name, const rocksdb::
   return family;
 }
 
-Result<std::unique_ptr<Opened>> open_with(rocksdb::Env& env, const std::string& folder,
-                                          const std::shared_ptr<Diagnosis>& diagnosis, const StoreMemory& most,
-                                          bool read_only) {
-  auto out = std::make_unique<Opened>(env);
+Result<std::unique_ptr<Opened>> open_with(rocksdb::Env& env, const std::shared_ptr<EncryptedFiles>& encrypted,
+                                          const std::string& folder, const std::shared_ptr<Diagnosis>& diagnosis,
+                                          const StoreMemory& most, bool read_only) {
+  auto out = std::make_unique<Opened>(env, encrypted);
   const rocksdb::BlockBasedTableOptions table = table_with(most);
   rocksdb::Options options = options_with(out->env, diagnosis, most);
   options.wal_filter = &out->sequence_check;
@@ -420,31 +420,36 @@ Result<std::unique_ptr<Opened>> open_with(rocksdb::Env& env, const std::string& 
   return out;
 }
 
-// Under the folder's lock: a log that another process is writing would look torn.
-Result<void> check_logs_locked(rocksdb::Env& env, const std::string& folder, Diagnosis& diagnosis, bool mend) {
+}  // namespace
+
+Result<void> with_lock(rocksdb::Env& env, const std::string& folder, const std::function<Result<void>()>& work) {
+  Diagnosis diagnosis(folder);
   rocksdb::FileLock* lock = nullptr;
   if (const auto made = env.CreateDirIfMissing(folder); !made.ok()) return std::unexpected(diagnosis.error_of(made));
   if (const auto locked = env.LockFile(folder + "/LOCK", &lock); !locked.ok())
     return std::unexpected(diagnosis.error_of(locked));
-  auto good = check_logs(env, folder, mend);
+  auto good = work();
   if (const auto unlocked = env.UnlockFile(lock); !unlocked.ok()) return std::unexpected(diagnosis.error_of(unlocked));
   return good;
 }
 
-}  // namespace
-
-Result<std::unique_ptr<KvStore>> open_rocksdb_on(rocksdb::Env& env, const std::string& folder, const StoreMemory& most) {
+// Logs are checked under the folder's lock: one that another process is writing would look torn.
+Result<std::unique_ptr<KvStore>> open_rocksdb_on(rocksdb::Env& disk, const std::string& folder, const StoreMemory& most,
+                                                 const std::shared_ptr<EncryptedFiles>& encrypted) {
+  StoreEnv env(disk, files_of(disk, encrypted));
   const auto diagnosis = std::make_shared<Diagnosis>(folder);
-  if (const auto good = check_logs_locked(env, folder, *diagnosis, true); !good) return std::unexpected(good.error());
+  if (const auto good = with_lock(env, folder, [&] { return check_logs(env, folder, true); }); !good) return pass(good);
   auto aside = TablesAside::put(env, folder);
   if (!aside) return pass(aside);
-  auto opened = open_with(env, folder, diagnosis, most, false);
+  auto opened = open_with(disk, encrypted, folder, diagnosis, most, false);
   if (!opened) {
     if (const auto back = aside->back(); !back) return pass(back);
     if (opened.error().code == Code::corrupt) opened.error().text += aside->text();
     return pass(opened);
   }
   aside->remove();
+  if (encrypted && !encrypted->folder().has("/CURRENT"))
+    if (const auto marked = encrypted->folder().write_format_mark(); !marked) return pass(marked);
   const auto row = read(*(*opened)->db, *(*opened)->families, {}, Bytes{kFormatTag}, *diagnosis);
   if (!row) return pass(row);
   if (!*row)                                                      // nothing else was written either
@@ -455,27 +460,25 @@ Result<std::unique_ptr<KvStore>> open_rocksdb_on(rocksdb::Env& env, const std::s
   return store;
 }
 
-Result<void> inspect_rocksdb(const std::string& folder) {
-  rocksdb::Env& env = *rocksdb::Env::Default();
+Result<void> inspect_rocksdb_on(rocksdb::Env& disk, const std::string& folder,
+                                const std::shared_ptr<EncryptedFiles>& encrypted) {
+  StoreEnv env(disk, files_of(disk, encrypted));
   const auto diagnosis = std::make_shared<Diagnosis>(folder);
-  if (auto good = check_access(folder); !good) return good;
-  if (auto good = check_logs_locked(env, folder, *diagnosis, false); !good) return good;
+  if (auto good = with_lock(env, folder, [&] { return check_logs(env, folder, false); }); !good) return good;
   std::vector<std::string> files;
   if (const auto listed = env.GetChildren(folder, &files); !listed.ok())
     return std::unexpected(diagnosis->error_of(listed));
   for (const std::string& file : files)
     if (file.ends_with(".sst"))
       if (auto good = check_table(env, folder + "/" + file); !good) return good;
-  const auto opened = open_with(env, folder, diagnosis, {}, true);
+  const auto opened = open_with(disk, encrypted, folder, diagnosis, {}, true);
   if (!opened) return pass(opened);
   const auto row = read(*(*opened)->db, *(*opened)->families, {}, Bytes{kFormatTag}, *diagnosis);
   if (!row) return pass(row);
   return *row ? check_format_row(**row, folder) : Result<void>();
 }
 
-Result<std::unique_ptr<KvStore>> open_rocksdb(const std::string& folder, const StoreMemory& most) {
-  return open_rocksdb_on(*rocksdb::Env::Default(), folder, most);
-}
+void keep_thread(KvStore& store, std::jthread thread) { static_cast<RocksStore&>(store).keep(std::move(thread)); }
 
 Result<void> erase_ranges(const std::string& folder, std::span<const KeyRange> ranges) {
   const auto store = open_rocksdb(folder);

@@ -7,7 +7,7 @@
 #include <cstdlib>
 
 #include "storage/kv/rocksdb/failing_disk.hpp"
-#include "storage/kv/rocksdb/rocks_store.hpp"
+#include "storage/kv/rocksdb/test_encryption.hpp"
 
 namespace hanse::kv {
 namespace {
@@ -34,7 +34,7 @@ struct Node {
 
   bool open() {
     store.reset();
-    auto opened = open_rocksdb_on(env, "/data", kLittle);
+    auto opened = open_test_store(env, cipher, kLittle);
     if (!opened) return error = opened.error(), false;
     store = std::move(*opened);
     return true;
@@ -68,11 +68,13 @@ struct Node {
   FailingEnv& env;
   std::unique_ptr<KvStore> store;
   std::uint32_t synced = 0;
+  TestCipher cipher;
   Error error;
 };
 
 class ARefusedOperation : public testing::TestWithParam<const char*> {
  protected:
+  static void refuse_each(TestCipher cipher);
   static rocksdb::IOStatus refusal() {
     if (GetParam() == std::string_view("EIO")) return rocksdb::IOStatus::IOError("while writing", "Input/output error");
     rocksdb::IOStatus full = rocksdb::IOStatus::NoSpace("while writing", "No space left on device");
@@ -82,7 +84,10 @@ class ARefusedOperation : public testing::TestWithParam<const char*> {
 };
 INSTANTIATE_TEST_SUITE_P(Of, ARefusedOperation, testing::Values("EIO", "ENOSPC"));
 
-TEST_P(ARefusedOperation, EndsNoProcessAndLosesNothing) {
+TEST_P(ARefusedOperation, EndsNoProcessAndLosesNothing) { refuse_each({}); }
+TEST_P(ARefusedOperation, NorInAnEncryptedStore) { refuse_each(encryption::Cipher::aes); }
+
+void ARefusedOperation::refuse_each(TestCipher cipher) {
   const bool whole = std::getenv("HANSE_EVERY_CRASH") != nullptr;  // set by tests/accept/disk.mjs
   std::uint64_t operation =
       whole || GetParam() == std::string_view("EIO") ? 1 : 2;  // else each of the two takes every other one
@@ -91,6 +96,7 @@ TEST_P(ARefusedOperation, EndsNoProcessAndLosesNothing) {
     const auto disk = std::make_shared<FailingDisk>();
     FailingEnv env(disk);
     Node node(*disk, env);
+    node.cipher = cipher;
     disk->refuse_at(operation, refusal());
     if (!node.open()) {
       ASSERT_TRUE(node.open()) << node.error.text;

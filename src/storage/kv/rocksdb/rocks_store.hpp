@@ -5,11 +5,26 @@
 
 #include <rocksdb/env.h>
 
+#include <thread>
+
 #include "storage/kv/kv_store.hpp"
 
 namespace hanse::kv {
 
-// `env` outlives it.
-Result<std::unique_ptr<KvStore>> open_rocksdb_on(rocksdb::Env& env, const std::string& folder, const StoreMemory& most = {});
+class EncryptedFiles;
+
+// `env` outlives it. With `encrypted`, whose disk is that of `env`, the files are those.
+Result<std::unique_ptr<KvStore>> open_rocksdb_on(rocksdb::Env& env, const std::string& folder,
+                                                 const StoreMemory& most = {},
+                                                 const std::shared_ptr<EncryptedFiles>& encrypted = nullptr);
+// What open_rocksdb_on() would say; changes nothing.
+Result<void> inspect_rocksdb_on(rocksdb::Env& env, const std::string& folder,
+                                const std::shared_ptr<EncryptedFiles>& encrypted);
+
+// Of a store that was opened here: the thread ends before the store is closed.
+void keep_thread(KvStore& store, std::jthread thread);
+
+// Makes the folder, and runs `work` under the lock of its store. Errors: in_use, io, and those of `work`.
+Result<void> with_lock(rocksdb::Env& env, const std::string& folder, const std::function<Result<void>()>& work);
 
 }  // namespace hanse::kv

@@ -120,6 +120,7 @@ Result<void> check_table(rocksdb::Env& env, const std::string& path) {
     const auto damage = damage_of(table);
     if (table.failed().ok()) return damage ? fail(Code::corrupt, "{} is damaged: {}", path, *damage) : Result<void>();
   }
+  if (table.failed().IsCorruption()) return fail(Code::corrupt, "{}", table.failed().getState());  // it is encrypted
   if (is_unreadable_sector(table.failed()))
     return fail(Code::corrupt, "{} is damaged: {}", path, table.failed().ToString());
   return fail(Code::io, "{} cannot be read: {}", path, table.failed().ToString());
