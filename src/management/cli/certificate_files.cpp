@@ -14,6 +14,7 @@
 
 #include "access/net/tls.hpp"
 #include "codec/json_writer.hpp"
+#include "crypto/encryption/encrypted_pem.hpp"
 #include "crypto/pem_file.hpp"
 #include "management/cli/chain_files.hpp"
 #include "management/cli/node_process.hpp"
@@ -86,7 +87,8 @@ Result<void> CertificateChange::put(const File& file) {
   }
   const fs::path path = fs::absolute(file.path, failed);
   if (auto made = make_owned_folders(path.parent_path()); !made) return made;
-  if (auto written = write_small_file(file.path, file.text, file.mode); !written) return written;
+  const auto stored = encryption::as_stored(file.path, file.text);
+  if (auto written = stored ? write_small_file(file.path, *stored, file.mode) : pass(stored); !written) return written;
   return give_to_owner_of_folder(path);
 }
 

@@ -14,6 +14,7 @@
 #include "crypto/key_file.hpp"
 #include "crypto/pem_file.hpp"
 #include "management/cli/chain_config.hpp"
+#include "management/cli/encryption.hpp"
 #include "management/cli/identity_files.hpp"
 #include "management/cli/site_standby.hpp"
 
@@ -86,6 +87,7 @@ Result<void> split_nodes(const std::string& chain_folder, SitePlan plan) {
 }
 
 Result<void> write_all(FolderWriter& writer, const ChainPlan& plan) {
+  if (auto written = write_keys_files(writer, plan); !written) return written;
   if (auto written = write_identities(writer, plan); !written) return written;
   const auto now = std::chrono::system_clock::now().time_since_epoch();
   for (std::size_t group = 0; group < plan.groups.size(); ++group) {

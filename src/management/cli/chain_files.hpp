@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "base/result.hpp"
+#include "crypto/encryption/key_service.hpp"
 #include "crypto/suite.hpp"
 #include "node/folder/node_config.hpp"
 #include "protocol/consensus_kind.hpp"
@@ -80,6 +81,7 @@ struct ChainPlan {
   std::int64_t certificate_days = 3650;
   Suite certificates = Suite::standard;  // sm: SM2 beside P-256, and nodes dial with TLCP
   node::ConsoleConfig console;
+  std::optional<encryption::EncryptionPlan> encryption;  // of each node's disk
   SitePlan site;
   ConsensusPlan consensus;  // of each group
 };

@@ -5,6 +5,7 @@
 #include "codec/json_writer.hpp"
 #include "management/cli/chain_options.hpp"
 #include "management/cli/command.hpp"
+#include "management/cli/encryption.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -63,6 +64,7 @@ std::string as_text(const Options& options, const ChainPlan& plan) {
                 "  a committee governs it, in which each node's owner has one vote: {}/node*/groups/*/governor.pem\n",
                 options.folder)
           : "  it is open: whoever can send transactions may change its members and settings\n";
+  text += encryption_in_words(plan);
   if (plan.console.enabled) text += fmt::format("  console of node0: http://127.0.0.1:{}\n", plan.console_port);
   if (plan.fund_test_accounts) text += "  the ten test accounts have 10,000 each: their keys are public, use them for development only\n";
   return text + fmt::format("next: hanse chain start {}", options.folder);
@@ -96,6 +98,7 @@ void add_chain_new(Commands& commands, CLI::App& chain) {
   add_group_options(app, options->groups, plan);
   add_genesis_options(app, plan, options->open);
   add_port_options(app, plan);
+  add_encryption_options(app, "encrypt-", plan.encryption);
   add_form_options(app, plan.site, "air");
   app.add_option_function<std::string>(
          "--console",

@@ -6,6 +6,7 @@
 
 #include "base/config_file.hpp"
 #include "base/hex.hpp"
+#include "management/cli/encryption.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -40,7 +41,8 @@ Result<Address> governing_account(const node::GroupFolder& group) {
   if (!std::filesystem::exists(file, failed)) {
     const auto of_node = load_key_file(group.key_file);
     if (!of_node) return pass(of_node);
-    if (const auto saved = save_key_file(file, KeyPair::generate(of_node->suite)); !saved) return pass(saved);
+    if (const auto saved = save_node_key_file(file, to_pem(KeyPair::generate(of_node->suite))); !saved)
+      return pass(saved);
   }
   const auto key = load_key_file(file);
   return key ? Result<Address>(address_of(key->suite, key->public_key)) : pass(key);

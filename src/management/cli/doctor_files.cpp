@@ -9,6 +9,7 @@
 
 #include "access/net/tls.hpp"
 #include "base/hex.hpp"
+#include "crypto/encryption/encrypted_pem.hpp"
 #include "crypto/key_file.hpp"
 #include "crypto/pem_file.hpp"
 #include "crypto/x509.hpp"
@@ -47,6 +48,8 @@ Result<Genesis> load_genesis(const node::NodeConfig& config, const node::GroupFo
 
 void look_at_group_key(const node::GroupFolder& group, const Result<Genesis>& genesis, Findings& out) {
   const auto key = load_key_file(group.key_file);
+  if (!key && encryption::is_encrypted_pem(read_text_file(group.key_file).value_or("")))
+    return out.push_back({true, "key", key.error().text, "`hanse encryption status` tells more"});
   if (!key) return out.push_back({true, "key", key.error().text, "put node.key back: without it this node is another one"});
   const std::string id = to_hex(key->public_key);
   const auto writer = read_small_file(group.data_folder + ".initialised");
@@ -92,7 +95,10 @@ void look_at_copy(const std::string& data, Findings& out) {
 
 std::string fix_of(Code code) {
   if (code == Code::newer_data || code == Code::older_data) return "run the version of hanse that wrote it";
-  if (code == Code::io) return "remove that cause; it does not say that anything is damaged";
+  if (code == Code::bad_key || code == Code::bad_config)
+    return "`hanse encryption status` tells more; nothing is damaged";
+  if (code == Code::io || code == Code::unreachable || code == Code::timeout)
+    return "remove that cause; it does not say that anything is damaged";
   return "start the node: where the other members are a quorum it fetches everything again; else restore a backup";
 }
 

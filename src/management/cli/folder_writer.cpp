@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "management/cli/folder_writer.hpp"
 
+#include "crypto/encryption/encrypted_pem.hpp"
 #include "crypto/pem_file.hpp"
 
 namespace hanse::cli {
@@ -19,7 +20,9 @@ bool FolderWriter::make_parent(const fs::path& path) {
 void FolderWriter::file(const std::string& name, std::string_view text, unsigned mode) {
   const fs::path path = root_ / name;
   if (error_ || !make_parent(path)) return;
-  if (auto written = write_small_file(path.string(), text, mode, durable_); !written) error_ = written.error();
+  const auto stored = encryption::as_stored(path.string(), text);
+  if (auto written = stored ? write_small_file(path.string(), *stored, mode, durable_) : pass(stored); !written)
+    error_ = written.error();
 }
 
 void FolderWriter::link(const std::string& name, const std::string& target) {

@@ -13,6 +13,7 @@
 #include "base/config_file.hpp"
 #include "crypto/pem_file.hpp"
 #include "management/cli/config_text.hpp"
+#include "management/cli/encryption.hpp"
 #include "management/cli/folder_writer.hpp"
 #include "management/cli/governance.hpp"
 #include "management/cli/node_client.hpp"
@@ -51,7 +52,7 @@ Result<KeyPair> key_of_suite(Suite suite, const fs::path& own_file, const std::v
   std::error_code ignored;
   fs::create_directories(own_file.parent_path(), ignored);
   const KeyPair key = KeyPair::generate(suite);
-  const auto saved = save_key_file(own_file, key);
+  const auto saved = save_node_key_file(own_file, to_pem(key));
   return saved ? Result<KeyPair>(key) : pass(saved);
 }
 

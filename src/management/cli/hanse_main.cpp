@@ -3,6 +3,7 @@
 #include "computing/trace_process/serve.hpp"
 #include "management/cli/archive.hpp"
 #include "management/cli/command.hpp"
+#include "management/cli/encryption.hpp"
 #include "management/cli/light.hpp"
 #include "management/cli/privacy_command.hpp"
 
@@ -47,6 +48,7 @@ int main(int argc, char** argv) {
   add_doctor(commands);
   add_backup(commands);
   add_archive(commands);
+  add_encryption(commands);
   add_recover(commands);
   add_manual(commands);
   return commands.run(argc, argv);

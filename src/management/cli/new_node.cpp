@@ -11,6 +11,7 @@
 #include "crypto/key_file.hpp"
 #include "crypto/pem_file.hpp"
 #include "management/cli/chain_config.hpp"
+#include "management/cli/encryption.hpp"
 #include "management/cli/identity_files.hpp"
 #include "management/cli/site_plans.hpp"
 
@@ -97,6 +98,7 @@ Result<void> write_group(FolderWriter& writer, const node::GroupFolder& of_node0
 
 Result<void> write_all(FolderWriter& writer, const std::string& chain_folder, const node::NodeConfig& node0,
                        const node::NodeConfig& own) {
+  if (auto written = write_keys_file_like(writer, node0.folder); !written) return written;
   const auto authority = load_authority(chain_folder);
   if (!authority) return pass(authority);
   const auto trusted = read_pem_file(node0.gateway.ca_file);

@@ -12,6 +12,7 @@
 #include "crypto/pem_file.hpp"
 #include "management/cli/site_authority.hpp"
 #include "management/cli/site_health.hpp"
+#include "node/folder/encrypted_node.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/promotion.hpp"
 
@@ -49,6 +50,7 @@ Result<std::vector<StandbyFile>> files_for(const node::NodeConfig& home, const n
         &config.rpc.cert_file, &config.rpc.key_file, &config.tikv.ca_file, &config.tikv.cert_file,
         &config.tikv.key_file, &config.console.cert_file, &config.console.key_file})
     copy(*path);
+  if (node::is_encrypted(home)) copies.emplace_back(node::keys_file_in(home.folder), node::keys_file_in(own.folder));
   for (node::GroupFolder& group : config.groups) {
     const std::string from = folder_of(group), to = fmt::format("{}/groups/{}", own.folder, group.id);
     for (const char* name : {"/genesis", "/node.key", "/status"}) copies.emplace_back(from + name, to + name);
@@ -141,8 +143,8 @@ Result<SiteChange> plan_add_standby(const std::string& folder, const SitePlan& p
   const LocalProcess standby = process_at(own->folder, Role::standby);
   SiteChange change;
   change.restarts.push_back(home);
-  auto planned = authority->certify(standby, change);
-  if (planned) planned = write_files_for(home.config, *own, change);
+  auto planned = write_files_for(home.config, *own, change);  // first, so that its own key is encrypted like them
+  if (planned) planned = authority->certify(standby, change);
   if (planned) planned = tell_services(home.folder, &*own, change);
   if (planned)
     planned =

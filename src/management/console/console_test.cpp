@@ -5,6 +5,8 @@
 #include <fstream>
 
 #include "base/temporary_folder.hpp"
+#include "crypto/encryption/node_keys.hpp"
+#include "crypto/pem_file.hpp"
 #include "management/console/arguments.hpp"
 #include "management/console/log_tail.hpp"
 #include "management/console/notify.hpp"
@@ -80,6 +82,23 @@ TEST(Users, ASessionEndsWithItsTimeAndItsUser) {
   ASSERT_TRUE(database->run("DELETE FROM users"));
   ASSERT_TRUE(users.save("Ada", Role::admin, "somebody else"));
   EXPECT_EQ(users.visitor_with(token, 99)->role, Role::none);
+}
+
+TEST(Database, OfAnEncryptedNodeTakesOverThePlainOneAndShowsNothing) {
+  const TemporaryFolder folder("console");
+  const std::string path = folder.path() / "console.db", password = folder.path() / "password";
+  const char* const add = "INSERT INTO labels VALUES ('group0', ?1, ?1)";
+  ASSERT_TRUE(Database::open(path).value()->run(add, {"the first label"}));
+  std::ofstream(password) << "correct horse";
+  std::ofstream(folder.path() / "encryption.ini")
+      << to_text(encryption::wrap_keys({password}, {encryption::Key::generate(encryption::Cipher::aes)}).value());
+  const auto open = Database::open(path).value();
+  ASSERT_TRUE(open->run(add, {"the second label"}));
+  EXPECT_EQ(Database::open(path).value()->run("SELECT * FROM labels")->size(), 2u) << "as after a kill";
+  for (const auto& entry : std::filesystem::directory_iterator(folder.path()))
+    EXPECT_FALSE(read_small_file(entry.path())->contains("label")) << entry.path();
+  std::filesystem::resize_file(path + ".enc", 10'000);
+  EXPECT_EQ(Database::open(path).error().code, Code::corrupt);
 }
 
 TEST(Database, OfALaterReleaseIsNotTouched) {

@@ -4,10 +4,18 @@
 
 #include <sqlite3.h>
 
+#include <filesystem>
+
+#include "base/hex.hpp"
+#include "crypto/encryption/file_stream.hpp"
+#include "crypto/pem_file.hpp"
+
 namespace hanse::console {
 namespace {
 
 constexpr std::int64_t kSchemaVersion = 1;
+constexpr std::chrono::minutes kSamplesSavedEvery{5};
+constexpr std::size_t kWalVersionsAt = 18;  // of SQLite's header: two bytes, 2 with a write-ahead log and else 1
 constexpr char kSettings[] =
     "PRAGMA busy_timeout = 2000; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA foreign_keys = ON";
 constexpr char kSchema[] = R"(BEGIN;
@@ -50,7 +58,64 @@ Json column_value(sqlite3_stmt* statement, int column) {
   }
 }
 
+Result<Bytes> image_of(sqlite3* handle) {
+  sqlite3_int64 size = 0;
+  const std::unique_ptr<std::uint8_t, void (*)(void*)> image(sqlite3_serialize(handle, "main", &size, 0), sqlite3_free);
+  if (!image && size != 0) return fail(Code::io, "{}", sqlite3_errmsg(handle));
+  return Bytes(image.get(), image.get() + size);
+}
+
+// A database in memory cannot have a write-ahead log.
+Result<Bytes> image_of_plain_file(const std::string& path) {
+  sqlite3* handle = nullptr;
+  const int opened = sqlite3_open(path.c_str(), &handle);
+  auto image = opened == SQLITE_OK ? image_of(handle) : fail(Code::io, "{}", sqlite3_errmsg(handle));
+  sqlite3_close(handle);
+  if (!image) return fail(Code::io, "{}: {}", path, image.error().text);
+  if (image->size() > kWalVersionsAt + 1) (*image)[kWalVersionsAt] = (*image)[kWalVersionsAt + 1] = 1;
+  return image;
+}
+
 }  // namespace
+
+Result<void> Database::load_encrypted() {
+  std::error_code ignored;
+  Result<Bytes> image;
+  if (std::filesystem::exists(path_ + ".enc", ignored)) {
+    const auto file = encryption::DecryptedFile::open(path_ + ".enc");
+    image = file ? (*file)->read_all() : pass(file);
+  } else if (std::filesystem::exists(path_, ignored)) {
+    image = image_of_plain_file(path_);
+  }
+  if (!image) return pass(image);
+  if (image->empty()) return {};
+  auto* const owned = static_cast<std::uint8_t*>(sqlite3_malloc64(image->size()));
+  if (owned == nullptr) return fail(Code::too_large, "{} does not fit into memory", path_);
+  std::ranges::copy(*image, owned);
+  const auto size = static_cast<sqlite3_int64>(image->size());
+  if (sqlite3_deserialize(handle_, "main", owned, size, size,
+                          SQLITE_DESERIALIZE_FREEONCLOSE | SQLITE_DESERIALIZE_RESIZEABLE) != SQLITE_OK)
+    return std::unexpected(last_error());
+  return {};
+}
+
+// Also when the node has a new key. While the key service does not give that one, saving fails.
+Result<void> Database::save_encrypted(bool is_due) {
+  const auto now = std::chrono::steady_clock::now();
+  const auto wrapped = encryption::load_wrapped_keys(encryption::keys_file_of(path_).value_or(""));
+  const bool has_changed = sqlite3_total_changes64(handle_) != saved_changes_;
+  if (!(has_changed && (is_due || now - saved_at_ >= kSamplesSavedEvery)) &&
+      (!wrapped || to_hex(wrapped->id) == saved_under_))
+    return {};
+  const auto keys = encryption::keys_for(path_);
+  const auto image = keys ? image_of(handle_) : pass(keys);
+  if (!image) return pass(image);
+  const encryption::Key& key = keys->ring.front();
+  if (auto written = write_small_file(path_ + ".enc", as_text(encrypt(key, *image)), kSecretMode); !written)
+    return written;
+  saved_under_ = to_hex(key.id()), saved_changes_ = sqlite3_total_changes64(handle_), saved_at_ = now;
+  return {};
+}
 
 Result<std::unique_ptr<Database>> Database::open(const std::string& path) {
   std::unique_ptr<Database> made(new Database);
@@ -58,17 +123,29 @@ Result<std::unique_ptr<Database>> Database::open(const std::string& path) {
   const auto has_run = [&](const char* statements) {
     return sqlite3_exec(made->handle_, statements, nullptr, nullptr, nullptr) == SQLITE_OK;
   };
-  if (sqlite3_open(made->path_.c_str(), &made->handle_) != SQLITE_OK || !has_run(kSettings))
+  const bool is_encrypted = !path.empty() && encryption::keys_file_of(path);
+  if (sqlite3_open(is_encrypted ? ":memory:" : made->path_.c_str(), &made->handle_) != SQLITE_OK)
+    return std::unexpected(made->last_error());
+  if (const auto loaded = is_encrypted ? made->load_encrypted() : Result<void>(); !loaded) return pass(loaded);
+  if (!has_run(is_encrypted ? "PRAGMA temp_store = MEMORY; PRAGMA foreign_keys = ON" : kSettings))
     return std::unexpected(made->last_error());
   const auto stored = made->run("PRAGMA user_version");
   if (!stored) return pass(stored);
   const std::int64_t version = stored->at(0).at("user_version");
   if (version > kSchemaVersion) return fail(Code::newer_data, "{} was written by a later release", path);
   if (version == 0 && !has_run(kSchema)) return std::unexpected(made->last_error());
+  if (!is_encrypted) return made;
+  if (const auto saved = made->save_encrypted(true); !saved) return pass(saved);
+  made->is_encrypted_ = true;
+  std::error_code ignored;
+  for (const char* ending : {"-wal", "-shm", ""}) std::filesystem::remove(path + ending, ignored);
   return made;
 }
 
-Database::~Database() { sqlite3_close(handle_); }
+Database::~Database() {
+  if (is_encrypted_) static_cast<void>(save_encrypted(true));  // only samples can be lost
+  sqlite3_close(handle_);
+}
 
 Error Database::last_error() const { return {Code::io, fmt::format("{}: {}", path_, sqlite3_errmsg(handle_))}; }
 
@@ -79,6 +156,7 @@ Result<Json> Database::run(std::string_view statement, std::initializer_list<Jso
       SQLITE_OK)
     return std::unexpected(last_error());
   const std::unique_ptr<sqlite3_stmt, int (*)(sqlite3_stmt*)> owner(prepared, sqlite3_finalize);
+  const std::int64_t changes_before = sqlite3_total_changes64(handle_);
   int place = 0;
   for (const Json& value : values)
     if (bind_value(prepared, ++place, value) != SQLITE_OK) return std::unexpected(last_error());
@@ -90,6 +168,9 @@ Result<Json> Database::run(std::string_view statement, std::initializer_list<Jso
       row[sqlite3_column_name(prepared, column)] = column_value(prepared, column);
   }
   if (status != SQLITE_DONE) return std::unexpected(last_error());
+  if (!is_encrypted_ || sqlite3_stmt_readonly(prepared) != 0) return rows;
+  const bool is_due = sqlite3_total_changes64(handle_) != changes_before && !statement.contains(" samples ");
+  if (const auto saved = save_encrypted(is_due); !saved) return pass(saved);
   return rows;
 }
 

@@ -9,6 +9,8 @@
 #include <filesystem>
 #include <fstream>
 
+#include "crypto/encryption/file_stream.hpp"
+
 namespace hanse::node::archive {
 namespace {
 
@@ -55,6 +57,16 @@ Result<Summary> check_records(const Origin& origin, const std::string& path, Dep
   return summary;
 }
 
+Result<void> read_records(const std::string& path, std::istream& input, std::uint64_t size,
+                          const std::function<Result<bool>(Record&)>& visit) {
+  for (RecordReader reader(input, size);;) {
+    auto record = reader.next();
+    const Result<bool> more = record ? visit(*record) : pass(record);
+    if (!more) return fail(more.error().code, "{}: {}", path, more.error().text);
+    if (!*more || std::holds_alternative<FileEnd>(*record)) return {};
+  }
+}
+
 }  // namespace
 
 std::string file_name(BlockNumber first, BlockNumber last) {
@@ -90,14 +102,17 @@ Result<void> read_file(const std::string& path, const std::function<Result<bool>
   std::error_code error;
   const std::uintmax_t size = fs::file_size(path, error);  // of regular files only: a pipe would never open
   if (error) return fail(Code::io, "{} cannot be read: {}", path, error.message());
+  const auto header = encryption::header_of_file(path);
+  if (!header) return pass(header);
+  if (*header) {
+    const auto file = encryption::DecryptedFile::open(path);
+    if (!file) return pass(file);
+    const auto read = read_records(path, (*file)->stream(), (*file)->size(), visit);
+    return (*file)->error() ? std::unexpected(*(*file)->error()) : read;
+  }
   std::ifstream input(path, std::ios::binary);
   if (!input) return fail(Code::io, "{} cannot be read: {}", path, std::strerror(errno));
-  for (RecordReader reader(input, size);;) {
-    auto record = reader.next();
-    const Result<bool> more = record ? visit(*record) : pass(record);
-    if (!more) return fail(more.error().code, "{}: {}", path, more.error().text);
-    if (!*more || std::holds_alternative<FileEnd>(*record)) return {};
-  }
+  return read_records(path, input, size, visit);
 }
 
 Result<Summary> check_file(const Origin& origin, const ListedFile& file, Depth depth, const BlockVisitor& visit) {

@@ -12,6 +12,7 @@
 #include <filesystem>
 
 #include "node/archive/files.hpp"
+#include "node/folder/encrypted_node.hpp"
 #include "node/folder/open_store.hpp"
 #include "node/snapshot/recent_block.hpp"
 #include "storage/kv/erase_ranges.hpp"
@@ -90,22 +91,34 @@ Result<void> each_epoch_end_before(const LedgerView& view, BlockNumber number, c
 
 // Answers the last block that it wrote, which is at most `file.last`.
 Result<BlockNumber> write_file(const LedgerView& view, const Origin& origin, const ListedFile& file,
-                               std::uint64_t bytes_max) {
+                               const MakeRequest& request) {
+  std::optional<encryption::Encryptor> encryptor;
+  if (!request.keys_file.empty()) {
+    const auto keys = encryption::load_node_keys(keys_file_in(request.folder));
+    if (!keys) return pass(keys);
+    encryptor.emplace(keys->ring.front(), encryption::Layout::chunks);
+  }
   const File out(std::fopen(file.path.c_str(), "wbe"));
   if (!out) return not_written(file.path);
+  const auto write = [&](BytesView stored) {
+    return stored.empty() || std::fwrite(stored.data(), stored.size(), 1, out.get()) == 1;
+  };
   RecordEncoder encoder;
   std::uint64_t bytes = 0;
   const auto add = [&](const Record& record) -> Result<void> {
     const auto encoded = encoder.encode(record);
     if (!encoded) return pass(encoded);
-    if (std::fwrite(encoded->data(), encoded->size(), 1, out.get()) != 1) return not_written(file.path);
+    Bytes encrypted;
+    if (encryptor) encryptor->add(*encoded, encrypted);
+    if (encryptor && std::holds_alternative<FileEnd>(record)) encryptor->finish(encrypted);
+    if (!write(encryptor ? encrypted : *encoded)) return not_written(file.path);
     if (std::holds_alternative<Block>(record)) bytes += encoded->size();
     return {};
   };
   Result<void> good = add(FileHead{origin.text, file.first});
   if (good) good = each_epoch_end_before(view, file.first, add);
   BlockNumber last = file.first - 1;
-  while (good && last < file.last && bytes < bytes_max) {
+  while (good && last < file.last && bytes < request.file_bytes) {
     auto block = read_block(view, ++last);
     good = block ? add(std::move(*block)) : pass(block);
   }
@@ -138,7 +151,7 @@ Result<Summary> add_file(const LedgerView& view, const Origin& origin, const Mak
                          BlockNumber last_max) {
   const fs::path folder = request.folder;
   const std::string unfinished = (folder / kUnfinished).string();
-  const auto last = write_file(view, origin, {unfinished, first, last_max}, request.file_bytes);
+  const auto last = write_file(view, origin, {unfinished, first, last_max}, request);
   auto summary = last ? read_back(view, origin, {unfinished, first, *last}, first, *last) : pass(last);
   std::error_code error, ignored;
   if (summary) fs::rename(unfinished, folder / file_name(first, *last), error);
@@ -182,6 +195,8 @@ Result<Moved> write_archive(ledger::Ledger& ledger, const Origin& origin, const 
                 kept, head, kept, below_max);
   const auto lock = make_and_lock(request.folder);
   if (!lock) return pass(lock);
+  if (!request.keys_file.empty())
+    if (const auto copied = copy_keys_file(request.keys_file, request.folder); !copied) return pass(copied);
   const auto files = list_files(request.folder);
   if (!files) return pass(files);
   if (const auto fits = check_folder(origin, *files, moved.first_whole, request.below); !fits) return pass(fits);

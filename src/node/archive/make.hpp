@@ -14,6 +14,7 @@ struct MakeRequest {
   std::string folder;                    // is made where it is missing
   BlockNumber below = 0;                 // the first block that stays
   std::uint64_t file_bytes = 64u << 20;  // a file ends with the block that brings its blocks to this size
+  std::string keys_file = {};            // of an encrypted node: the folder gets a copy, and its files are encrypted
 };
 
 // How many of its last blocks a ledger must keep for a restart, and for a node that joins by snapshot.

@@ -7,6 +7,7 @@
 #include "node/archive/make.hpp"
 #include "node/archive/restore.hpp"
 #include "node/folder/closed_group.hpp"
+#include "node/folder/encrypted_node.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/open_store.hpp"
 #include "storage/kv/access_check.hpp"
@@ -81,7 +82,10 @@ Result<Outcome> archive_group(const NodeConfig& config, const std::string& group
   auto outcome =
       with_ledger(config, *folder, [&](ledger::Ledger& ledger, const Origin& origin, const BeforeMove& before) {
         return write_archive(ledger, origin,
-                             {to, extent.below.value_or(ledger.view()->head().number - extent.keep + 1)}, before);
+                             {.folder = to,
+                              .below = extent.below.value_or(ledger.view()->head().number - extent.keep + 1),
+                              .keys_file = is_encrypted(config) ? keys_file_in(config.folder) : ""},
+                             before);
       });
   if (!outcome) return outcome;
   if (const auto erased = erase_archived(folder->data_folder, outcome->moved.first_whole); !erased)

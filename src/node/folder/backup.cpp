@@ -17,7 +17,9 @@
 #include "node/failover/mark.hpp"
 #include "node/folder/closed_group.hpp"
 #include "node/folder/copy_request.hpp"
+#include "node/folder/encrypted_node.hpp"
 #include "node/folder/open_store.hpp"
+#include "storage/kv/store_encryption.hpp"
 
 namespace hanse::node {
 namespace {
@@ -95,6 +97,9 @@ Result<BackedUpGroup> back_up(const NodeConfig& config, const GroupFolder& group
   for (const auto& [from, name] :
        {std::pair(group.genesis_file, "genesis"), std::pair(group.data_folder + ".config", "data.config")})
     if (fs::exists(from, error)) fs::copy_file(from, to / name, error);
+  if (is_encrypted(config))  // after the store, whose key a rotation may have changed meanwhile
+    if (const auto copied = copy_keys_file(keys_file_in(config.folder), to.parent_path().parent_path()); !copied)
+      return pass(copied);
   const auto own = identity_of(group, (to / "genesis").string());
   if (!own) return pass(own);
   const auto ledger = open_ledger((to / "data").string(), own->genesis, config.history_blocks);
@@ -149,6 +154,8 @@ Result<BackedUpGroup> restore(ConfigFile& facts, const fs::path& from, const Nod
   if (const std::string kept = group.data_folder + ".config";
       !fs::exists(kept, error) && fs::exists(source / "data.config", error))
     fs::copy_file(source / "data.config", kept, error);
+  if (is_encrypted(config))  // the backup may be older than the encryption
+    if (const auto encrypted = kv::encrypt_store(to.string()); !encrypted) return pass(encrypted);
   if (const auto plain = drop_mark(to.string()); !plain) return pass(plain);
   const auto ledger = open_ledger(to.string(), own->genesis, config.history_blocks);
   if (!ledger) return pass(ledger);

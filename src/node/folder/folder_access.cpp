@@ -7,6 +7,7 @@
 
 #include <vector>
 
+#include "node/folder/encrypted_node.hpp"
 #include "node/folder/node_config.hpp"
 #include "storage/kv/access_check.hpp"
 
@@ -24,7 +25,7 @@ uid_t user_of(const std::string& folder) {
 }
 
 std::vector<Part> parts_of(const NodeConfig& config) {
-  std::vector<Part> parts{{config.folder + "/node.pid", true}, {config.log.file, true}};
+  std::vector<Part> parts{{config.folder + "/node.pid", true}, {config.log.file, true}, {keys_file_in(config.folder)}};
   for (const std::string& file : {config.gateway.ca_file, config.gateway.cert_file, config.gateway.key_file,
                                   config.rpc.ca_file, config.rpc.cert_file, config.rpc.key_file})
     parts.push_back({file});

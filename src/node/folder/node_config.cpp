@@ -25,6 +25,24 @@ bool is_origin(const std::string& text) {
 }
 constexpr List kOrigins{"addresses like https://host:port", is_origin};
 
+constexpr char kEncryptionPage[] = R"(
+# encryption.ini
+
+A node whose folder has this file encrypts its disk (`ENCRYPTION.md`). `hanse encryption` writes it. Edit `[service]` only to say where
+the same service is; `hanse encryption rotate` changes to another one. Paths are relative to the file.
+
+| key | meaning |
+|---|---|
+| `[service] password_file` | a file whose first line is the password |
+| `[service] vault_url` | or a key of the transit engine of Vault or OpenBao: `https://HOST:8200/v1/transit/keys/NAME` |
+| `[service] vault_token_file` | required with `vault_url`: a file whose first line is the token |
+| `[service] vault_ca` | the authority of that server, in PEM; without this key those of the system |
+| `[service] pkcs11` | or the URI of an AES key in a token, with `module-path` and `pin-source` |
+| `[key] cipher` | `aes-256-gcm` or `sm4-gcm` |
+| `[key] id`, `wrapped` | the node's key: its public name, and the key as the service has wrapped it |
+| `[key] earlier` | the keys that the node had earlier, encrypted under this one; they open old backups and archives |
+)";
+
 // Every key, in the order of the file: section, key, the member that it sets, what it may be, what it means to an
 // operator. Reading, refusing, writing and docs/CONFIG.md follow from this list. The defaults are those of the members.
 // clang-format off: a table
@@ -223,7 +241,7 @@ std::string config_page() {
       "holds `genesis`, `node.key`, the group's `data`, and its `status` (`GROUPS.md`).\n";
   Describer describer{std::move(text)};
   for_each_key(config, describer);
-  return describer.text + service_config_page();
+  return describer.text + service_config_page() + kEncryptionPage;
 }
 
 }  // namespace hanse::node

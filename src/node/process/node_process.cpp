@@ -8,6 +8,7 @@
 #include "management/console/console.hpp"
 #include "node/development/development.hpp"
 #include "node/executors/executors.hpp"
+#include "node/folder/encrypted_node.hpp"
 #include "node/folder/folder_access.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/promotion.hpp"
@@ -139,6 +140,7 @@ Result<void> NodeProcess::Impl::start_group(const GroupFolder& group) {
   if (!found) return pass(found);
   GroupSlot& slot = **found;
   if (slot.runs()) return {};
+  if (auto reached = check_encryption_reaches(settings, group); !reached) return reached;
   std::vector<MemoryShare> taken;
   for (const GroupSlot& other : groups)
     if (other.runs()) taken.push_back(other.memory());
@@ -341,6 +343,7 @@ NodeProcess::~NodeProcess() = default;
 Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
   if (config.groups.empty()) return fail(Code::bad_config, "a node needs at least one group");
   if (const auto divided = divide_memory(config); !divided) return divided;
+  if (auto good = check_encryption(config, log); !good) return good;
   site_ports.emplace(settings, metrics, log);
   if (!development) certificates.look_at(settings, metrics);
   if (config.site.executor_port && !development) executors.emplace(config.executors, metrics, log.with("executors"));

@@ -1,0 +1,259 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/folder/encrypted_node.hpp"
+
+#include <filesystem>
+#include <set>
+
+#include "crypto/encryption/encrypted_pem.hpp"
+#include "crypto/encryption/file_stream.hpp"
+#include "crypto/pem_file.hpp"
+#include "node/folder/group_status.hpp"
+#include "storage/kv/store_encryption.hpp"
+
+namespace hanse::node {
+namespace {
+
+namespace fs = std::filesystem;
+using encryption::NodeKeys;
+using State = EncryptedPart::State;
+
+constexpr char kInTikv[] =
+    "the ledger is in TiKV, where Hanse encrypts nothing: turn on the cluster's own encryption at rest";
+
+bool is_present(const fs::path& path) {
+  std::error_code ignored;
+  return fs::exists(fs::symlink_status(path, ignored));
+}
+
+bool is_same_file(const std::string& one, const std::string& other) {
+  std::error_code ignored;
+  return fs::equivalent(one, other, ignored);
+}
+
+bool is_reached(const NodeConfig& config, const std::string& path) {
+  return is_same_file(encryption::keys_file_of(path).value_or(""), keys_file_in(config.folder));
+}
+
+std::set<std::string> entries_of(const fs::path& folder) {
+  std::set<std::string> paths;
+  std::error_code failed;
+  for (fs::directory_iterator at(folder, failed), end; !failed && at != end; at.increment(failed))
+    paths.insert(at->path().lexically_normal());
+  return paths;
+}
+
+// Also of groups that config.ini does not list any more.
+std::set<std::string> entries_of_groups(const NodeConfig& config) {
+  std::set<std::string> folders = entries_of(config.folder + "/groups"), paths;
+  for (const GroupFolder& group : config.groups) folders.insert(folder_of(group));
+  for (const std::string& folder : folders) paths.merge(entries_of(folder));
+  return paths;
+}
+
+std::set<std::string> stores_of(const NodeConfig& config) {
+  std::set<std::string> paths = entries_of_groups(config);
+  std::erase_if(paths, [](const std::string& path) { return !kv::holds_store(path); });
+  return paths;
+}
+
+// Nothing writes to it again, and the node keeps the key that opens it.
+bool stays_as_it_is(const std::string& store) {
+  const std::string name = fs::path(store).filename();
+  return name.contains('.') && !name.ends_with(".fetched");
+}
+
+EncryptedPart part_of_store(const std::string& folder) {
+  using Store = kv::StoreEncryption::State;
+  const auto store = kv::encryption_of(folder);
+  if (!store && store.error().code == Code::corrupt && stays_as_it_is(folder)) return {folder};
+  if (!store) return {folder, State::failing, store.error().text};
+  if (store->state == Store::plain) return {folder, State::plain};
+  if (store->state == Store::half_encrypted) return {folder, State::plain, "in part"};
+  if (store->state == Store::encrypted) return {folder, State::encrypted, fmt::format("{} files", store->file_count)};
+  if (stays_as_it_is(folder)) return {folder, State::encrypted, "under an earlier key; nothing writes to it"};
+  if (!store->problem.empty()) return {folder, State::failing, store->problem};
+  return {folder, State::rotating, fmt::format("{} of {} files are left", store->files_left, store->file_count)};
+}
+
+EncryptedPart part_under(const std::string& path, const Result<encryption::Header>& header, const NodeKeys& keys) {
+  if (!header) return {path, State::failing, header.error().text};
+  if (!find_key(keys.ring, header->key)) return {path, State::failing, keys.file + " lacks its key"};
+  return {path, header->key == keys.ring.front().id() ? State::encrypted : State::rotating};
+}
+
+// None: it is no private key, or one with a password of its own.
+std::optional<EncryptedPart> part_of_key(const NodeConfig& config, const std::string& path, const NodeKeys& keys) {
+  std::error_code ignored;
+  if (!fs::is_regular_file(path, ignored)) return std::nullopt;
+  const auto text = read_text_file(path);
+  if (!text && text.error().code == Code::io && is_present(path)) return {{path, State::failing, text.error().text}};
+  if (!text) return std::nullopt;
+  if (encryption::is_encrypted_pem(*text)) {
+    if (const auto pem = encryption::decrypt_pem(path, *text); !pem) return {{path, State::failing, pem.error().text}};
+    if (fs::is_symlink(path, ignored)) return std::nullopt;
+    return part_under(path, encryption::decode_header(*encryption::encrypted_bytes_in(*text)), keys);
+  }
+  if (!encryption::has_open_private_key(*text)) return std::nullopt;
+  if (fs::is_symlink(path, ignored) || !is_reached(config, path))
+    return {{path, State::left_out, "it is a link or lies outside the node's folders, and others may read it"}};
+  if (is_same_file(path, config.tikv.key_file)) return {{path, State::left_out, "TiKV's client reads it by itself"}};
+  if (text->contains("CERTIFICATE-----")) return {{path, State::left_out, "it holds a certificate too"}};
+  return {{path, State::plain}};
+}
+
+std::vector<EncryptedPart> parts_of_keys(const NodeConfig& config, const NodeKeys& keys) {
+  std::set<std::string> paths = entries_of_groups(config);
+  paths.merge(entries_of(config.folder + "/conf"));
+  paths.merge(entries_of(config.folder + "/site"));
+  for (const std::string& path : {config.gateway.key_file, config.rpc.key_file, config.console.key_file,
+                                  config.site.link.key_file, config.tikv.key_file})
+    paths.insert(fs::path(path).lexically_normal());
+  std::vector<EncryptedPart> parts;
+  for (const std::string& path : paths)
+    if (auto part = part_of_key(config, path, keys)) parts.push_back(std::move(*part));
+  return parts;
+}
+
+Result<void> write_keys(const NodeConfig& config, const encryption::KeyService& service,
+                        const encryption::KeyRing& ring) {
+  std::error_code ignored;
+  for (const std::string& secret : {service.password_file, service.vault_token_file}) {
+    const fs::path inside = secret.empty() ? "" : fs::relative(secret, config.folder, ignored);
+    if (!inside.empty() && *inside.begin() != "..")
+      return fail(Code::bad_config,
+                  "{} lies in the node's folder, so whoever has the disk has it too: keep it elsewhere", secret);
+  }
+  const auto keys = wrap_keys(service, ring);
+  if (!keys) return pass(keys);
+  return write_small_file(fs::weakly_canonical(keys_file_in(config.folder), ignored), to_text(*keys), kSecretMode);
+}
+
+Result<void> link_keys_file(const NodeConfig& config, const GroupFolder& group) {
+  if (is_reached(config, group.data_folder) || !is_present(folder_of(group))) return {};
+  const std::string link = keys_file_in(folder_of(group));
+  std::error_code failed;
+  fs::create_symlink(keys_file_in(config.folder), link, failed);
+  if (failed) return fail(Code::io, "{} cannot be made: {}", link, failed.message());
+  return {};
+}
+
+}  // namespace
+
+std::string keys_file_in(const std::string& node_folder) {
+  return (fs::path(node_folder) / encryption::kKeysFileName).string();
+}
+
+bool is_encrypted(const NodeConfig& config) {
+  return !config.folder.empty() && is_present(keys_file_in(config.folder));
+}
+
+std::string console_database_in(const NodeConfig& config) { return console_folder(config.folder) + "/console.db"; }
+
+std::string_view name_of(State state) {
+  constexpr std::string_view kNames[] = {"encrypted", "rotating", "plain", "left_out", "failing"};
+  return kNames[std::to_underlying(state)];
+}
+
+std::vector<EncryptedPart> encrypted_parts(const NodeConfig& config, const NodeKeys& keys) {
+  std::vector<EncryptedPart> parts = parts_of_keys(config, keys);
+  for (const std::string& store : stores_of(config)) parts.push_back(part_of_store(store));
+  const std::string database = console_database_in(config), encrypted = database + ".enc";
+  if (is_present(database)) parts.push_back({database, State::plain});
+  if (is_present(encrypted)) {
+    const auto header = encryption::header_of_file(encrypted);
+    parts.push_back(part_under(encrypted,
+                               !header   ? pass(header)
+                               : *header ? Result<encryption::Header>(**header)
+                                         : fail(Code::corrupt, "its header is damaged"),
+                               keys));
+  }
+  if (config.storage == StorageEngine::tikv) parts.push_back({"TiKV", State::left_out, kInTikv});
+  return parts;
+}
+
+Result<void> check_encryption(const NodeConfig& config, const Log& log) {
+  if (!is_encrypted(config)) return {};
+  const auto keys = encryption::load_node_keys(keys_file_in(config.folder));
+  if (!keys) return pass(keys);
+  for (const GroupFolder& group : config.groups)
+    if (group.status == GroupStatus::running)
+      if (auto reached = check_encryption_reaches(config, group); !reached) return reached;
+  log.info("the disk is encrypted with {}", name_of(keys->ring.front().cipher));
+  for (const EncryptedPart& part : parts_of_keys(config, *keys))
+    if (part.state == State::plain || part.state == State::left_out)
+      log.warn("{} is not encrypted: {}", part.path,
+               part.state == State::plain ? "`hanse encryption rotate` encrypts it" : part.detail);
+  if (config.storage == StorageEngine::tikv) log.warn("{}", kInTikv);
+  return {};
+}
+
+Result<void> check_encryption_reaches(const NodeConfig& config, const GroupFolder& group) {
+  if (!is_encrypted(config) || is_reached(config, group.data_folder) || !is_present(folder_of(group))) return {};
+  return fail(Code::bad_config,
+              "{} lies outside this encrypted node's groups/, and would not be encrypted: stop the node and run `hanse "
+              "encryption on {}`",
+              folder_of(group), config.folder);
+}
+
+Result<void> write_first_key(const NodeConfig& config, const encryption::EncryptionPlan& plan) {
+  CHECK(plan.cipher.has_value() && !is_encrypted(config));
+  // A new key must not take the place of one that is lost: everything would seem to be another node's.
+  for (const GroupFolder& group : config.groups)
+    if (encryption::is_encrypted_pem(read_text_file(group.key_file).value_or("")))
+      if (const auto keys = encryption::keys_for(group.key_file); !keys) return pass(keys);
+  return write_keys(config, plan.service, {encryption::Key::generate(*plan.cipher)});
+}
+
+Result<void> write_next_key(const NodeConfig& config, const encryption::EncryptionPlan& plan) {
+  const auto wrapped = encryption::load_wrapped_keys(keys_file_in(config.folder));
+  auto keys = wrapped ? encryption::load_node_keys(keys_file_in(config.folder)) : pass(wrapped);
+  if (!keys) return pass(keys);
+  keys->ring.insert(keys->ring.begin(), encryption::Key::generate(plan.cipher.value_or(wrapped->cipher)));
+  return write_keys(config, plan.service == encryption::KeyService() ? wrapped->service : plan.service, keys->ring);
+}
+
+Result<void> encrypt_private_keys(const NodeConfig& config) {
+  const auto keys = encryption::load_node_keys(keys_file_in(config.folder));
+  if (!keys) return pass(keys);
+  for (const GroupFolder& group : config.groups)
+    if (auto linked = link_keys_file(config, group); !linked) return linked;
+  for (const EncryptedPart& part : parts_of_keys(config, *keys)) {
+    if (part.state != State::plain && part.state != State::rotating) continue;
+    const auto pem = read_pem_file(part.path);
+    auto written = pem ? write_small_file(part.path, encrypt_pem(keys->ring.front(), *pem), kSecretMode) : pass(pem);
+    if (!written) return written;
+  }
+  return {};
+}
+
+Result<void> encrypt_stores(const NodeConfig& config, bool is_running) {
+  for (const std::string& store : stores_of(config)) {
+    const auto is_in_use = [&](const GroupFolder& group) {
+      return group.status == GroupStatus::running && is_same_file(group.data_folder, store);
+    };
+    if (is_running && std::ranges::any_of(config.groups, is_in_use)) continue;
+    Result<void> done;
+    if (part_of_store(store).state == State::plain) done = kv::encrypt_store(store);
+    if (const State state = part_of_store(store).state; done && state != State::encrypted && !stays_as_it_is(store))
+      done = kv::reencrypt_store(store);
+    if (!done && !(is_running && done.error().code == Code::in_use)) return done;
+  }
+  return {};
+}
+
+Result<void> copy_keys_file(const std::string& keys_file, const std::string& to_folder) {
+  const std::string copy = keys_file_in(to_folder);
+  const auto wrapped = encryption::load_wrapped_keys(keys_file);
+  if (!wrapped) return pass(wrapped);
+  if (is_present(copy)) {
+    const auto there = encryption::load_wrapped_keys(copy);
+    const auto keys = there ? encryption::load_node_keys(keys_file) : pass(there);
+    if (!keys) return pass(keys);
+    if (!find_key(keys->ring, there->id))
+      return fail(Code::bad_key, "{} has a key that this node never had: name a folder of its own", copy);
+  }
+  return write_small_file(copy, to_text(*wrapped), kSecretMode);
+}
+
+}  // namespace hanse::node
