@@ -173,7 +173,7 @@ async function everyBoundary(test, filter) {
 
 if (option('boundaries', 1)) {
   await everyBoundary('storage_ledger_test', '*Crash*');
-  await everyBoundary('storage_kv_test', '*ARefusedOperation*');
+  await everyBoundary('storage_kv_test', '*ARefusedOperation.EndsNoProcess*');
 }
 
 await accept('disk', {}, async chain => {

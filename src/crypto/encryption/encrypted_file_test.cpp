@@ -25,13 +25,17 @@ constexpr GcmVector kGcmVectors[] = {
      "17f399f08c67d5ee19d0dc9969c4bb7d5fd46fd3756489069157b282bb200735"
      "d82710ca5c22f0ccfa7cbf93d496ac15a56834cbcf98c397b4024a2691233b8d83de3541e4c2b58177e065a9bf7b62ec"},
     // Wycheproof, aes_gcm.json, case 93
-    {Cipher::aes, "80ba3192c803ce965ea371d5ff073cf0f43b6a2ab576b208426e11409c09b9b0", "4da5bf8dfd5852c1ea12379d", "", "", "4771a7c404a472966cea8f73c8bfe17a"},
+    {Cipher::aes, "80ba3192c803ce965ea371d5ff073cf0f43b6a2ab576b208426e11409c09b9b0", "4da5bf8dfd5852c1ea12379d", "",
+     "", "4771a7c404a472966cea8f73c8bfe17a"},
     // Wycheproof, aes_gcm.json, case 98
-    {Cipher::aes, "3b2458d8176e1621c0cc24c0c0e24c1e80d72f7ee9149a4b166176629616d011", "45aaa3e5d16d2d42dc03445d", "", "3ff1514b1c503915918f0c0c31094a6e1f", "73a6b6f45f6ccc5131e07f2caa1f2e2f562d7379ec1db5952d4e95d30c340b1b1d"},
+    {Cipher::aes, "3b2458d8176e1621c0cc24c0c0e24c1e80d72f7ee9149a4b166176629616d011", "45aaa3e5d16d2d42dc03445d", "",
+     "3ff1514b1c503915918f0c0c31094a6e1f", "73a6b6f45f6ccc5131e07f2caa1f2e2f562d7379ec1db5952d4e95d30c340b1b1d"},
     // Wycheproof, sm4_gcm.json, case 2
-    {Cipher::sm4, "bedcfb5a011ebc84600fcb296c15af0d", "438a547a94ea88dce46c6c85", "", "", "a486a45596cb92cf529de2038583707d"},
+    {Cipher::sm4, "bedcfb5a011ebc84600fcb296c15af0d", "438a547a94ea88dce46c6c85", "", "",
+     "a486a45596cb92cf529de2038583707d"},
     // Wycheproof, sm4_gcm.json, case 7
-    {Cipher::sm4, "c15ed227dd2e237ecd087eaaaad19ea4", "965ff6643116ac1443a2dec7", "", "fee62fde973fe025ad6b322dcdf3c63fc7", "bec3d84d43648a235d8e2db8a61c3d931778372866def4d47c141dfa360ee73f8d"},
+    {Cipher::sm4, "c15ed227dd2e237ecd087eaaaad19ea4", "965ff6643116ac1443a2dec7", "",
+     "fee62fde973fe025ad6b322dcdf3c63fc7", "bec3d84d43648a235d8e2db8a61c3d931778372866def4d47c141dfa360ee73f8d"},
 };
 
 TEST(Gcm, GivesPublishedVectorsAndRefusesEachWrongByte) {
@@ -141,7 +145,8 @@ TEST_P(EncryptedFile, NeverRepeatsItsKeyStream) {
       Bytes frame;
       log.add(Bytes(32), frame);
       EXPECT_TRUE(seen.insert(to_bytes(BytesView(frame).last(32 + kTagSize + 1).first(16))).second);
-      EXPECT_TRUE(seen.insert(to_bytes(BytesView(table).subspan(kHeaderSize + piece * (kChunkSize + kTagSize), 16))).second);
+      EXPECT_TRUE(
+          seen.insert(to_bytes(BytesView(table).subspan(kHeaderSize + piece * (kChunkSize + kTagSize), 16))).second);
     }
   }
 }

@@ -49,7 +49,8 @@ class RecordingStore final : public kv::KvStore {
 // A process that uses the ledger on a disk. A step answers false when the disk refused: the process ends there.
 class Process {
  public:
-  Process(kv::FailingEnv& env, Journal& journal, kv::TestCipher cipher) : env_(env), journal_(journal), cipher_(cipher) {}
+  Process(kv::FailingEnv& env, Journal& journal, kv::TestCipher cipher)
+      : env_(env), journal_(journal), cipher_(cipher) {}
 
   bool open(const kv::StoreMemory& memory = {}) {
     ledger_.reset();
@@ -232,7 +233,10 @@ class Crash : public testing::TestWithParam<Workload> {
     disk->restart(loss, prng);
     if (prng.chance(1, 4)) {
       disk->fail_at(1 + prng.below(40));
-      { Process cut_short(env, journal, cipher_); cut_short.open(); }
+      {
+        Process cut_short(env, journal, cipher_);
+        cut_short.open();
+      }
       disk->restart(loss, prng);
     }
     look(env, journal);
@@ -284,14 +288,17 @@ INSTANTIATE_TEST_SUITE_P(Workloads, Crash,
 
 TEST_P(Crash, LosesNothingThatWasSyncedAndKeepsNothingHalf) { run_all(3); }
 
+// One workload for each cipher, unless tests/accept/encryption.mjs asks for all.
+bool takes_every_workload() { return std::getenv("HANSE_EVERY_WORKLOAD") != nullptr; }
+
 TEST_P(Crash, NorWithAes) {
+  if (!takes_every_workload() && GetParam() != logs_that_follow_one_another) GTEST_SKIP();
   cipher_ = encryption::Cipher::aes;
   run_all(6);
 }
 
-// The files have the same form under both ciphers.
 TEST_P(Crash, NorWithSm4) {
-  if (!whole() && GetParam() != consensus_log_only) GTEST_SKIP() << "in the long form alone";
+  if (!takes_every_workload() && GetParam() != consensus_log_only) GTEST_SKIP();
   cipher_ = encryption::Cipher::sm4;
   run_all(6);
 }

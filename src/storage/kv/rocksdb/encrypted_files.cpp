@@ -87,7 +87,6 @@ IOStatus EncryptedFiles::NewSequentialFile(const std::string& name, const rocksd
 
 IOStatus EncryptedFiles::NewRandomAccessFile(const std::string& name, const rocksdb::FileOptions&,
                                              std::unique_ptr<rocksdb::FSRandomAccessFile>* out, Context*) {
-  if (layout_of(name) != Layout::chunks) return refused(name);
   const std::lock_guard lock(mutex_);
   const auto known = tables_.find(name);
   std::shared_ptr<OpenTable> table = known == tables_.end() ? nullptr : known->second.lock();

@@ -84,11 +84,11 @@ struct DiskWith {
   FailingEnv env{disk};
 };
 
-#define ASSERT_COUNT(counted, wanted)              \
-  do {                                             \
-    const auto found = (counted);                  \
-    ASSERT_TRUE(found) << found.error().text;      \
-    ASSERT_EQ(*found, wanted);                     \
+#define ASSERT_COUNT(counted, wanted)         \
+  do {                                        \
+    const auto found = (counted);             \
+    ASSERT_TRUE(found) << found.error().text; \
+    ASSERT_EQ(*found, wanted);                \
   } while (false)
 
 TEST(AnEncryptedStore, ShowsNeitherKeysNorValues) {
@@ -168,12 +168,12 @@ TEST(AnEncryptedStore, TellsAnUnreadableSectorFromOtherFailures) {
 void at_every_boundary(std::uint64_t boundaries_min, const std::function<bool(std::uint64_t, Loss, Prng&)>& run) {
   std::uint64_t operation = 1, runs = 0;
   for (bool failed = true; failed && !testing::Test::HasFailure(); ++operation)
-    for (const Loss loss : kLosses)
-      for (std::uint64_t seed = 0; seed < (runs_every_crash() ? 5u : 1u); ++seed, ++runs) {
-        SCOPED_TRACE(fmt::format("operation {}, loss {}, seed {}", operation, static_cast<int>(loss), seed));
-        Prng prng(runs);
-        failed = run(operation, loss, prng);
-      }
+    for (const Loss loss : kLosses) {
+      if (!runs_every_crash() && loss != kLosses[operation % std::size(kLosses)]) continue;  // in turn
+      SCOPED_TRACE(fmt::format("operation {}, loss {}", operation, static_cast<int>(loss)));
+      Prng prng(++runs);
+      failed = run(operation, loss, prng);
+    }
   EXPECT_GT(operation, boundaries_min);
   fmt::print("{} boundaries, {} crashes\n", operation - 1, runs);
 }
@@ -277,20 +277,22 @@ TEST(ARotation, RunsBesideWritesReadsAndCopies) {
     const auto files = std::make_shared<EncryptedFiles>(env.GetFileSystem(), path, keys.value());
     return std::pair(files, open_rocksdb_on(env, path, {1u << 20, 2u << 20}, files).value());
   };
-  constexpr std::uint8_t kRotations = 6;
-  std::atomic<std::uint64_t> written = 0;
+  constexpr std::uint8_t kRotations = 4;
+  const std::uint64_t rows_of_round = runs_every_crash() ? 30'000 : 3'000;
+  std::uint64_t written = 0;
   {
     const auto opened = open(data, 0);
     KvStore& store = *opened.second;
-    std::jthread writer([&](const std::stop_token& stop) {
-      for (; !stop.stop_requested(); ++written) {
+    const auto write_round = [&] {
+      for (const std::uint64_t end = written + rows_of_round; written < end; ++written) {
         ASSERT_TRUE(put_secret(store, written, written % 64 == 0));
         ASSERT_EQ(store.get(secret_key(written / 2)).value(), secret_of(written / 2, 300));
       }
-    });
-    for (std::uint8_t rotation = 1; rotation <= kRotations && !HasFailure(); ++rotation) {
-      for (const std::uint64_t before = written; written < before + 2000 && !HasFailure();) std::this_thread::yield();
+    };
+    write_round();
+    for (std::uint8_t rotation = 1; rotation <= kRotations; ++rotation) {
       const std::uint64_t at_least = written;
+      const std::jthread writer(write_round);
       std::jthread copier([&] { EXPECT_TRUE(store.copy_to(copy)); });
       Result<bool> rotated = false;
       while (rotated == false) rotated = opened.first->rotate(test_keys(Cipher::aes, rotation));

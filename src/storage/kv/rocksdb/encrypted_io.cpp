@@ -92,6 +92,8 @@ class DecryptingTable final : public rocksdb::FSRandomAccessFile {
   IOStatus Read(std::uint64_t offset, std::size_t size, const IOOptions&, rocksdb::Slice* out, char* scratch,
                 IODebugContext*) const override {
     const std::shared_lock lock(table_->mutex);
+    // RocksDB opens CURRENT in this way too, only to try its options.
+    if (table_->key.header.layout != Layout::chunks) return IOStatus::NotSupported("a log is read in order", path_);
     const auto got = read_chunks(table_->key, table_->read, offset, {reinterpret_cast<std::uint8_t*>(scratch), size});
     *out = {scratch, got.value_or(0)};
     return got ? IOStatus::OK() : status_about(path_, got.error());

@@ -124,6 +124,9 @@ Result<void> check_logs(rocksdb::Env& env, const std::string& folder, bool mend)
   std::vector<std::string> files;
   if (const auto listed = env.GetChildren(folder, &files); !listed.ok())
     return fail(Code::io, "{} cannot be read: {}", folder, listed.ToString());
+  // RocksDB asserts that reading this file fails for no other reason than the disk's.
+  if (std::string id; std::ranges::find(files, "IDENTITY") != files.end())
+    if (auto read = read_whole(env, folder + "/IDENTITY", id); !read) return read;
   if (std::ranges::find(files, "CURRENT") == files.end()) return {};
   const auto manifest = manifest_of(env, folder, files);
   if (!manifest) return pass(manifest);

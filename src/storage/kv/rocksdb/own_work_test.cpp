@@ -91,7 +91,8 @@ void ARefusedOperation::refuse_each(TestCipher cipher) {
   const bool whole = std::getenv("HANSE_EVERY_CRASH") != nullptr;  // set by tests/accept/disk.mjs
   std::uint64_t operation =
       whole || GetParam() == std::string_view("EIO") ? 1 : 2;  // else each of the two takes every other one
-  for (bool reached = true; reached && !HasFailure(); operation += whole ? 1 : 2) {
+  const std::uint64_t step = whole ? 1 : cipher ? 14 : 2;
+  for (bool reached = true; reached && !HasFailure(); operation += step) {
     SCOPED_TRACE(fmt::format("operation {} is refused", operation));
     const auto disk = std::make_shared<FailingDisk>();
     FailingEnv env(disk);

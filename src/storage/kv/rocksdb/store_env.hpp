@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The threads and the clock of one Env, with other files.
+// The threads and the clock of one Env, with other files. RocksDB reaches files both through an Env's file system and
+// through the Env's own functions; those of a composite Env lead to the same file system.
 #pragma once
 
 #include <rocksdb/env.h>
@@ -10,12 +11,21 @@ namespace hanse::kv {
 
 class StoreEnv final : public rocksdb::EnvWrapper {
  public:
-  StoreEnv(rocksdb::Env& below, std::shared_ptr<rocksdb::FileSystem> files) : EnvWrapper(&below) {
-    file_system_ = std::move(files);
+  StoreEnv(rocksdb::Env& below, const std::shared_ptr<rocksdb::FileSystem>& files)
+      : EnvWrapper(rocksdb::NewCompositeEnv(files)), below_(below) {
+    file_system_ = files;
     system_clock_ = below.GetSystemClock();
   }
   static const char* kClassName() { return "StoreEnv"; }
   const char* Name() const override { return kClassName(); }
+
+  void Schedule(void (*run)(void*), void* argument, Priority priority, void* tag, void (*cancel)(void*)) override {
+    below_.Schedule(run, argument, priority, tag, cancel);
+  }
+  int UnSchedule(void* tag, Priority priority) override { return below_.UnSchedule(tag, priority); }
+
+ private:
+  rocksdb::Env& below_;
 };
 
 }  // namespace hanse::kv

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// For tests: the store "/data" of a disk in memory, plain or encrypted, without the thread that follows the node's keys.
+// For tests: the store "/data" of a disk in memory, plain or encrypted, without the thread that follows the node's
+// keys.
 #pragma once
 
 #include "storage/kv/rocksdb/encrypted_files.hpp"
