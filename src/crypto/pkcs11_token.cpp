@@ -7,7 +7,6 @@
 #include <array>
 #include <csignal>
 #include <future>
-#include <thread>
 
 #include "base/check.hpp"
 #include "crypto/pkcs11_session.hpp"
@@ -132,26 +131,29 @@ Result<Bytes> public_key_in(const Session& session) {
 
 }  // namespace
 
-void start_device_thread(std::move_only_function<void()> work) {
+std::thread start_device_thread(std::move_only_function<void()> work) {
   sigset_t all, own;
   ::sigfillset(&all);
   ::pthread_sigmask(SIG_SETMASK, &all, &own);
-  std::thread([work = std::move(work)]() mutable {
+  std::thread thread([work = std::move(work)]() mutable {
     ::pthread_setname_np(::pthread_self(), "device");
     work();
-  }).detach();
+  });
   ::pthread_sigmask(SIG_SETMASK, &own, nullptr);
+  return thread;
 }
 
 Result<Bytes> within_timeout(const DeviceUri& uri, std::move_only_function<Result<Bytes>()> work) {
-  std::promise<Result<Bytes>> promise;
-  auto answer = promise.get_future();
-  // At the thread's end, when OpenSSL has freed what it kept for it: the caller may end the process at once.
-  start_device_thread(
-      [promise = std::move(promise), work = std::move(work)]() mutable { promise.set_value_at_thread_exit(work()); });
+  std::packaged_task<Result<Bytes>()> task(std::move(work));
+  auto answer = task.get_future();
+  std::thread thread = start_device_thread(std::move(task));
   const auto patience = std::max(uri.timeout, kPatienceMin);
-  if (answer.wait_for(patience) == std::future_status::ready) return answer.get();
-  return fail(Code::timeout, "the device has not answered for {} ms", patience.count());
+  if (answer.wait_for(patience) != std::future_status::ready) {
+    thread.detach();
+    return fail(Code::timeout, "the device has not answered for {} ms", patience.count());
+  }
+  thread.join();
+  return answer.get();
 }
 
 Result<Bytes> pkcs11_wrap(std::string_view uri, BytesView plain) {

@@ -9,6 +9,7 @@
 #include <functional>
 #include <memory>
 #include <string_view>
+#include <thread>
 
 #include "crypto/pkcs11_uri.hpp"
 #include "crypto/suite.hpp"
@@ -37,6 +38,6 @@ Result<SigningSession> pkcs11_signing_session(const DeviceUri& uri);
 // Runs `work` on a thread that takes no signals, and leaves it behind when the time is over; so `work` owns what it
 // uses.
 Result<Bytes> within_timeout(const DeviceUri& uri, std::move_only_function<Result<Bytes>()> work);
-void start_device_thread(std::move_only_function<void()> work);  // the same, and nobody waits
+std::thread start_device_thread(std::move_only_function<void()> work);  // such a thread
 
 }  // namespace hanse
