@@ -39,6 +39,14 @@ add_executable(hanse-random-blocks EXCLUDE_FROM_ALL tests/proofs/random_blocks_m
 target_link_libraries(hanse-random-blocks PRIVATE room_storage_commitment)
 set_target_properties(hanse-random-blocks PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 
+# The device of the tests of keys in hardware. They load copies of it, which must not share their variables.
+add_library(test-device MODULE tests/device/sdf.cpp tests/device/pkcs11.cpp)
+target_include_directories(test-device PRIVATE ${CMAKE_SOURCE_DIR} ${P11_KIT_HEADERS})
+target_link_libraries(test-device PRIVATE OpenSSL::Crypto)
+set_target_properties(test-device PROPERTIES PREFIX "" CXX_VISIBILITY_PRESET hidden)
+add_dependencies(crypto_test test-device)
+add_dependencies(node_group_test test-device)
+
 # They read options and call: half of their compilation would be to optimise the templates of CLI11.
 set_source_files_properties(sim/hanse_sim_main.cpp tests/state/hanse_statetest_main.cpp
                             src/management/cli/hanse_main.cpp PROPERTIES COMPILE_OPTIONS -O1)

@@ -81,6 +81,7 @@ Bio reader(std::string_view pem) { return Bio(BIO_new_mem_buf(pem.data(), static
 }  // namespace
 
 OpensslKey to_openssl(const KeyPair& key) {
+  CHECK(!key.device);
   const Number secret(BN_bin2bn(key.secret.bytes.data(), SecretKey::kSize, nullptr));
   std::uint8_t point[65] = {0x04};
   std::memcpy(point + 1, key.public_key.bytes.data(), PublicKey::kSize);

@@ -9,6 +9,7 @@
 #include <type_traits>
 
 #include "base/check.hpp"
+#include "crypto/device_key.hpp"
 #include "crypto/keccak.hpp"
 #include "crypto/lanes/hash_each.hpp"
 #include "crypto/lanes/known_signers.hpp"
@@ -95,6 +96,7 @@ KeyPair KeyPair::generate(Suite suite) {
 }
 
 Bytes sign(const KeyPair& key, const Hash& digest) {
+  if (key.device) return key.device->sign_or_zeros(digest);
   if (key.suite == Suite::standard) return secp256k1::sign(key.secret, digest);
   Bytes wire = to_bytes(BytesView(sm2::sign(key.secret, key.public_key, digest)));
   append(wire, key.public_key);

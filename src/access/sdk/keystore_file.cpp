@@ -114,6 +114,7 @@ Result<Derivation> derivation_of(const simdjson::dom::element& crypto) {
 }  // namespace
 
 std::string to_keystore(const KeyPair& key, std::string_view password) {
+  CHECK(!key.device);
   const Derivation how{
       .name = "scrypt", .salt = random_bytes(32), .cost = kScryptCost, .block = kScryptBlock, .lanes = 1};
   const auto derived = derive(how, password);
