@@ -34,17 +34,36 @@ void GroupHost::Impl::carry_out() {
 }
 
 void GroupHost::Impl::on(group::SendVote& effect) {
-  Bytes signature;
-  if (ordering::is_signed(effect.message)) signature = sign(config.key, ordering::digest_of(name, effect.message));
+  const std::uint64_t ticket = effect.needs_promise_alone ? promise_ticket : held.last_ticket();
+  std::optional<Hash> digest;
+  if (ordering::is_signed(effect.message)) digest = ordering::digest_of(name, effect.message);
+  if (!device_votes) return send_vote(std::move(effect), digest ? sign(config.key, *digest) : Bytes(), ticket);
+  device_votes->add({std::move(effect), ticket, {}}, digest);
+  send_signed_votes();
+}
+
+void GroupHost::Impl::take(VoteSigned& answer) {
+  device_votes->take(std::move(answer));
+  send_signed_votes();
+}
+
+void GroupHost::Impl::send_signed_votes() {
+  while (auto vote = device_votes->next())
+    send_vote(std::move(vote->effect), std::move(vote->signature), vote->after_ticket);
+}
+
+void GroupHost::Impl::send_vote(group::SendVote effect, Bytes signature, std::uint64_t after_ticket) {
   auto bytes = std::make_shared<const Bytes>(encode_vote(effect.message, signature));
   Outgoing outgoing{effect.to, std::move(bytes), {}, true};
   if (!effect.to) outgoing.own = group::VoteReceived{self, std::move(effect.message), std::move(signature)};
-  send(std::move(outgoing), effect.needs_promise_alone ? promise_ticket : held.last_ticket());
+  send(std::move(outgoing), after_ticket);
 }
 
 void GroupHost::Impl::on(group::SendPeer& effect) {
   if (auto* request = std::get_if<group::BodyRequest>(&effect.message); request && effect.to)
     return ask_for_missing(*effect.to, std::move(*request));
+  if (auto* status = std::get_if<group::SyncStatus>(&effect.message); status && device_votes)
+    status->silent |= device_votes->is_in_trouble();
   send({effect.to, std::make_shared<const Bytes>(encode_peer(effect.message)), {}, false});
 }
 

@@ -53,9 +53,13 @@ GroupHost::Impl::Impl(GroupHostConfig given, std::unique_ptr<ledger::Ledger> ope
       client_jobs(runtime.client_jobs()),
       news_jobs(runtime.client_jobs()),
       peers(self, *ledger, bodies, *jobs, metrics.peer_bytes_out, this->log),
-      headers(config.key, *ledger, peers, *jobs, metrics.dropped_messages,
+      headers(config.key, device_requests, *ledger, peers, *jobs, metrics.dropped_messages,
               [this](CheckedHeaders checked) { inbox.push_answer(std::move(checked)); }),
-      monitor(self, *ledger, bodies, peers, runtime, metrics, this->log) {}
+      monitor(config.key, *ledger, bodies, peers, runtime, metrics, this->log) {
+  if (config.key.device)
+    device_votes.emplace(config.key, device_requests, registry, metrics.labels,
+                         [this](VoteSigned answer) { inbox.push_answer(std::move(answer)); });
+}
 
 void GroupHost::Impl::share_memory(const GroupConfig& of_group) {
   const std::size_t all = config.spare_bodies_bytes_max;
@@ -64,6 +68,7 @@ void GroupHost::Impl::share_memory(const GroupConfig& of_group) {
 }
 
 void GroupHost::Impl::start(Network given) {
+  if (config.key.device) config.key.device->watch();
   peers.connect(std::move(given));
   writer = std::make_unique<Writer>(
       *ledger, runtime,
@@ -106,6 +111,7 @@ void GroupHost::Impl::start_incoming() {
 }
 
 void GroupHost::Impl::stop() {
+  device_requests.close();
   incoming.reset();
   if (admission) admission->stop();  // the group thread still gives it work
   inbox.stop();
@@ -140,8 +146,9 @@ milliseconds GroupHost::Impl::turn() {
   return milliseconds(ticked_ms - active_ms < kActiveForMs ? kTickMs : kIdleTickMs);
 }
 
-// A node that could not vote leaves the seat to the next candidate.
+// A node that could not vote leaves the seat to the next candidate, and so does one whose key gives no VRF.
 void GroupHost::Impl::claim_seat() {
+  if (config.key.device) return;
   if (core_status.self || core_status.syncing || ordering::is_silent(core_status.condition)) return;
   const auto view = ledger->view();
   if (view->config().epoch != core_status.epoch) return;
@@ -157,6 +164,7 @@ bool GroupHost::Impl::tick_if_due() {
   if (now - expired_ms >= kExpireMs) {
     expired_ms = now;
     monitor.tick(now, core_status);
+    if (device_votes) device_votes->publish_metrics();
     waiters.expire(runtime.steady_ms());
     give(subscribers.expire(runtime.steady_ms()));
     execute_those_that_waited();
@@ -342,11 +350,12 @@ Result<void> GroupHost::append(const ExecutedPtr& block) {
   const BlockNumber number = block->block.header.number;
   kv::WriteBatch batch;
   const ordering::Commit vote{block->proposal.head.epoch, 0, number, block->hash, block->block.header_hash};
-  const IndexedSignature signature{block->proposal.head.proposer,
-                                   sign(impl_->config.key, ordering::commit_digest(impl_->name, vote))};
+  const auto of_vote = try_sign(impl_->config.key, ordering::commit_digest(impl_->name, vote));
+  const auto of_header = of_vote ? try_sign(impl_->config.key, block->block.header_hash) : of_vote;
+  if (!of_header) return pass(of_header);
+  const IndexedSignature signature{block->proposal.head.proposer, *of_vote};
   add_block(*impl_->ledger, batch, *block, {vote.epoch, vote.view, number, vote.proposal, vote.header, {signature}});
-  const std::vector<IndexedSignature> own{
-      {block->proposal.head.proposer, sign(impl_->config.key, block->block.header_hash)}};
+  const std::vector<IndexedSignature> own{{block->proposal.head.proposer, *of_header}};
   batch.put(ledger::key_of(ledger::Tag::header_signatures, number), tars::encode(own));
   if (const auto written = impl_->ledger->write(batch, true); !written) return written;
   impl_->ledger->publish();

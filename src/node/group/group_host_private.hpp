@@ -10,6 +10,7 @@
 #include <mutex>
 #include <unordered_map>
 
+#include "node/group/device_votes.hpp"
 #include "node/group/group_host.hpp"
 #include "node/group/group_metrics.hpp"
 #include "node/group/header_exchange.hpp"
@@ -32,8 +33,8 @@ struct HeadersReceived { NodeId from; SignedHeaders headers; };
 struct LogsIndexed {
   std::optional<kv::WriteBatch> section;
 };  // none: nothing to write yet
-using Input =
-    std::variant<group::Event, Durable, ExecutedPtr, PoolQuestion, HeadersReceived, CheckedHeaders, LogsIndexed>;
+using Input = std::variant<group::Event, Durable, ExecutedPtr, PoolQuestion, HeadersReceived, CheckedHeaders,
+                           LogsIndexed, VoteSigned>;
 
 // A message that leaves once everything before it is durable.
 struct Outgoing {
@@ -59,6 +60,7 @@ struct GroupHost::Impl {
   void take(HeadersReceived& received);
   void take(CheckedHeaders& checked);
   void take(LogsIndexed& indexed);
+  void take(VoteSigned& answer);
   void step(const group::Event& event);
   void start_incoming();
   void share_memory(const GroupConfig& of_group);
@@ -88,6 +90,8 @@ struct GroupHost::Impl {
   void on(group::Decided& effect);
   void on(group::Halt& effect);
   void on(group::Note& effect);
+  void send_vote(group::SendVote effect, Bytes signature, std::uint64_t after_ticket);
+  void send_signed_votes();
   void send(Outgoing outgoing);                           // after all that was written before it
   void send(Outgoing outgoing, std::uint64_t after_ticket);
   void leave(Outgoing outgoing);
@@ -122,6 +126,7 @@ struct GroupHost::Impl {
   TtlCache<txpool::Waiting> all_that_waits{100};
   StrandQueue<Input> inbox;                 // of the group thread
   std::atomic<std::size_t> peer_bytes{0};   // taken from peers since it looked
+  DeviceRequests device_requests;           // closed by stop()
   ledger::LogIndexer log_indexer;           // of one job at a time
   std::atomic<bool> pool_is_full{false};    // as the group thread saw it last: nothing of clients is even looked at
   std::atomic<bool> is_behind{false};       // its configuration may be an old one
@@ -135,6 +140,7 @@ struct GroupHost::Impl {
   std::vector<Input> inputs;                                              // of a turn
   group::Effects effects;
   HeldSends<Outgoing> held;
+  std::optional<DeviceVotes> device_votes;                                // set: a device has the key
   std::uint64_t promise_ticket = 0;                                       // of the last promise
   std::deque<group::VoteReceived> own_votes;                              // have left, not yet seen by the core
   std::unordered_map<Hash, ExecutedPtr> executed;                         // until appended or discarded

@@ -48,20 +48,41 @@ void HeaderExchange::exchange() {
   const BlockNumber appended = ledger_.view()->head().number;
   to_sign_.erase(to_sign_.begin(), to_sign_.upper_bound(appended - HeaderSignatures::kWindow));
   auto kept = signatures_.take_kept(appended);
-  if (to_sign_.empty() && kept.empty()) return;
-  jobs_.post([this, own = std::exchange(to_sign_, {}), kept = std::move(kept)]() mutable {
+  if (key_.device && !to_sign_.empty() && !key_.device->status().trouble) sign_by_device(std::exchange(to_sign_, {}));
+  auto own = key_.device ? std::map<BlockNumber, Hash>() : std::exchange(to_sign_, {});
+  if (own.empty() && kept.empty()) return;
+  jobs_.post([this, own = std::move(own), kept = std::move(kept)]() mutable {
     SignedHeaders message;
-    for (const auto& [number, header_hash] : own) {
-      message.signatures.push_back({number, sign(key_, header_hash)});
-      kept[number][self_] = message.signatures.back().signature;
-    }
-    if (!own.empty()) {
-      const auto bytes = std::make_shared<const Bytes>(encode_signed_headers(message));
-      peers_.send_to_sealers(bytes);
-      peers_.send_to_listeners(bytes);
-    }
-    check(kept);
+    for (const auto& [number, header_hash] : own) message.signatures.push_back({number, sign(key_, header_hash)});
+    spread(message, std::move(kept));
   });
+}
+
+// Behind the votes. Those that the device fails to sign are left to the other sealers.
+void HeaderExchange::sign_by_device(const std::map<BlockNumber, Hash>& own) {
+  std::vector<DeviceRequests::Item> items;
+  SignedHeaders message;
+  for (const auto& [number, header_hash] : own) {
+    items.push_back({key_, header_hash});
+    message.signatures.push_back({number, {}});
+  }
+  requests_.sign_all(items, DeviceKey::Urgency::later,
+                     [this, message = std::move(message)](Result<std::vector<Bytes>> made) mutable {
+                       if (!made) return;
+                       for (std::size_t i = 0; i < made->size(); ++i)
+                         message.signatures[i].signature = std::move((*made)[i]);
+                       jobs_.post([this, message = std::move(message)] { spread(message, {}); });
+                     });
+}
+
+void HeaderExchange::spread(const SignedHeaders& own, HeaderSignatures::Kept kept) {
+  for (const HeaderSignature& one : own.signatures) kept[one.number][self_] = one.signature;
+  if (!own.signatures.empty()) {
+    const auto bytes = std::make_shared<const Bytes>(encode_signed_headers(own));
+    peers_.send_to_sealers(bytes);
+    peers_.send_to_listeners(bytes);
+  }
+  check(kept);
 }
 
 // Those of all blocks together, which takes less time.

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "base/metrics.hpp"
+#include "crypto/device_requests.hpp"
 #include "node/group/envelope.hpp"
 #include "node/group/header_signatures.hpp"
 #include "node/group/peers.hpp"
@@ -20,9 +21,10 @@ class HeaderExchange {
 
   // A job calls `on_checked` with what is to come back to add(). The references outlive it, and its jobs end before it
   // does.
-  HeaderExchange(const KeyPair& key, const ledger::Ledger& ledger, const Peers& peers, Jobs& jobs, Counter& dropped,
-                 std::function<void(CheckedHeaders)> on_checked)
+  HeaderExchange(const KeyPair& key, DeviceRequests& requests, const ledger::Ledger& ledger, const Peers& peers,
+                 Jobs& jobs, Counter& dropped, std::function<void(CheckedHeaders)> on_checked)
       : key_(key),
+        requests_(requests),
         self_(key.public_key),
         ledger_(ledger),
         peers_(peers),
@@ -36,10 +38,13 @@ class HeaderExchange {
   Lists add(const CheckedHeaders& checked);  // returns the lists that are to be stored
 
  private:
-  void check(const HeaderSignatures::Kept& kept);  // in a job
+  void sign_by_device(const std::map<BlockNumber, Hash>& own);
+  void spread(const SignedHeaders& own, HeaderSignatures::Kept kept);  // in a job
+  void check(const HeaderSignatures::Kept& kept);                      // in a job
   void pass_on(const SignedHeaders& headers);
 
   const KeyPair& key_;
+  DeviceRequests& requests_;
   const NodeId self_;
   const ledger::Ledger& ledger_;
   const Peers& peers_;

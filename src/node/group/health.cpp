@@ -24,7 +24,8 @@ constexpr std::size_t kNamedMax = 8;
 // A sealer whose store was replaced waits for blocks that the others must decide without it.
 constexpr char kTooManySilent[] =
     "too few are left to decide what the silent ones wait for: put back the old `data` of one of them, or see "
-    "docs/OPERATIONS.md, \"Two or more sealers lost their disks\"";
+    "docs/OPERATIONS.md, \"Two or more sealers lost their disks\". Where `hanse doctor` at one of them names the "
+    "device of its key, bring that back instead";
 
 std::string at(TimeMs ms) { return fmt::format("{:%FT%TZ}", fmt::gmtime(static_cast<std::time_t>(ms / 1000))); }
 
@@ -53,7 +54,7 @@ Voters voters_of(const HealthFacts& facts) {
   const ordering::SealerSet sealers(facts.config);
   Voters out{.quorum = static_cast<std::int64_t>(sealers.quorum())};
   const auto& [core, self] = std::tie(facts.core, facts.self);
-  const bool votes = !ordering::is_silent(core.condition) && facts.disk_trouble.empty();
+  const bool votes = !ordering::is_silent(core.condition) && facts.disk_trouble.empty() && !facts.device_trouble;
   for (const Sealer& sealer : facts.config.sealers) {
     if (sealer.node != self && std::ranges::find(core.peers, sealer.node, &PeerHead::node) == core.peers.end()) {
       out.away.push_back(sealer.node);
@@ -140,6 +141,18 @@ void judge_key(const HealthFacts& facts, std::vector<Problem>& out) {
   }
 }
 
+// Not `stopped`: the node follows the chain and goes on by itself, and a restart would cost it its sessions.
+void judge_device(const HealthFacts& facts, std::vector<Problem>& out) {
+  if (facts.device_trouble)
+    out.push_back({ProblemKind::halted, Severity::error,
+                   "this node neither votes nor begins sessions: " + facts.device_trouble->text,
+                   "bring the device back, and do not restart the node: it goes on by itself (docs/KEYS.md)"});
+  else if (facts.has_key_in_device && facts.config.rotation && is_candidate(facts.config, facts.self))
+    out.push_back({ProblemKind::halted, Severity::error,
+                   "this node gets no seat in the rotating committee: its key is in a device, which gives no VRF",
+                   "let the group admit a key in a file in its place (docs/KEYS.md)"});
+}
+
 void judge_certificate(const HealthFacts& facts, std::vector<Problem>& out) {
   for (const NetworkFacts::Certificate& one : facts.network.certificates)
     if (auto found = expiry_problem(one, facts.now_ms))
@@ -218,6 +231,7 @@ Health judge(const HealthFacts& facts) {
          : consensus_of(facts.config) == ConsensusKind::raft
              ? "wait: it votes again once it has the blocks and the others have elected a leader anew"
              : "wait: it votes again once the others have decided some 16 more blocks"});
+  judge_device(facts, out.problems);
   judge_key(facts, out.problems);
   judge_clock(facts, out.problems);
   judge_surroundings(facts, out.problems);

@@ -23,6 +23,8 @@ struct HealthFacts {
   std::optional<kv::DiskRoom> room;  // set: too little for the largest compaction
   NetworkFacts network;
   std::optional<Error> store_away = {};
+  bool has_key_in_device = false;
+  std::optional<Error> device_trouble = {};  // set: it does not sign
 };
 
 struct Health {

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "computing/executor/code_caches.hpp"
+#include "crypto/device_key.hpp"
 
 namespace hanse::node {
 namespace {
@@ -39,14 +40,16 @@ Health HealthMonitor::health(const group::GroupStatus& core) const {
   const auto room = too_little_room_;
   lock.unlock();
   return judge({.config = view->config(),
-                .self = self_,
+                .self = key_.public_key,
                 .core = core,
                 .last_block_ms = view->head().time_ms,
                 .now_ms = runtime_.wall_ms(),
                 .disk_trouble = disk_trouble(),
                 .room = room,
                 .network = peers_.facts(),
-                .store_away = ledger_.away()});
+                .store_away = ledger_.away(),
+                .has_key_in_device = key_.device != nullptr,
+                .device_trouble = key_.device ? key_.device->status().trouble : std::nullopt});
 }
 
 void HealthMonitor::note_damage() {

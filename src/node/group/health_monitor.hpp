@@ -14,9 +14,9 @@ namespace hanse::node {
 class HealthMonitor {
  public:
   // The references outlive it.
-  HealthMonitor(const NodeId& self, const ledger::Ledger& ledger, const BodyStore& bodies, const Peers& peers,
+  HealthMonitor(const KeyPair& key, const ledger::Ledger& ledger, const BodyStore& bodies, const Peers& peers,
                 const Runtime& runtime, GroupMetrics& metrics, const Log& log)
-      : self_(self),
+      : key_(key),
         ledger_(ledger),
         bodies_(bodies),
         peers_(peers),
@@ -38,7 +38,7 @@ class HealthMonitor {
   void publish_memory();
   void publish_health(const group::GroupStatus& core);
 
-  const NodeId self_;
+  const KeyPair& key_;
   const ledger::Ledger& ledger_;
   const BodyStore& bodies_;
   const Peers& peers_;

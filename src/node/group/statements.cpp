@@ -7,6 +7,7 @@
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
 #include "codec/tars.hpp"
+#include "crypto/device_key.hpp"
 #include "node/group/restore.hpp"
 #include "scheduling/group/restored_parts.hpp"
 
@@ -75,8 +76,9 @@ Result<SignedStatement> StoppedGroup::make_statement(std::string name, std::vect
   for (ordering::StatedClaim& claim : statement.claims)
     for (const Body& body : bodies_.find_all(ledger::split_hashes(claim.record.proposal.payload)))
       claim.transactions.push_back({body->kind, body->encoded, {}});
-  Bytes signature = sign(key_, statement_digest(statement));
-  return SignedStatement{std::move(statement), std::move(signature)};
+  auto signature = try_sign(key_, statement_digest(statement));
+  if (!signature) return pass(signature);
+  return SignedStatement{std::move(statement), std::move(*signature)};
 }
 
 Result<void> StoppedGroup::check_signature(const SignedStatement& one) const {

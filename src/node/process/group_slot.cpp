@@ -56,6 +56,11 @@ Result<GroupHostConfig> read_host_config(const NodeConfig& config, const GroupFo
   if (!key) return pass(key);
   if (key->suite != genesis->config.suite)
     return fail(Code::bad_config, "{} is a key of the other suite than {}", group.key_file, group.genesis_file);
+  if (key->device && genesis->config.rotation)
+    return fail(Code::bad_config,
+                "{} is a key in a device, and the committee of group {} rotates: a seat is claimed with a VRF, which "
+                "needs the secret itself. Give this group a key in a file",
+                group.key_file, group.id);
   group::GroupLimits limits = config.limits;
   limits.pool = bounded(limits.pool, memory);
   return GroupHostConfig{.key = *key,

@@ -3,6 +3,7 @@
 #include "node/process/node_process.hpp"
 
 #include "access/amop/amop.hpp"
+#include "access/gateway/device_identity.hpp"
 #include "access/net/tls.hpp"
 #include "computing/executor/code_caches.hpp"
 #include "management/console/console.hpp"
@@ -29,6 +30,7 @@ struct NodeProcess::Impl {
     console.reset();  // its answers go to the server's threads, which take no requests any more
     rpc.reset();
     development_index.close();
+    proofs.close();
     if (site_ports) site_ports->close();
     to_gateway.close();  // the hosts still run and send: none of them may be inside when it goes
     gateway.reset();
@@ -79,6 +81,7 @@ struct NodeProcess::Impl {
   std::vector<std::pair<port::GroupName, std::unique_ptr<Development>>> development_groups;  // instead of those
   GroupIndex development_index;
   std::optional<std::string> answered_token;
+  DeviceRequests proofs;  // of node keys, for the gateway's sessions
   LifetimeGuard<gateway::PeerNetwork> to_gateway;
   std::optional<amop::Amop> amop;
   std::unique_ptr<gateway::PeerNetwork> gateway;
@@ -258,7 +261,7 @@ Result<void> NodeProcess::Impl::start_gateway(const NodeConfig& config) {
   for (GroupSlot& group : groups)
     if (group.runs() || config.site.gateway_port) memberships.push_back(group.for_gateway());
   const gateway::GatewayConfig p2p = served_gateway(config);
-  const gateway::NodeIdentity self = gateway::identity_of(config.chain_id, [this] { return node_keys(); });
+  const gateway::NodeIdentity self = gateway::identity_of(config.chain_id, [this] { return node_keys(); }, proofs);
   const gateway::ProcessMessages processes{
       [this](const Hash& from, Bytes message) { amop->on_message(from, std::move(message)); },
       [this](const Hash& process, bool connected) { amop->on_peer(process, connected); }};

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/group/device_votes.hpp"
+
+namespace hanse::node {
+
+DeviceVotes::DeviceVotes(const KeyPair& key, DeviceRequests& requests, Registry& registry, const Labels& labels,
+                         std::function<void(VoteSigned)> on_signed)
+    : key_(key),
+      requests_(requests),
+      on_signed_(std::move(on_signed)),
+      up_(registry.gauge("hanse_key_device_up", "1 while the device with the node's key signs.", labels)),
+      signatures_(registry.counter("hanse_key_device_signatures_total", "Its signatures that held.", labels)),
+      failures_(registry.counter("hanse_key_device_failures_total", "Its errors, wrong answers and timeouts.", labels)),
+      busy_us_(registry.counter("hanse_key_device_microseconds_total", "The time that those signatures took.", labels)),
+      dropped_(registry.counter("hanse_key_device_dropped_votes_total", "Votes that did not leave for it.", labels)) {}
+
+void DeviceVotes::add(Vote vote, const std::optional<Hash>& digest) {
+  if (waiting_.size() >= kWaitingMax || is_in_trouble()) return dropped_.add();
+  const std::uint64_t serial = first_serial_ + waiting_.size();
+  waiting_.push_back({std::move(vote), digest ? Stage::signing : Stage::ready});
+  if (!digest) return;
+  requests_.sign_all({{{key_, *digest}}}, DeviceKey::Urgency::first, [this, serial](Result<std::vector<Bytes>> made) {
+    on_signed_({serial, made ? std::optional(std::move(made->front())) : std::nullopt});
+  });
+}
+
+void DeviceVotes::take(VoteSigned answer) {
+  Waiting& one = waiting_.at(answer.serial - first_serial_);
+  one.stage = answer.signature ? Stage::ready : Stage::dropped;
+  if (answer.signature) one.vote.signature = std::move(*answer.signature);
+}
+
+std::optional<DeviceVotes::Vote> DeviceVotes::next() {
+  while (!waiting_.empty() && waiting_.front().stage != Stage::signing) {
+    Waiting first = std::move(waiting_.front());
+    waiting_.pop_front(), ++first_serial_;
+    if (first.stage == Stage::ready && !is_in_trouble()) return std::move(first.vote);
+    dropped_.add();
+  }
+  return std::nullopt;
+}
+
+void DeviceVotes::publish_metrics() {
+  DeviceKey::Status now = key_.device->status();
+  up_.set(!now.trouble && now.signatures > 0 ? 1 : 0);
+  signatures_.add(now.signatures - published_.signatures);
+  failures_.add(now.failures - published_.failures);
+  busy_us_.add(now.busy_us - published_.busy_us);
+  published_ = std::move(now);
+}
+
+}  // namespace hanse::node
