@@ -17,6 +17,7 @@ struct Account {
   Address address;
 
   static Result<Account> from_secret(Suite suite, const SecretKey& secret);
+  static Result<Account> from_key(Suite suite, const KeyPair& key);  // a secret serves either suite, a device its own
   static Result<Account> from_hex(Suite suite, std::string_view secret);   // 64 hex digits, 0x or not
   static Account generate(Suite suite);
 };

@@ -5,6 +5,7 @@
 #include "access/rpc/fisco/amop_payload.hpp"
 #include "codec/json_writer.hpp"
 #include "codec/tars.hpp"
+#include "crypto/device_key.hpp"
 
 namespace hanse::sdk {
 namespace {
@@ -81,7 +82,10 @@ Result<amop::Challenge> AmopClient::challenge() {
 Result<amop::Rights> AmopClient::show_key(const KeyPair& key, const std::string& topic) {
   const auto given = challenge();
   if (!given) return pass(given);
-  const amop::SignedTopic shown{topic, amop::sign_challenge(key, given->chain_id, topic, given->challenge)};
+  const auto proof =
+      signed_with(key, [&] { return amop::sign_challenge(key, given->chain_id, topic, given->challenge); });
+  if (!proof) return pass(proof);
+  const amop::SignedTopic shown{topic, *proof};
   const auto answer = ask_about_private(WireType::amop_key, as_text(tars::encode(shown)));
   return answer ? tars::decode<amop::Rights>(as_bytes(*answer)) : pass(answer);
 }
@@ -89,8 +93,9 @@ Result<amop::Rights> AmopClient::show_key(const KeyPair& key, const std::string&
 Result<void> AmopClient::set_list(const KeyPair& owner, amop::AccessList list) {
   const auto given = challenge();
   if (!given) return pass(given);
-  const amop::SignedList signed_list = amop::sign_list(owner, given->chain_id, std::move(list));
-  const auto answer = ask_about_private(WireType::amop_list, as_text(tars::encode(signed_list)));
+  const auto signed_list = signed_with(owner, [&] { return amop::sign_list(owner, given->chain_id, std::move(list)); });
+  if (!signed_list) return pass(signed_list);
+  const auto answer = ask_about_private(WireType::amop_list, as_text(tars::encode(*signed_list)));
   return answer ? Result<void>() : pass(answer);
 }
 

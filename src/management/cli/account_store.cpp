@@ -9,6 +9,7 @@
 #include "access/sdk/keystore_file.hpp"
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
+#include "crypto/device_reference.hpp"
 #include "crypto/pem_file.hpp"
 #include "crypto/pkcs12_file.hpp"
 #include "management/cli/test_accounts.hpp"
@@ -67,10 +68,12 @@ Result<KeyPair> parse_key(std::string_view text, Suite suite, std::string_view p
 }
 
 bool needs_password(std::string_view text) {
+  if (is_device_reference(text)) return false;
   return is_der(text) || trimmed(text).starts_with('{') || text.find("ENCRYPTED") != text.npos;
 }
 
 Result<std::string> format_key(const std::string& file, const KeyPair& key, std::string_view password) {
+  if (key.device) return fail(Code::bad_key, "that key is in a device, which never hands it out");
   const std::string ending = fs::path(file).extension().string();
   if (ending == ".pem") return to_pem(key, password);
   if (ending != ".p12" && ending != ".pfx" && ending != ".json")

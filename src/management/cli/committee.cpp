@@ -12,6 +12,7 @@
 
 #include "base/hex.hpp"
 #include "codec/json_writer.hpp"
+#include "crypto/device_key.hpp"
 #include "crypto/pem_file.hpp"
 #include "management/cli/account_store.hpp"
 #include "management/cli/choose_governors.hpp"
@@ -50,10 +51,14 @@ Result<std::string> explain(const LocalGroup& group, const SealersAct& act) {
   return text + fmt::format("  so far these govern, and what they proposed ends:{}\n", governors_text(*committee));
 }
 
-void add_signatures(std::span<const KeyPair> keys, SignedAct& act) {
-  for (const KeyPair& key : keys)
-    if (!act.act.suspends() || key.public_key != act.act.node)
-      act.signatures[key.public_key] = sign(key, digest_of(key.suite, act.act));
+Result<void> add_signatures(std::span<const KeyPair> keys, SignedAct& act) {
+  for (const KeyPair& key : keys) {
+    if (act.act.suspends() && key.public_key == act.act.node) continue;
+    auto signature = try_sign(key, digest_of(key.suite, act.act));
+    if (!signature) return pass(signature);
+    act.signatures[key.public_key] = std::move(*signature);
+  }
+  return {};
 }
 
 // `block`: that carried it out; 0: none has.
@@ -106,7 +111,7 @@ Result<Answer> begin(const Options& options, const LocalGroup& group, std::span<
   what.number = *count + 1;
   what.last_block = group.head + options.wait;
   SignedAct act{std::move(what), {}};
-  add_signatures(keys, act);
+  if (const auto added = add_signatures(keys, act); !added) return pass(added);
   if (!options.file.empty()) return save(group, act, options.file);
   return send(options, group, act, "--file FILE writes it for other operators to sign");
 }
@@ -168,7 +173,7 @@ Result<Answer> committee_sign(const Options& options) {
   const auto text = explain(*group, act->act);
   if (!text) return pass(text);
   if (!agrees(*text, options.is_sure)) return fail(Code::refused, "nothing was signed");
-  add_signatures(*keys, *act);
+  if (const auto added = add_signatures(*keys, *act); !added) return pass(added);
   return save(*group, *act, options.file);
 }
 

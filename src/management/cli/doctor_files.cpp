@@ -9,6 +9,7 @@
 
 #include "access/net/tls.hpp"
 #include "base/hex.hpp"
+#include "crypto/device_key.hpp"
 #include "crypto/encryption/encrypted_pem.hpp"
 #include "crypto/key_file.hpp"
 #include "crypto/pem_file.hpp"
@@ -64,6 +65,13 @@ void look_at_group_key(const node::GroupFolder& group, const Result<Genesis>& ge
   else if (!has_run && !is_member(genesis->config, key->public_key))
     out.push_back({false, "key", fmt::format("{} ({:.16}…) is no member in {}", group.key_file, id, group.genesis_file),
                    "nothing, if the group admits this node later; otherwise put the right node.key back"});
+}
+
+void look_at_device(const std::string& key_file, Findings& out) {
+  const auto key = load_key_file(key_file);
+  if (!key || !key->device) return;
+  if (const auto signs = key->device->probe(); !signs)
+    out.push_back({true, "key", signs.error().text, "bring the device back, or put " + key_file + " right"});
 }
 
 // Who holds the lock of the store; none: nobody.
@@ -164,6 +172,7 @@ void look_at_keys(const Patient& node, Findings& out) {
     look_at_mode(group.key_file, out);
     look_at_mode(governance_key_file(group), out);
     look_at_group_key(group, genesis, out);
+    if (!node.pid) look_at_device(group.key_file, out);  // a node that runs tells of it by itself
   }
 }
 

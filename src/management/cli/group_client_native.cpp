@@ -6,6 +6,7 @@
 #include "access/sdk/client.hpp"
 #include "base/hex.hpp"
 #include "codec/abi.hpp"
+#include "crypto/device_key.hpp"
 #include "management/cli/group_client.hpp"
 
 namespace hanse::cli {
@@ -47,22 +48,25 @@ class NativeGroupClient : public GroupClient {
   }
 
   Result<Outcome> send_once(const KeyPair& key, const Order& order, BlockNumber blocks_to_live) {
-    const auto account = sdk::Account::from_secret(suite_, key.secret);
+    const auto account = sdk::Account::from_key(suite_, key);
     if (!account) return pass(account);
     const auto head = ask("getBlockNumber", Json::array({""}));
     if (!head) return pass(head);
     const auto gas_limit = allowed_gas();
     if (!gas_limit) return pass(gas_limit);
     const BlockNumber number = head->is_number_integer() ? head->get<BlockNumber>() : 0;
-    const Bytes signed_form = sdk::sign_native(*account, {.chain_id = chain_id_,
-                                                          .group_id = group_,
-                                                          .block_limit = number + blocks_to_live,
-                                                          .to = order.to,
-                                                          .value = order.value,
-                                                          .input = order.input,
-                                                          .gas_limit = *gas_limit,
-                                                          .abi = order.abi});
-    const auto receipt = ask("sendTransaction", Json::array({"", to_hex0x(signed_form), false}));
+    const auto signed_form = signed_with(key, [&] {
+      return sdk::sign_native(*account, {.chain_id = chain_id_,
+                                         .group_id = group_,
+                                         .block_limit = number + blocks_to_live,
+                                         .to = order.to,
+                                         .value = order.value,
+                                         .input = order.input,
+                                         .gas_limit = *gas_limit,
+                                         .abi = order.abi});
+    });
+    if (!signed_form) return pass(signed_form);
+    const auto receipt = ask("sendTransaction", Json::array({"", to_hex0x(*signed_form), false}));
     if (!receipt && receipt.error().code == Code::timeout)
       return fail(Code::timeout, "{}. `hanse chain status DIR` says what keeps the group from it",
                   receipt.error().text);

@@ -6,6 +6,7 @@
 #include "access/sdk/client.hpp"
 #include "base/hex.hpp"
 #include "codec/json_writer.hpp"
+#include "crypto/device_key.hpp"
 #include "management/cli/group_client.hpp"
 
 namespace hanse::cli {
@@ -18,7 +19,7 @@ class Web3GroupClient : public GroupClient {
   Suite suite() const override { return Suite::standard; }
 
   Result<Outcome> send(const KeyPair& key, const Order& order) override {
-    const auto account = sdk::Account::from_secret(Suite::standard, key.secret);
+    const auto account = sdk::Account::from_key(Suite::standard, key);
     if (!account) return pass(account);
     const auto nonce = client_.next_nonce(account->address);
     if (!nonce) return pass(nonce);
@@ -32,9 +33,17 @@ class Web3GroupClient : public GroupClient {
             ? call({.to = order.to, .value = order.value, .input = order.input, .from = account->address})
             : Bytes();
     if (!expected) return pass(expected);
-    const Bytes signed_form = sdk::sign_web3(*account, {.chain_id = chain_id_, .nonce = *nonce, .to = order.to, .value = order.value,
-                                                        .input = order.input, .gas_limit = *gas + *gas / 4, .fee = *price});
-    const auto hash = client_.send_raw(signed_form);
+    const auto signed_form = signed_with(key, [&] {
+      return sdk::sign_web3(*account, {.chain_id = chain_id_,
+                                       .nonce = *nonce,
+                                       .to = order.to,
+                                       .value = order.value,
+                                       .input = order.input,
+                                       .gas_limit = *gas + *gas / 4,
+                                       .fee = *price});
+    });
+    if (!signed_form) return pass(signed_form);
+    const auto hash = client_.send_raw(*signed_form);
     if (!hash) return pass(hash);
     const auto receipt = client_.wait_receipt(*hash, kDecidedWithinMs);
     if (!receipt) return pass(receipt);

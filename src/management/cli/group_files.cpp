@@ -11,6 +11,7 @@
 
 #include "access/gateway/admission.hpp"
 #include "base/config_file.hpp"
+#include "crypto/device_key.hpp"
 #include "crypto/pem_file.hpp"
 #include "management/cli/config_text.hpp"
 #include "management/cli/encryption.hpp"
@@ -173,6 +174,8 @@ Result<FoundingKeys> founding_keys(const LocalNode& node, Suite suite) {
   const auto key = key_of_suite(suite, own / (suite == Suite::sm ? "node-sm.key" : "node.key"), node_files);
   const auto governor = key_of_suite(suite, (has_organisation ? above : own) / governor_file(suite), governor_files);
   if (!key || !governor) return pass(key ? governor : key);
+  for (const auto& device : {key->device, governor->device})  // a copy would be followed where the file is not
+    if (const auto refusal = device ? device->status().trouble : std::nullopt) return std::unexpected(*refusal);
   return FoundingKeys{*key, *governor, has_organisation ? "../../../" + governor_file(suite) : ""};
 }
 

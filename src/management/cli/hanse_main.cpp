@@ -4,6 +4,7 @@
 #include "management/cli/archive.hpp"
 #include "management/cli/command.hpp"
 #include "management/cli/encryption.hpp"
+#include "management/cli/key_command.hpp"
 #include "management/cli/light.hpp"
 #include "management/cli/privacy_command.hpp"
 
@@ -36,6 +37,7 @@ int main(int argc, char** argv) {
   add_client(commands);
   add_committee(commands, node);
   add_account(commands);
+  add_key(commands);
   add_contract(commands);
   add_query(commands);
   add_proof(commands);

@@ -10,6 +10,7 @@
 #include "base/config_file.hpp"
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
+#include "crypto/device_key.hpp"
 #include "crypto/x509.hpp"
 #include "management/cli/trust_bundle.hpp"
 #include "protocol/bound_hash.hpp"
@@ -163,8 +164,10 @@ Result<std::string> sign_request(const NodeRequest& request, std::span<const Gro
   for (std::size_t i = 0; i < keys.size(); ++i) {
     const RequestedGroup& group = request.groups[i];
     const Hash digest = digest_of(request, group, text);
-    nodes += fmt::format("{} = {}\n", group.id, to_hex(sign(keys[i].node, digest)));
-    governors += fmt::format("{} = {}\n", group.id, to_hex(sign(keys[i].governor, digest)));
+    const auto of_node = try_sign(keys[i].node, digest), of_governor = try_sign(keys[i].governor, digest);
+    if (!of_node || !of_governor) return pass(of_node ? of_governor : of_node);
+    nodes += fmt::format("{} = {}\n", group.id, to_hex(*of_node));
+    governors += fmt::format("{} = {}\n", group.id, to_hex(*of_governor));
   }
   std::string whole = fmt::format("{}\n[node_signatures]\n{}\n[governor_signatures]\n{}\n{}", text, nodes, governors,
                                   request.authority);

@@ -46,6 +46,7 @@ Result<Answer> org_new(const NewOptions& options) {
 
 struct RequestOptions {
   std::string folder, host;
+  std::vector<std::string> key_files;
   GroupOptions groups;
   ChainPlan plan;
 };
@@ -57,9 +58,15 @@ Result<Answer> node_request(const RequestOptions& options) {
   auto groups = options.groups.parse();
   if (!groups) return pass(groups);
   plan.groups = std::move(*groups);
+  std::vector<KeyPair> keys;
+  for (const std::string& file : options.key_files) {
+    auto key = load_key_file(file);
+    if (!key) return pass(key);
+    keys.push_back(std::move(*key));
+  }
   const auto now = std::chrono::system_clock::now().time_since_epoch();
   const auto made = request_node(*organisation, std::move(plan), options.host,
-                                 std::chrono::duration_cast<std::chrono::milliseconds>(now).count());
+                                 std::chrono::duration_cast<std::chrono::milliseconds>(now).count(), keys);
   if (!made) return pass(made);
   const auto requests = load_requests({made->request_file});
   if (!requests) return pass(requests);
@@ -184,6 +191,9 @@ void add_node_request(Commands& commands, CLI::App& node) {
       "hanse node request /tmp/bank-a --host 10.0.0.1", [options](Format) { return node_request(*options); });
   app.add_option("DIR", options->folder, "the organisation's folder")->required();
   app.add_option("--host", options->host, "the name or IP address at which the others reach it")->required();
+  app.add_option("--key", options->key_files,
+                 "the node's key, as `hanse key new` writes it, once for each suite; without it new ones")
+      ->allow_extra_args(false);
   add_group_options(app, options->groups, options->plan);
   add_port_options(app, options->plan);
 }

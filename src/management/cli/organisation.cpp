@@ -41,6 +41,14 @@ Result<KeyPair> load_governor(const std::string& folder, Suite suite) {
   return saved ? Result<KeyPair>(made) : pass(saved);
 }
 
+Result<KeyPair> node_key_for(const GroupPlan& group, std::span<const KeyPair> given) {
+  if (given.empty()) return KeyPair::generate(group.suite);
+  if (std::ranges::count(given, group.suite, &KeyPair::suite) != 1)
+    return fail(Code::bad_key, "group {} needs one --key of the {} suite", group.id,
+                group.suite == Suite::sm ? "sm" : "standard");
+  return *std::ranges::find(given, group.suite, &KeyPair::suite);
+}
+
 // So that a node is made for a chain that is yet to begin: one that runs gets further nodes by `hanse node add`.
 Result<std::size_t> next_index(const std::string& folder) {
   std::error_code failed;
@@ -107,7 +115,7 @@ Result<Organisation> load_organisation(const std::string& folder) {
 }
 
 Result<RequestedNode> request_node(const Organisation& organisation, ChainPlan plan, const std::string& host,
-                                   TimeMs now_ms) {
+                                   TimeMs now_ms, std::span<const KeyPair> node_keys) {
   if (std::ranges::count(host, ':') == 1)
     return fail(Code::bad_config, "\"{}\" is more than a host: --p2p-port names the port", host);
   if (net::reachable_host(host) != host)
@@ -129,7 +137,9 @@ Result<RequestedNode> request_node(const Organisation& organisation, ChainPlan p
   for (const GroupPlan& group : plan.groups) {
     const auto governor = load_governor(organisation.folder, group.suite);
     if (!governor) return pass(governor);
-    const GroupKeys& own = keys.emplace_back(KeyPair::generate(group.suite), *governor);
+    const auto key = node_key_for(group, node_keys);
+    if (!key) return pass(key);
+    const GroupKeys& own = keys.emplace_back(*key, *governor);
     request.groups.push_back({.id = group.id,
                               .suite = group.suite,
                               .node = own.node.public_key,

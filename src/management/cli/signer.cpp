@@ -13,6 +13,7 @@
 #include "base/check.hpp"
 #include "base/hex.hpp"
 #include "codec/json_writer.hpp"
+#include "crypto/device_key.hpp"
 #include "crypto/pem_file.hpp"
 #include "management/cli/account_store.hpp"
 #include "management/cli/command.hpp"
@@ -30,20 +31,48 @@ struct SignerOptions {
 
 using SignerKeys = std::map<Address, signer::Key>;
 
+bool names_device(const std::string& path) { return is_device_reference(read_text_file(path).value_or("")); }
+
+// Whether some key of the folder is under the password.
+bool has_secrets(const std::string& folder) {
+  std::error_code failed;
+  for (std::filesystem::directory_iterator one(folder + "/keys", failed), end; one != end; one.increment(failed))
+    if (!names_device(one->path())) return true;
+  return false;
+}
+
+Result<KeyPair> open_signer_key(const std::string& path, const std::string& password) {
+  if (names_device(path)) return load_key_file(path);
+  const auto text = read_small_file(path);
+  if (!text) return pass(text);
+  if (!needs_password(*text))
+    return fail(Code::bad_key, "{} is under no password: `hanse signer add-key --from` puts it under one", path);
+  auto key = parse_key(*text, Suite::standard, password);
+  if (!key) return fail(Code::bad_key, "{}: {}", path, key.error().text);
+  return key;
+}
+
 Result<SignerKeys> open_signer_keys(const std::string& folder, const std::string& password) {
   SignerKeys keys;
   std::error_code failed;
   for (std::filesystem::directory_iterator one(folder + "/keys", failed), end; one != end; one.increment(failed)) {
-    const std::string path = one->path();
-    const auto text = read_small_file(path);
-    if (!text) return pass(text);
-    if (!needs_password(*text))
-      return fail(Code::bad_key, "{} is under no password: `hanse signer add-key --from` puts it under one", path);
-    const auto key = parse_key(*text, Suite::standard, password);
-    if (!key) return fail(Code::bad_key, "{}: {}", path, key.error().text);
-    keys.emplace(address_of(key->suite, key->public_key), signer::key_in_memory(*key));
+    const auto key = open_signer_key(one->path(), password);
+    if (!key) return pass(key);
+    const auto [entry, is_new] = keys.emplace(address_of(key->suite, key->public_key), signer::key_of(*key));
+    if (!is_new && (key->device || entry->second.device))
+      return fail(Code::bad_key, "{}/keys has {} twice: delete the file that is not to sign", folder,
+                  to_hex0x(entry->first));
   }
   return keys;
+}
+
+Result<std::string> under_password(const SignerOptions& options, const std::string& file, const KeyPair& key) {
+  const auto password = read_password(options.password_file, !has_secrets(options.folder));
+  if (!password) return pass(password);
+  if (password->text.empty()) return fail(Code::bad_key, "the password is empty");
+  if (const auto others = open_signer_keys(options.folder, password->text); !others)
+    return fail(Code::bad_key, "all keys of a signer have one password; {}", others.error().text);
+  return format_key(file, key, password->text);
 }
 
 // SM2 keys are kept as PEM, which names their curve; a wallet's keystore does not.
@@ -52,18 +81,14 @@ Result<Answer> add_signer_key(const SignerOptions& options) {
   const auto key =
       options.from.empty() ? KeyPair::generate(suite) : find_account(options.accounts, options.from, suite);
   if (!key) return pass(key);
+  if (const auto signs = key->device ? key->device->probe() : Result<void>(); !signs) return pass(signs);
   std::error_code failed;
-  const bool is_first = std::filesystem::create_directories(options.folder + "/keys", failed);
+  std::filesystem::create_directories(options.folder + "/keys", failed);
   if (failed) return fail(Code::io, "{}: {}", options.folder, failed.message());
-  const auto password = read_password(options.password_file, is_first);
-  if (!password) return pass(password);
-  if (password->text.empty()) return fail(Code::bad_key, "the password is empty");
-  if (const auto others = open_signer_keys(options.folder, password->text); !others)
-    return fail(Code::bad_key, "all keys of a signer have one password; {}", others.error().text);
   const std::string address = to_hex0x(address_of(key->suite, key->public_key));
-  const std::string file =
-      fmt::format("{}/keys/{}.{}", options.folder, address, key->suite == Suite::sm ? "pem" : "json");
-  const auto text = format_key(file, *key, password->text);
+  const char* const ending = key->device ? "device" : key->suite == Suite::sm ? "pem" : "json";
+  const std::string file = fmt::format("{}/keys/{}.{}", options.folder, address, ending);
+  const auto text = key->device ? to_pem(*key) : under_password(options, file, *key);
   const auto written = text ? write_small_file(file, *text, kSecretMode) : pass(text);
   if (!written) return pass(written);
   return Answer{fmt::format("{}\nnext: hanse signer allow {} NAME --as {}", address, options.folder, address),
@@ -109,7 +134,7 @@ Result<Answer> allow_caller(const SignerOptions& options) {
 Result<Answer> run_signer(const SignerOptions& options, Format format) {
   const auto config = signer::load_signer_config(options.folder);
   if (!config) return pass(config);
-  const auto password = read_password(options.password_file, false);
+  const auto password = has_secrets(options.folder) ? read_password(options.password_file, false) : Password();
   auto keys = password ? open_signer_keys(options.folder, password->text) : pass(password);
   if (!keys) return pass(keys);
   const std::size_t count = keys->size();

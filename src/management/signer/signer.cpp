@@ -6,19 +6,24 @@
 #include <fmt/chrono.h>
 #include <unistd.h>
 
+#include <atomic>
 #include <mutex>
+#include <set>
 
 #include "access/net/http_server.hpp"
 #include "access/net/tls.hpp"
 #include "access/rpc/jsonrpc.hpp"
 #include "access/sdk/account.hpp"
 #include "codec/json_writer.hpp"
+#include "crypto/device_key.hpp"
 #include "crypto/pem_file.hpp"
 
 namespace hanse::signer {
 namespace {
 
 constexpr int kNotSigned = -32000;
+constexpr std::size_t kDeviceThreads = 16, kAtDevicesMax = 256;  // of requests; then 503
+constexpr std::chrono::milliseconds kLookAtDevicesEvery{500};
 
 // Pages of any origin may call: the token says who it is.
 const std::vector<net::HttpField> kCrossOrigin{{"Access-Control-Allow-Origin", "*"},
@@ -59,24 +64,32 @@ std::string log_line(const Caller& caller, const std::string& peer, const Transa
 
 }  // namespace
 
-Key key_in_memory(const KeyPair& key) {
-  return {key.suite,
-          [account = sdk::Account{key, address_of(key.suite, key.public_key)}](const Transaction& tx) -> Result<Bytes> {
-            if (tx.kind == TransactionKind::native)
-              return sdk::sign_native(account, {tx.chain_text, tx.group_text, tx.block_limit, tx.to, tx.value, tx.input,
-                                                tx.gas_limit, tx.abi});
-            if (account.key.suite == Suite::sm)
-              return fail(Code::not_supported, "a key of SM2 signs with hanse_signTransaction");
-            return sign_web3_transaction(account.key, tx);
-          }};
+Key key_of(const KeyPair& key) {
+  const auto sign =
+      [account = sdk::Account{key, address_of(key.suite, key.public_key)}](const Transaction& tx) -> Result<Bytes> {
+    if (tx.kind == TransactionKind::web3 && account.key.suite == Suite::sm)
+      return fail(Code::not_supported, "a key of SM2 signs with hanse_signTransaction");
+    return signed_with(account.key, [&] {
+      if (tx.kind == TransactionKind::web3) return sign_web3_transaction(account.key, tx);
+      return sdk::sign_native(
+          account, {tx.chain_text, tx.group_text, tx.block_limit, tx.to, tx.value, tx.input, tx.gas_limit, tx.abi});
+    });
+  };
+  return {key.suite, sign, key.device};
 }
 
 struct Signer::Impl {
   ~Impl() {
+    is_stopping = true;
+    for (std::size_t count = at_devices; count != 0; count = at_devices) at_devices.wait(count);
     server.reset();
+    io.stop();
     if (log >= 0) ::close(log);
   }
-  void handle(const net::HttpRequest& request, net::HttpReply reply);
+  void handle(net::HttpRequest request, net::HttpReply reply);
+  void serve(const Caller& caller, const net::HttpRequest& request, net::HttpReply reply) const;
+  void serve_beside(Caller caller, net::HttpRequest request, net::HttpReply reply);
+  void look_at_devices();
   std::optional<Caller> caller_of(const net::HttpRequest& request);
   rpc::Outcome answer(const Caller& caller, const std::string& peer, std::string_view method,
                       rpc::Params& params) const;
@@ -85,7 +98,11 @@ struct Signer::Impl {
   std::mutex callers_mutex;
   std::vector<Caller> callers;
   int log = -1;
-  net::IoPool io{1};  // it waits for the disk: the lines of the log are in the order of the answers
+  std::set<Address> in_trouble;  // of `io`
+  std::atomic<std::size_t> at_devices = 0;
+  std::atomic<bool> is_stopping = false;
+  net::IoPool io{1};                          // it waits for the disk, and for no device
+  std::optional<net::IoPool> device_threads;  // for callers who have a key in a device
   std::unique_ptr<net::HttpServer> server;
 };
 
@@ -119,16 +136,53 @@ rpc::Outcome Signer::Impl::answer(const Caller& caller, const std::string& peer,
   return JsonWriter().hex(*signed_bytes).take();
 }
 
-void Signer::Impl::handle(const net::HttpRequest& request, net::HttpReply reply) {
+void Signer::Impl::look_at_devices() {
+  for (const auto& [address, key] : keys) {
+    const auto trouble = key.device ? key.device->status().trouble : std::nullopt;
+    if (trouble && in_trouble.insert(address).second) fmt::print(stderr, "{}: {}\n", to_hex0x(address), trouble->text);
+    if (!trouble && in_trouble.erase(address) > 0)
+      fmt::print(stderr, "{}: its device signs again\n", to_hex0x(address));
+  }
+  io.at(0).after(kLookAtDevicesEvery, [this] { look_at_devices(); });
+}
+
+void Signer::Impl::handle(net::HttpRequest request, net::HttpReply reply) {
+  if (request.method == "GET" && request.target == "/healthz")
+    return reply({.status = in_trouble.empty() ? 200 : 503,
+                  .body = fmt::format(R"({{"keys":{},"keys_in_trouble":{}}})", keys.size(), in_trouble.size())});
   if (request.method == "OPTIONS") return reply({.status = 204, .content_type = "", .fields = kCrossOrigin});
-  const auto caller = caller_of(request);
+  auto caller = caller_of(request);
   if (!caller)
     return reply(
         {.status = 401,
          .fields = kCrossOrigin,
          .body = R"({"jsonrpc":"2.0","id":null,"error":{"code":-32000,"message":"no caller has this token"}})"});
+  if (std::ranges::none_of(caller->accounts, [this](const Address& one) { return keys.at(one).device != nullptr; }))
+    return serve(*caller, request, std::move(reply));
+  serve_beside(std::move(*caller), std::move(request), std::move(reply));
+}
+
+void Signer::Impl::serve_beside(Caller caller, net::HttpRequest request, net::HttpReply reply) {
+  const auto busy = [](net::HttpReply& to) {
+    to({.status = 503,
+        .fields = kCrossOrigin,
+        .body = R"({"jsonrpc":"2.0","id":null,"error":{"code":-32000,"message":"the signer is busy: try again"}})"});
+  };
+  const auto leave = [this] {
+    if (--at_devices == 0) at_devices.notify_all();
+  };
+  if (++at_devices > kAtDevicesMax || is_stopping) return busy(reply), leave();
+  device_threads->next().post([this, busy, leave, caller = std::move(caller), request = std::move(request),
+                               reply = std::move(reply)]() mutable {
+    is_stopping ? busy(reply) : serve(caller, request, std::move(reply));
+    reply = nullptr;
+    leave();
+  });
+}
+
+void Signer::Impl::serve(const Caller& caller, const net::HttpRequest& request, net::HttpReply reply) const {
   const rpc::JsonRpc rpc({}, [&](std::string_view method, rpc::Params& params, rpc::Reply done) {
-    done(answer(*caller, request.peer, method, params));
+    done(answer(caller, request.peer, method, params));
   });
   rpc.handle(request.body, [reply = std::move(reply)](std::string body) mutable {
     reply({.fields = kCrossOrigin, .body = std::move(body)});
@@ -153,6 +207,13 @@ Result<std::unique_ptr<Signer>> Signer::start(SignerConfig config, std::map<Addr
     auto tls = net::TlsContext::for_browsers(config.cert_file, config.key_file);
     if (!tls) return pass(tls);
     http.tls = std::move(*tls);
+  }
+  for (const auto& [address, key] : impl.keys) {
+    if (!key.device) continue;
+    key.device->watch();
+    if (impl.device_threads) continue;
+    impl.device_threads.emplace(kDeviceThreads);
+    impl.io.at(0).post([&impl] { impl.look_at_devices(); });
   }
   auto started = net::HttpServer::start(impl.io, std::move(http), std::bind_front(&Impl::handle, &impl));
   if (!started) return pass(started);

@@ -4,6 +4,7 @@
 //   eth_accounts              the caller's accounts
 //   eth_signTransaction       [transaction], with nonce, gas and chainId: the signed bytes
 //   hanse_signTransaction     [transaction, chain, group, block limit, abi]: those of a FISCO BCOS transaction
+// GET /healthz, without a token, answers 503 while the device of a key is in trouble.
 // Each signature, and each transaction that a caller's rights refuse, is a line of JSON in signed.log, on the disk
 // before the caller hears of it.
 #pragma once
@@ -21,8 +22,9 @@ namespace hanse::signer {
 struct Key {
   Suite suite = Suite::standard;
   std::function<Result<Bytes>(const Transaction& tx)> sign;
+  std::shared_ptr<DeviceKey> device;  // set: `sign`, its second owner, waits for it
 };
-Key key_in_memory(const KeyPair& key);
+Key key_of(const KeyPair& key);
 
 class Signer {
  public:
