@@ -90,6 +90,12 @@ Result<std::string> request_of(const node::NodeConfig& node, const std::string& 
   return request;
 }
 
+// TiKV's client reads its key by itself, so that one is never encrypted.
+void write_key(const node::NodeConfig& node, const std::string& key, CertificateChange& change) {
+  if (node.gateway.key_file == node.tikv.key_file) change.write_as_is(node.gateway.key_file, key, kSecretMode);
+  else change.write(node.gateway.key_file, key, kSecretMode);
+}
+
 // The parts of a suite that the authority does not certify: another one issued them, and they stay.
 std::string not_renewed(const std::string& before, const std::string& renewed) {
   const std::vector<x509::Certificate> fresh = *x509::parse_certificates(renewed);
@@ -120,7 +126,7 @@ Result<Answer> renew(const Options& options) {
     authority->keep(before, change);
     const auto certificate = authority->answer(*request, "", x509::Usage::node, change);
     if (!certificate) return pass(certificate);
-    if (options.new_key || key != *present) change.write(node.gateway.key_file, key, kSecretMode);
+    if (options.new_key || key != *present) write_key(node, key, change);
     change.write(node.gateway.cert_file, *certificate + not_renewed(before, *certificate), kPublicMode);
     report.done.push_back(fmt::format("{}: renewed by {} until {}", node.name, authority->name(),
                                       date_of(x509::parse_certificate(*certificate)->valid_until_s)));
@@ -147,7 +153,7 @@ Result<Answer> request(const Options& options) {
   const auto text = request_of(*node, key);
   if (!text) return pass(text);
   CertificateChange change;
-  if (key != *present) change.write(node->gateway.key_file, key, kSecretMode);
+  if (key != *present) write_key(*node, key, change);
   if (const auto applied = change.apply({}); !applied) return pass(applied);
   if (const auto written = write_small_file(options.file, *text, kPublicMode); !written) return pass(written);
   return CertificateReport{

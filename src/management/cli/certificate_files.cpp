@@ -79,6 +79,10 @@ void CertificateChange::write(const std::string& path, std::string text, unsigne
   files_.push_back({path, std::move(text), mode});
 }
 
+void CertificateChange::write_as_is(const std::string& path, std::string text, unsigned mode) {
+  files_.push_back({path, std::move(text), mode, true});
+}
+
 Result<void> CertificateChange::put(const File& file) {
   std::error_code failed;
   if (file.text.empty()) {
@@ -87,7 +91,7 @@ Result<void> CertificateChange::put(const File& file) {
   }
   const fs::path path = fs::absolute(file.path, failed);
   if (auto made = make_owned_folders(path.parent_path()); !made) return made;
-  const auto stored = encryption::as_stored(file.path, file.text);
+  const auto stored = file.is_as_stored ? Result<std::string>(file.text) : encryption::as_stored(file.path, file.text);
   if (auto written = stored ? write_small_file(file.path, *stored, file.mode) : pass(stored); !written) return written;
   return give_to_owner_of_folder(path);
 }
@@ -98,7 +102,7 @@ Result<CertificateChange> CertificateChange::inverse() const {
     std::error_code ignored;
     const auto text = fs::exists(file.path, ignored) ? read_small_file(file.path) : Result<std::string>("");
     if (!text) return pass(text);
-    before.write(file.path, *text,
+    before.write_as_is(file.path, *text,
                  static_cast<unsigned>(fs::status(file.path, ignored).permissions() & fs::perms::all));
   }
   return before;

@@ -24,6 +24,7 @@ std::vector<std::string> bundles_of(const node::NodeConfig& node);
 class CertificateChange {
  public:
   void write(const std::string& path, std::string text, unsigned mode);
+  void write_as_is(const std::string& path, std::string text, unsigned mode);  // also where keys are encrypted
   void remove(const std::string& path) { write(path, "", 0); }
   // Writes them as the property of whom the folder belongs to. Errors: io, and what one of the nodes would say of them;
   // then the old ones are back.
@@ -34,6 +35,7 @@ class CertificateChange {
   struct File {
     std::string path, text;  // an empty one is removed
     unsigned mode = 0;
+    bool is_as_stored = false;
   };
   static Result<void> put(const File& file);
   std::vector<File> files_;

@@ -72,7 +72,7 @@ Result<std::vector<StandbyFile>> files_for(const node::NodeConfig& home, const n
 Result<void> write_files_for(const node::NodeConfig& home, const node::NodeConfig& own, SiteChange& change) {
   auto files = files_for(home, own);
   if (!files) return pass(files);
-  for (StandbyFile& file : *files) change.files.write(file.path, std::move(file.text), file.mode);
+  for (StandbyFile& file : *files) change.files.write_as_is(file.path, std::move(file.text), file.mode);
   return {};
 }
 
