@@ -51,19 +51,24 @@ class UnwrappedKeys {
     return keys;
   }
 
+  std::mutex asking_mutex;  // all stores notice a rotation at once, and one asks the service for them
+
  private:
   mutable std::mutex mutex_;
   std::map<Bytes, Secret> secrets_;
 };
 
 Result<KeyRing> unwrap_keys(const WrappedKeys& keys) {
-  const auto known = UnwrappedKeys::of_process().find(keys.wrapped);
+  UnwrappedKeys& unwrapped = UnwrappedKeys::of_process();
+  std::unique_lock asking(unwrapped.asking_mutex, std::defer_lock);
+  if (!unwrapped.find(keys.wrapped)) asking.lock();
+  const auto known = unwrapped.find(keys.wrapped);
   const auto secret = known ? Result<Secret>(*known) : unwrap(keys.service, keys.cipher, keys.wrapped);
   if (!secret) return pass(secret);
   KeyRing ring{{keys.cipher, *secret}};
   if (ring.front().id() != keys.id)
     return fail(Code::bad_key, "it gives another key: the service has a different one, or [key] was edited");
-  UnwrappedKeys::of_process().add(keys.wrapped, *secret);
+  unwrapped.add(keys.wrapped, *secret);
   if (keys.earlier.empty()) return ring;
   const auto plain = decrypt(ring, keys.earlier);
   const auto earlier = plain ? decode_keys(*plain) : pass(plain);
@@ -122,8 +127,8 @@ Result<WrappedKeys> wrap_keys(const KeyService& service, const KeyRing& ring) {
   const Key& key = ring.front();
   auto wrapped = wrap(service, key.cipher, key.secret);
   if (!wrapped) return fail(wrapped.error().code, "{} wraps no key: {}", describe(service), wrapped.error().text);
-  const WrappedKeys keys{service, key.cipher, key.id(), std::move(*wrapped),
-                         ring.size() > 1 ? encrypt(key, encode_keys(std::span(ring).subspan(1))) : Bytes()};
+  WrappedKeys keys{service, key.cipher, key.id(), std::move(*wrapped),
+                   ring.size() > 1 ? encrypt(key, encode_keys(std::span(ring).subspan(1))) : Bytes()};
   if (parse_wrapped_keys(to_text(keys), "/") != keys)
     return fail(Code::bad_config, "{} cannot stand in {}: a name has line ends, or blanks around it", describe(service),
                 kKeysFileName);

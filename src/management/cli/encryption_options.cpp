@@ -29,8 +29,9 @@ Result<void> write_new_keys_file(FolderWriter& writer, const std::string& folder
 
 void add_encryption_options(CLI::App& app, const std::string& prefix, std::optional<encryption::EncryptionPlan>& plan) {
   using encryption::KeyService;
-  const auto add = [&](const std::string& name, std::string KeyService::* member, bool is_path, const char* text) {
-    const auto set = [&plan, member, is_path](const std::string& value) {
+  const auto add = [&](const std::string& name, std::string KeyService::* member, const char* text) {
+    const auto set = [&plan, member](const std::string& value) {
+      const bool is_path = member != &KeyService::vault_url && member != &KeyService::pkcs11;
       std::error_code ignored;
       if (!plan) plan.emplace();
       plan->service.*member =
@@ -38,13 +39,13 @@ void add_encryption_options(CLI::App& app, const std::string& prefix, std::optio
     };
     app.add_option_function<std::string>(name, set, text);
   };
-  add("--" + prefix + "password-file", &KeyService::password_file, true,
+  add("--" + prefix + "password-file", &KeyService::password_file,
       "encrypt the disk under the password in this file, which lies on another disk");
-  add("--" + prefix + "vault", &KeyService::vault_url, false,
+  add("--" + prefix + "vault", &KeyService::vault_url,
       "or under this key of Vault or OpenBao: https://HOST:8200/v1/transit/keys/NAME");
-  add("--vault-token-file", &KeyService::vault_token_file, true, "a file with the token for that key");
-  add("--vault-ca", &KeyService::vault_ca, true, "the authority of that server, in PEM; else the system's");
-  add("--" + prefix + "pkcs11", &KeyService::pkcs11, false,
+  add("--vault-token-file", &KeyService::vault_token_file, "a file with the token for that key");
+  add("--vault-ca", &KeyService::vault_ca, "the authority of that server, in PEM; else the system's");
+  add("--" + prefix + "pkcs11", &KeyService::pkcs11,
       "or under this AES key of a token: a PKCS#11 URI with module-path and pin-source");
   app.add_option_function<std::string>(
          "--cipher",

@@ -5,6 +5,7 @@
 #include <sqlite3.h>
 
 #include <filesystem>
+#include <tuple>
 
 #include "base/hex.hpp"
 #include "crypto/encryption/file_stream.hpp"
@@ -143,7 +144,7 @@ Result<std::unique_ptr<Database>> Database::open(const std::string& path) {
 }
 
 Database::~Database() {
-  if (is_encrypted_) static_cast<void>(save_encrypted(true));  // only samples can be lost
+  if (is_encrypted_) std::ignore = save_encrypted(true);  // only samples can be lost
   sqlite3_close(handle_);
 }
 

@@ -5,6 +5,7 @@
 #include <chrono>
 #include <condition_variable>
 #include <filesystem>
+#include <tuple>
 
 #include "crypto/pem_file.hpp"
 
@@ -26,7 +27,7 @@ void follow(const std::stop_token& stop, EncryptedFiles& files, const std::strin
     const auto rotated = keys ? files.rotate(*keys, stop) : pass(keys);
     pause = rotated ? kLookEvery : kLookAfterProblem;
     if (!rotated && !stop.stop_requested())  // a disk that takes no note has an alarm of its own
-      static_cast<void>(write_small_file(problem_file, rotated.error().text, kPublicMode, false));
+      std::ignore = write_small_file(problem_file, rotated.error().text, kPublicMode, false);
   }
 }
 
