@@ -85,3 +85,10 @@ await accept('snapshot', { room: 1 }, async chain => {
   await Promise.all(clients.map(client => client.end()));
   await checkJoined(chain, old);
 });
+
+await accept('snapshot, of the last block', { nodes: 1, room: 1 }, async chain => {
+  chain.start();
+  chain.run('node', 'add', chain.dir, '--snapshot');
+  const [first, joined] = chain.status();
+  assert(first.block_hash && joined.block_hash === first.block_hash, `on a chain that stands still: ${JSON.stringify(joined)}`);
+});

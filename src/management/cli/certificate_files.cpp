@@ -103,7 +103,7 @@ Result<CertificateChange> CertificateChange::inverse() const {
     const auto text = fs::exists(file.path, ignored) ? read_small_file(file.path) : Result<std::string>("");
     if (!text) return pass(text);
     before.write_as_is(file.path, *text,
-                 static_cast<unsigned>(fs::status(file.path, ignored).permissions() & fs::perms::all));
+                       static_cast<unsigned>(fs::status(file.path, ignored).permissions() & fs::perms::all));
   }
   return before;
 }

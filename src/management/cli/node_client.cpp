@@ -49,9 +49,20 @@ NodeId node_in(const Json& text) {
   return id.value_or(NodeId{});
 }
 
+// A node that has joined by snapshot knows its last block only by the hash, until the next one comes.
+bool add_snapshot_block(sdk::JsonRpcClient& rpc, const std::string& group_id, NodeStatus& status) {
+  const auto sync = ask(rpc, "getSyncStatus", Json::array({group_id, ""}));
+  if (!sync || !sync->is_string()) return false;
+  const Json fields = Json::parse(sync->get<std::string>(), nullptr, false);
+  if (member<BlockNumber>(fields, "archivedBlockNumber") <= status.block_number) return false;
+  status.block_number = member<BlockNumber>(fields, "blockNumber");
+  status.block_hash = "0x" + member<std::string>(fields, "latestHash");
+  return true;
+}
+
 Result<void> add_block(sdk::JsonRpcClient& rpc, const std::string& group_id, NodeStatus& status) {
   const auto block = ask(rpc, "getBlockByNumber", Json::array({group_id, "", status.block_number, true, true}));
-  if (!block) return pass(block);
+  if (!block) return add_snapshot_block(rpc, group_id, status) ? Result<void>() : pass(block);
   status.block_hash = member<std::string>(*block, "hash");
   status.state_root = member<std::string>(*block, "stateRoot");
   return {};
