@@ -2,13 +2,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // A four-node chain with SM2 and SM3 beside one with secp256k1 and Keccak-256, in turn: transfers within a built-in contract, as
-// FISCO BCOS clients send them.
+// FISCO BCOS clients send them. The SM chain runs over TLS, over TLCP, and over TLCP with encrypted disks.
 //   --rounds 5 --txs 20000
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { Chain, option } from '../tests/accept/chain.mjs';
 import { summary, table } from './figures.mjs';
 
 const rounds = option('rounds', 5), txs = option('txs', 20_000);
-const args = { standard: [], sm: ['--group', 'group0:sm'], 'sm, TLCP': ['--sm'] };
+const folder = mkdtempSync(join(tmpdir(), 'hanse-suites-')), password = join(folder, 'password');
+writeFileSync(password, 'only for this benchmark');
+process.on('exit', () => rmSync(folder, { recursive: true }));
+const args = { standard: [], sm: ['--group', 'group0:sm'], 'sm, TLCP': ['--sm'],
+  'sm, TLCP, SM4 disk': ['--sm', '--encrypt-password-file', password] };
 const all = Object.fromEntries(Object.keys(args).map(name => [name, []]));
 for (let round = 0; round < rounds; round++)
   for (const suite of Object.keys(all)) {
