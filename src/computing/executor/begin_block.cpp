@@ -33,6 +33,8 @@ const Contract& beacon_roots() {
   return contract;
 }
 
+U256 slot_of_parent(BlockNumber number) { return U256((static_cast<std::uint64_t>(number) - 1) % kHashesKept); }
+
 void put_contract(const Contract& contract, state::Journal& journal) {
   journal.set_nonce(contract.address, 1);
   journal.set_code(contract.address, contract.code, vm::analyse_code(contract.code));
@@ -52,12 +54,16 @@ void begin_block(const BlockContext& context, state::Journal& journal) {
     put_contract(hash_history(), journal);
     put_contract(beacon_roots(), journal);
   }
-  const U256 slot(static_cast<std::uint64_t>(context.head.number - 1) % kHashesKept);
+  const U256 slot = slot_of_parent(context.head.number);
   state::Journal::Before before;
   const bool is_ethereum = context.config->features.has(Feature::ethereum_header);
   const Hash parent = is_ethereum ? context.block_hash(context.head.number - 1) : context.parent_header;
   journal.store_slot(history, slot, U256::from_be(parent), false, before);  // a fault stays in the journal
   journal.end_transaction(true);
+}
+
+Bytes row_read_at_beginning(BlockNumber number) {
+  return to_bytes(state::slot_key(hash_history().address, slot_of_parent(number).to_be()));
 }
 
 }  // namespace hanse::executor

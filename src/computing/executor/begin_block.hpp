@@ -19,4 +19,6 @@ namespace hanse::executor {
 // Before anything else of the journal. Nothing where the block is over; without the feature no contracts.
 void begin_block(const BlockContext& context, state::Journal& journal);
 
+Bytes row_read_at_beginning(BlockNumber number);  // the one that differs from block to block
+
 }  // namespace hanse::executor

@@ -9,6 +9,7 @@
 #include <span>
 
 #include "node/executors/remote_signers.hpp"
+#include "node/group/read_ahead.hpp"
 #include "node/group/summarize.hpp"
 
 namespace hanse::node {
@@ -285,6 +286,7 @@ void Admission::finish(AdmitBlocks& job, std::span<Item> items) {
   std::vector<Body> bodies;
   for (Item& item : items)
     if (item.body) bodies.push_back(std::move(*item.body));
+  read_ahead(job.reply.blocks, bodies, ledger_);
   job.reply.bytes_kept = bodies_.add_spare(bodies);
   for (CertifiedBlock& block : job.reply.blocks) block.transactions.clear();   // from here on they are in the store
   routes_.to_core(group::PeerReceived{job.from, std::move(job.reply)});

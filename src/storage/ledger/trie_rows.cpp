@@ -3,6 +3,7 @@
 #include "storage/ledger/trie_rows.hpp"
 
 #include "codec/tars.hpp"
+#include "storage/commitment/likely_branches.hpp"
 #include "storage/kv/hashes_tag.hpp"
 #include "storage/ledger/ledger_view.hpp"
 
@@ -128,6 +129,8 @@ Result<commitment::Trie> rebuilt_tries(const LedgerView& view, BlockNumber numbe
   if (stored.root == *root) return stored;
   auto keys = keys_changed(view, std::min(number, (*saved)->number), std::max(number, (*saved)->number));
   if (!keys) return pass(keys);
+  constexpr std::size_t kReadAheadMax = 16'384;
+  if (keys->size() <= kReadAheadMax) std::ignore = view.snapshot().get_all(commitment::likely_branches(suite, *keys));
   const auto diff = commitment::commit_keys(stored, std::move(*keys), state);
   if (!diff && diff.error().code != Code::not_found) return pass(diff);
   if (!diff || (*diff)->root != *root)
