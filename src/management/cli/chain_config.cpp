@@ -87,6 +87,8 @@ Result<Genesis> planned_genesis(const ChainPlan& plan, std::size_t index, const 
   config.web3_chain_id = plan.web3_chain_id + index;
   config.suite = group.suite;
   config.features = Features::newest();
+  // Without tries a group is for releases that know neither.
+  if (!plan.has_tries) config.features.bits &= ~(std::uint64_t{1} << std::to_underlying(Feature::privacy_contracts));
   if (plan.native_rules) config.features.set(Feature::native_rules);
   if (plan.has_tries) config.features.set(Feature::state_trie);
   if (plan.has_tries && !plan.native_rules && group.suite == Suite::standard)
