@@ -204,7 +204,8 @@ async function keyServices(chain) {
 
     mkdirSync(join(outside, 'tokens'));
     process.env.SOFTHSM2_CONF = put('softhsm2.conf', `directories.tokendir = ${outside}/tokens\nlog.level = ERROR\n`);
-    for (const args of [['--init-token', '--free', '--label', 'bank', '--so-pin', '123456'], ['--import', put('aes', randomBytes(32)), '--aes', '--token', 'bank', '--label', 'disk', '--id', '01']])
+    // softhsm2-util reads the key as a line of text, so a zero or a line end would cut it short.
+    for (const args of [['--init-token', '--free', '--label', 'bank', '--so-pin', '123456'], ['--import', put('aes', randomBytes(16).toString('hex')), '--aes', '--token', 'bank', '--label', 'disk', '--id', '01']])
       execFileSync('softhsm2-util', [...args, '--pin', '654321']);
     const pin = put('pin', '654321\n');
     await expectEncrypted('rotate', node, '--pkcs11', `pkcs11:token=bank;object=disk?module-path=/usr/lib/softhsm/libsofthsm2.so&pin-source=${pin}`);

@@ -81,7 +81,7 @@ TEST_F(ExecuteBlock, NativeDataNeedsAContractThatReadsIt) {
     return tx;
   };
   const std::int32_t refused = status(TransactionStatus::call_address_error);
-  const auto nowhere = append({call_with(kBob, {1}), call_with(kBob, {1}, 70), call_with(built_in(0x5003), {1})});
+  const auto nowhere = append({call_with(kBob, {1}), call_with(kBob, {1}, 70), call_with(built_in(0x5002), {1})});
   for (const Receipt& receipt : nowhere.receipts) {
     EXPECT_EQ(receipt.status, refused);
     EXPECT_EQ(receipt.message, "reverted: Call address error.");
