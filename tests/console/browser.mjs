@@ -42,7 +42,12 @@ export async function withBrowser(body, origins = []) {
 }
 
 export const press = (within, name) => within.getByRole('button', { name, exact: true }).click();
-export const type = (within, label, text) => within.getByLabel(label, { exact: true }).fill(text);
+// A dialog that fades out still takes the focus back, and what is typed meanwhile is lost.
+export async function type(within, label, text) {
+  const field = within.getByLabel(label, { exact: true });
+  await field.page().locator('.n-modal[class*=leave-active]').first().waitFor({ state: 'detached' });
+  await field.fill(text);
+}
 export const choose = (within, label, value) => within.getByLabel(label, { exact: true }).selectOption(value);
 export const see = (within, text) => within.getByText(text).first().waitFor();
 export const shownFor = (within, what = 'command') => within.locator(`[data-shows=${what}]`).first().textContent();
