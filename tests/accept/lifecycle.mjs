@@ -213,6 +213,7 @@ async function crashes() {
     command.kill('SIGKILL');
     process.kill(pidIn(folder(3)), 'SIGKILL');
     await ended;
+    await eventually('node3 has ended', () => !chain.status()[3].running);   // a signal takes a moment
     await group(verb, chain.dir, 'torn');
     chain.start();
     const runs = verb === 'new' || verb === 'start';
