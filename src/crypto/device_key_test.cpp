@@ -30,7 +30,7 @@ bool signs_again(const KeyPair& key) {
 class KeyInDevice : public testing::TestWithParam<Suite> {
  protected:
   void SetUp() override {
-    if (GetParam() == Suite::standard && TestToken::is_foreign()) GTEST_SKIP();
+    if (GetParam() == Suite::standard && TestToken::is_foreign()) GTEST_SKIP() << "SoftHSM is of another architecture";
     device.emplace(GetParam());
   }
   std::optional<TestDevice> device;
