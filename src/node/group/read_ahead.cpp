@@ -6,13 +6,12 @@
 #include <tuple>
 
 #include "computing/executor/begin_block.hpp"
-#include "storage/commitment/likely_branches.hpp"
+#include "storage/commitment/nodes_on_ways.hpp"
 
 namespace hanse::node {
 namespace {
 
-constexpr std::size_t kRowsMax = 4'096;           // blocks with more have enough to read together themselves
-constexpr std::size_t kColdTrieBytes = 8u << 20;  // with more in memory the upper branches are there
+constexpr std::size_t kRowsMax = 4'096;  // blocks with more have enough to read together themselves
 
 }  // namespace
 
@@ -30,8 +29,9 @@ void read_ahead(std::span<const CertifiedBlock> blocks, std::span<const Body> bo
   rows.erase(std::ranges::unique(rows).begin(), rows.end());
   const auto view = ledger.view();
   std::ignore = view->get_all(rows);
-  if (view->config().features.has(Feature::state_trie) && ledger.trie_bytes() < kColdTrieBytes)
-    std::ignore = view->snapshot().get_all(commitment::likely_branches(view->config().suite, rows));
+  if (const auto tries = view->tries())
+    commitment::nodes_on_ways(*tries, std::vector<BytesView>(rows.begin(), rows.end()),
+                              std::bind_front(&kv::Snapshot::get_all, &view->snapshot()));
 }
 
 }  // namespace hanse::node

@@ -7,6 +7,7 @@
 #include "base/hex.hpp"
 #include "storage/commitment/list_trie.hpp"
 #include "storage/commitment/node_cache.hpp"
+#include "storage/commitment/nodes_on_ways.hpp"
 #include "storage/commitment/sized.hpp"
 #include "storage/commitment/test_state.hpp"
 #include "storage/commitment/trie_part.hpp"
@@ -63,6 +64,37 @@ TEST(StateTrie, HasTheRootOfItsContentAfterEachBlockAndNoNodeTooMany) {
     at_once.add(all_of(random.state));
     EXPECT_EQ(tries.rows, at_once.rows) << seed;
   }
+}
+
+TEST(StateTrie, ReadsTheNodesOfAChangeLevelByLevel) {
+  RandomState random(1, 3'000);
+  StoredTries tries;
+  for (int block = 0; block < 8; ++block) tries.add(random.next_block(1'000));
+  state::StateDiff changes;
+  std::vector<BytesView> keys;
+  for (const auto& [key, value] : random.state.rows) {
+    if (key[0] == 'c' || hash_of(Suite::standard, key).bytes[0] > 50) continue;
+    changes.put(key, key[0] == 'a' ? value : to_bytes(U256(999).to_be()), state::StateDiff::Before(value));
+    keys.emplace_back(key);
+  }
+  std::size_t alone = 0, together = 0;
+  Trie counted = tries.trie;
+  counted.find = [&](BytesView key, const Hash& hash) { return ++alone, tries.trie.find(key, hash); };
+  const Hash root = commit(counted, changes).value()->root;
+  EXPECT_GT(std::exchange(alone, 0), 200u);
+
+  const ReadRows read = [&](std::span<const Bytes> wanted) {
+    std::vector<std::optional<Bytes>> rows;
+    for (const Bytes& key : wanted) rows.emplace_back(tries.rows.at(key));
+    return ++together, rows;
+  };
+  const auto rows = [&] { return keys; };
+  EXPECT_EQ(commit(reading_together(counted, rows, read), changes).value()->root, root);
+  EXPECT_EQ(alone, 0u);
+  EXPECT_LE(together, 14u);  // down the accounts, then down the slots
+
+  const ReadRows refuse = [](std::span<const Bytes>) { return fail(Code::io, "away"); };
+  EXPECT_EQ(commit(reading_together(counted, rows, refuse), changes).value()->root, root);
 }
 
 TEST(StateTrie, ProvesWhatIsThereAndWhatIsNot) {

@@ -3,7 +3,7 @@
 #include "storage/ledger/trie_rows.hpp"
 
 #include "codec/tars.hpp"
-#include "storage/commitment/likely_branches.hpp"
+#include "storage/commitment/nodes_on_ways.hpp"
 #include "storage/kv/hashes_tag.hpp"
 #include "storage/ledger/ledger_view.hpp"
 
@@ -33,6 +33,8 @@ Result<std::vector<Bytes>> keys_changed(const LedgerView& view, BlockNumber firs
         return good.has_value();
       });
   if (!scanned || !good) return pass(scanned ? good : scanned);
+  std::ranges::sort(keys, {}, as_text);
+  keys.erase(std::ranges::unique(keys).begin(), keys.end());
   return keys;
 }
 
@@ -44,6 +46,10 @@ Result<state::StateDiff> whole_state(const LedgerView& view) {
   });
   if (!scanned) return pass(scanned);
   return all;
+}
+
+commitment::ReadRows rows_in(const LedgerView& view) {
+  return std::bind_front(&kv::Snapshot::get_all, &view.snapshot());
 }
 
 // As a change of the empty state.
@@ -129,9 +135,8 @@ Result<commitment::Trie> rebuilt_tries(const LedgerView& view, BlockNumber numbe
   if (stored.root == *root) return stored;
   auto keys = keys_changed(view, std::min(number, (*saved)->number), std::max(number, (*saved)->number));
   if (!keys) return pass(keys);
-  constexpr std::size_t kReadAheadMax = 16'384;
-  if (keys->size() <= kReadAheadMax) std::ignore = view.snapshot().get_all(commitment::likely_branches(suite, *keys));
-  const auto diff = commitment::commit_keys(stored, std::move(*keys), state);
+  const auto rows = [&] { return std::vector<BytesView>(keys->begin(), keys->end()); };
+  const auto diff = commitment::commit_keys(commitment::reading_together(stored, rows, rows_in(view)), *keys, state);
   if (!diff && diff.error().code != Code::not_found) return pass(diff);
   if (!diff || (*diff)->root != *root)
     return fail(Code::corrupt, "ledger: the state of block {} does not give the root that it was stored with", number);
@@ -143,7 +148,14 @@ Result<commitment::TrieDiffPtr> commit_after(const LedgerView& view, std::span<c
   commitment::Trie parent = view.tries().value_or(commitment::Trie{view.config().suite});
   for (const Undecided& ancestor : ancestors)
     if (ancestor.tries) parent = parent.after(ancestor.tries);
-  if (parent.find || !parent.diffs.empty()) return commitment::commit(parent, diff);
+  const auto rows = [&] {
+    std::vector<BytesView> keys;
+    keys.reserve(diff.size());
+    for (const auto& [key, value] : diff) keys.push_back(key);
+    return keys;
+  };
+  if (parent.find || !parent.diffs.empty())
+    return commitment::commit(commitment::reading_together(parent, rows, rows_in(view)), diff);
   auto all = whole_state(view);
   if (!all) return pass(all);
   for (const Undecided& ancestor : ancestors) *all = state::StateDiff::merged(*ancestor.diff, *all);

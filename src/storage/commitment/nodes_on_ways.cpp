@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "storage/commitment/nodes_on_ways.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "storage/commitment/hash_plan.hpp"
+#include "storage/commitment/node_cache.hpp"
+#include "storage/commitment/row_layout.hpp"
+
+namespace hanse::commitment {
+namespace {
+
+class Ways {
+ public:
+  Ways(const Trie& trie, std::span<const BytesView> rows) : trie_(trie) {
+    constexpr std::size_t kAddressEnd = 1 + Address::kSize;
+    for (const BytesView row : rows) {
+      if (row.size() == kAddressEnd && row[0] == 'a') add({}, row.subspan(1));
+      else if (row.size() == kAddressEnd + Hash::kSize && row[0] == 's')
+        add(Address::of(row.subspan(1)), row.subspan(kAddressEnd));
+      else if (!row.empty() && row[0] == 't') add(proof::kRowsAccount, row);
+    }
+    for (auto& [owner, paths] : paths_) std::ranges::sort(paths);
+    enter({}, trie.root);
+  }
+
+  FoundNodes read_all(const ReadRows& read) {
+    FoundNodes found;
+    while (!missing_.empty()) {
+      const std::vector<Step> steps = std::exchange(missing_, {});
+      std::vector<Bytes> keys;
+      keys.reserve(steps.size());
+      for (const Step& step : steps) keys.push_back(to_bytes(step.key));
+      const auto rows = read(keys);
+      if (!rows) break;
+      for (std::size_t i = 0; i < steps.size(); ++i) {
+        const std::optional<Bytes>& row = (*rows)[i];
+        const NodePtr node = row ? Node::parse(trie_.suite, keys[i], *row) : nullptr;
+        if (!node || node->hash != steps[i].hash) continue;
+        found.emplace(HashedKey(node->key()), node);
+        go_below(steps[i], *node);
+      }
+    }
+    return found;
+  }
+
+ private:
+  using Paths = std::span<const Hash>;
+  struct Step {
+    Owner owner;
+    NodeKey key;
+    Hash hash;
+    Bytes nibbles;
+    Paths paths;  // that lead through it
+  };
+
+  void add(const Owner& owner, BytesView key) {
+    std::vector<Hash>& paths = paths_[owner];
+    paths.push_back(path_of(trie_.suite, owner, key));
+    if (owner && paths.size() == 1) add({}, *owner);
+  }
+
+  void enter(const Owner& owner, const Hash& root) {
+    if (const auto paths = paths_.find(owner); paths != paths_.end() && root != proof::empty_root(trie_.suite))
+      go_to({owner, NodeKey(owner), root, {}, paths->second});
+  }
+
+  void go_to(Step step) {
+    if (const NodePtr node = in_memory(step.key, step.hash)) go_below(step, *node);
+    else missing_.push_back(std::move(step));
+  }
+
+  NodePtr in_memory(BytesView key, const Hash& hash) const {
+    for (const TrieDiffPtr& diff : trie_.diffs)
+      if (const auto found = diff->nodes.find(HashedKey(key)); found != diff->nodes.end())
+        if (found->second.after->hash == hash) return found->second.after;
+    return trie_.cache != nullptr ? trie_.cache->find(key, hash) : nullptr;
+  }
+
+  void go_below(const Step& step, const Node& node) {
+    RowLayout layout;
+    if (!layout.read(node)) return;
+    if (node.is_top()) return go_into(layout.child(0), step.owner, {}, step.paths);
+    const auto nibble_of = [&](const Hash& path) { return nibble_at(path.bytes.data(), step.nibbles.size()); };
+    for (Paths rest = step.paths; !rest.empty();) {
+      const std::uint8_t x = nibble_of(rest.front());
+      const Paths below(rest.begin(), std::ranges::find_if(rest, [&](const Hash& one) { return nibble_of(one) != x; }));
+      Bytes nibbles = step.nibbles;
+      nibbles.push_back(x);
+      go_into(layout.child(x), step.owner, std::move(nibbles), below);
+      rest = rest.subspan(below.size());
+    }
+  }
+
+  void go_into(const Child& child, const Owner& owner, Bytes nibbles, Paths paths) {
+    if (child.kind == Child::leaf && !owner && child.key.size() == Address::kSize) {
+      if (const auto root = AccountLeaf::of(child.value).storage_root) enter(Address::of(child.key), *root);
+    } else if (child.kind == Child::branch && nibbles.size() + child.key.size() < kPathNibbles) {
+      append(nibbles, child.key);
+      const NodeKey key(owner, nibbles);
+      go_to({owner, key, Hash::of({child.hash, Hash::kSize}), std::move(nibbles), paths});
+    }
+  }
+
+  const Trie& trie_;
+  std::map<Owner, std::vector<Hash>> paths_;  // sorted
+  std::vector<Step> missing_;
+};
+
+}  // namespace
+
+FoundNodes nodes_on_ways(const Trie& trie, std::span<const BytesView> rows, const ReadRows& read) {
+  return Ways(trie, rows).read_all(read);
+}
+
+Trie reading_together(const Trie& trie, std::function<std::vector<BytesView>()> rows, ReadRows read) {
+  Trie together = trie;
+  together.find = [&trie, rows = std::move(rows), read = std::move(read), found = std::optional<FoundNodes>()](
+                      BytesView key, const Hash& hash) mutable -> Result<NodePtr> {
+    if (trie.cache != nullptr)
+      if (NodePtr node = trie.cache->find(key, hash)) return node;
+    if (!found) found = nodes_on_ways(trie, rows(), read);
+    if (const auto at = found->find(HashedKey(key)); at != found->end() && at->second->hash == hash) return at->second;
+    return trie.find ? trie.find(key, hash) : NodePtr();
+  };
+  return together;
+}
+
+}  // namespace hanse::commitment
