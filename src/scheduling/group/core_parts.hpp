@@ -8,6 +8,7 @@
 
 #include "scheduling/group/block_fill.hpp"
 #include "scheduling/group/considering.hpp"
+#include "scheduling/group/early_votes.hpp"
 #include "scheduling/group/empty_blocks.hpp"
 #include "scheduling/group/group_core.hpp"
 #include "scheduling/group/idle_gossip.hpp"
@@ -78,6 +79,7 @@ struct GroupCore::Parts {
   void settle(Effects& effects);
   bool is_held_up() const { return deciding.size() >= std::size_t{2} * limits.window_max; }  // by its disk
   bool feed_certified();
+  bool feed_early_votes();
   bool seal();
   bool others_pause() const;
   bool seal_empty_block();
@@ -99,6 +101,7 @@ struct GroupCore::Parts {
   Listeners listeners;
   PeerNotes peer_notes;
   Considering considering;
+  EarlyVotes early_votes;
   EmptyBlocks empty_blocks;
   std::deque<CertifiedBlock> fetched;   // in order, not yet taken by consensus; at most a window
   std::map<BlockNumber, Hash> feeding;  // taken by consensus from there, neither decided nor refused yet

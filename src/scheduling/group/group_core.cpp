@@ -79,6 +79,10 @@ void GroupCore::Parts::on(const VoteReceived& event, Effects&) {
   if (is_held_up()) return;
   const Proposal* proposal = ordering::proposal_in(event.message);
   if (proposal && !may_be_of_a_proposal(*proposal)) return;
+  const GroupConfig& config = replica->config();
+  if (EarlyVotes::number_of(event.message) > replica->decided().number + limits.window_max &&
+      consensus_of(config) != ConsensusKind::raft && is_sealer(config, event.from))
+    early_votes.keep(event);
   replica->on_vote(event.from, event.message, event.signature, asked);
 }
 
@@ -99,6 +103,7 @@ void GroupCore::Parts::on(const PeerChanged& event, Effects& effects) {
   if (!event.connected) {
     replica->on_peer_gone(event.peer);
     peer_notes.forget(event.peer);
+    early_votes.forget(event.peer);
     return listeners.gone(event.peer);
   }
   listeners.connected(event.peer);
@@ -242,7 +247,7 @@ void GroupCore::Parts::settle(Effects& effects) {
     carry_out(effects);
     for (const auto& proposal : considering.passed(*replica, pool, empty_blocks))
       replica->on_considered(proposal, asked);
-  } while (!asked.empty() || feed_certified() || seal());
+  } while (!asked.empty() || feed_certified() || feed_early_votes() || seal());
   fetch(effects);
   for (const auto& [hash, code] : pool.take_outbid()) effects.push_back(Verdict{hash, code});
   release_bodies(effects);
@@ -271,6 +276,20 @@ bool GroupCore::Parts::feed_certified() {
   replica->on_certified(block.proposal, block.certificate, asked);
   fetched.pop_front();
   return true;
+}
+
+// What was fetched meanwhile needs no votes.
+bool GroupCore::Parts::feed_early_votes() {
+  if (is_held_up()) return false;
+  const BlockNumber decided = replica->decided().number;
+  const std::vector<VoteReceived> due = early_votes.take(decided + limits.window_max);
+  for (const VoteReceived& vote : due) {
+    const BlockNumber number = EarlyVotes::number_of(vote.message).value_or(decided);
+    const Proposal* proposal = ordering::proposal_in(vote.message);
+    if (number > decided && !feeding.contains(number) && (proposal == nullptr || may_be_of_a_proposal(*proposal)))
+      replica->on_vote(vote.from, vote.message, vote.signature, asked);
+  }
+  return !due.empty();
 }
 
 // At once when nothing is in flight; under load only full proposals go beside those in flight.

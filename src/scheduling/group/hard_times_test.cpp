@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "scheduling/group/cluster_fixture.hpp"
+#include "scheduling/group/early_votes.hpp"
 #include "scheduling/group/lone_node_fixture.hpp"
 
 namespace hanse::group {
@@ -52,24 +53,38 @@ TEST(HardTimes, AFullDiskHoldsUpWhoHearsTheOthersDecide) {
   EXPECT_TRUE(cluster[0].core->status().in_view);
 }
 
-// It was told of new heads more seldom than its window was decided, and waited for votes that it had refused.
+// From a distance the others decide more than a window while one fetch is under way.
 TEST(HardTimes, WhoWasAwayVotesAgainWhileSmallBlocksFollowQuickly) {
-  Cluster cluster(4);
-  cluster[3].distance = 15;
-  std::uint64_t sent = 0;
-  const auto run = [&](TimeMs ms) {
-    for (TimeMs at = 0; at < ms; at += 10) cluster.submit(sent++ % 3, {transfer(sent)}), cluster.tick(10);
-  };
-  run(200);
-  cluster[3].away = true;
-  run(1'000);
-  cluster[3].away = false;
-  run(1'000);
-  const int votes = cluster[3].votes_sent;
-  run(1'000);
-  EXPECT_GT(cluster[0].core->status().decided, 250);
-  EXPECT_GT(cluster[3].votes_sent, votes + 50);
-  EXPECT_LE(cluster[0].core->status().decided - cluster[3].core->status().decided, 8);
+  for (const TimeMs distance : {15, 50}) {
+    Cluster cluster(4);
+    cluster[3].distance = distance;
+    std::uint64_t sent = 0;
+    const auto run = [&](TimeMs ms) {
+      for (TimeMs at = 0; at < ms; at += 10) cluster.submit(sent++ % 3, {transfer(sent)}), cluster.tick(10);
+    };
+    run(200);
+    cluster[3].away = true;
+    run(1'000);
+    cluster[3].away = false;
+    run(1'000);
+    const int votes = cluster[3].votes_sent;
+    run(1'000);
+    EXPECT_GT(cluster[0].core->status().decided, 250);
+    EXPECT_GT(cluster[3].votes_sent, votes + 50) << distance;
+    EXPECT_LE(cluster[0].core->status().decided - cluster[3].core->status().decided, 8) << distance;
+  }
+}
+
+TEST(EarlyVotes, KeepsTheLatestOfEachSenderWithinItsBounds) {
+  EarlyVotes early;
+  for (BlockNumber number = 1; number <= 1'000; ++number)
+    early.keep({node_id(1), pbft::Prepare{0, 0, number, {}}, Bytes{1}});
+  for (BlockNumber number = 1; number <= 5; ++number)
+    early.keep({node_id(2), pbft::PrePrepare{0, LoneNode::proposal(number, {}, LoneNode::hashes(12'000))}, Bytes{1}});
+  EXPECT_EQ(early.take(900).size(), 2u);
+  EXPECT_EQ(early.take(999).size(), EarlyVotes::kVotesMax - 1);
+  early.forget(node_id(1));
+  EXPECT_TRUE(early.take(2'000).empty());
 }
 
 TEST(HardTimes, AsksForManyBodiesInPiecesAndEverMoreSeldom) {
