@@ -90,7 +90,7 @@ export class Chain {
       ...Object.entries(chain.ports).flatMap(([name, port]) => [`--${name}-port`, String(port)]), ...args);
     return chain;
   }
-  async servers() { return this.startedServers ??= await (await import('./site/servers.mjs')).startServers(join(this.dir, '..')); }
+  async servers(tikvFlags) { return this.startedServers ??= await (await import('./site/servers.mjs')).startServers(join(this.dir, '..'), tikvFlags); }
   run(...args) { return execFileSync(hanse, args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] }); }
   json(...args) { return JSON.parse(this.run(...args, '-o', 'json')); }
   // As json(), while this program goes on with the rest.

@@ -91,6 +91,7 @@ async function nobodyComplains(chain) {
 }
 
 async function takeover(chain, onTikv) {
+  await chain.servers(['-region-rows', '960000']);   // as TiKV; with tiny regions each read is many calls
   const site = await makeMax(chain, 3, { onTikv }), rate = option('rate', 500), count = option('takeovers', 10), times = [];
   chain.start();
   const load = spawn(hanse, ['bench', 'transfer', '--rpc', chain.web3(0), '--txs', String(rate * 12 * count), '--rate', String(rate)], { stdio: 'ignore' });

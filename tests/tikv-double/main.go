@@ -46,6 +46,7 @@ func main() {
 	kvAddresses := flag.String("kv", "127.0.0.1:0,127.0.0.1:0", "HOST:PORT of each store, with commas")
 	dir := flag.String("dir", "", "where rows and regions are kept; none: in memory")
 	splits := flag.String("split", "hanse/,hanse0", "keys at which a new cluster's regions begin, with commas")
+	regionRows := flag.Int("region-rows", 0, "so many rows at least are put between two splits")
 	whileStdin := flag.Bool("while-stdin", false, "end when the standard input closes")
 	dieAt := flag.Int64("die-at", 0, "kill -9 itself at this step; each write is two: before it is stored, and after")
 	noRegions := flag.Bool("no-regions", false, "the placement driver fails each question for the region of a key")
@@ -73,7 +74,7 @@ func main() {
 	}
 	client, cluster, driver, err := testutils.NewMockTiKV(rowsDir, nil)
 	must(err)
-	shared := &rawStore{client: client, regions: openRegions(cluster, addresses, *dir, *splits), dieAt: *dieAt}
+	shared := &rawStore{client: client, regions: openRegions(cluster, addresses, *dir, *splits, *regionRows), dieAt: *dieAt}
 
 	scheme, options := "http://", []grpc.ServerOption{grpc.MaxRecvMsgSize(requestBytesMax)}
 	if *tlsDir != "" {

@@ -21,12 +21,13 @@ type regions struct {
 	cluster *testutils.MockCluster
 	stores  int
 	count   int
+	rowsMin int      // between two splits
 	rows    int      // put after the last split
 	file    *os.File // a key a line; nil: in memory
 }
 
-func openRegions(cluster *testutils.MockCluster, addresses []string, dir, firstSplits string) *regions {
-	r := &regions{cluster: cluster, stores: len(addresses), count: 1}
+func openRegions(cluster *testutils.MockCluster, addresses []string, dir, firstSplits string, rowsMin int) *regions {
+	r := &regions{cluster: cluster, stores: len(addresses), count: 1, rowsMin: rowsMin}
 	stores, peers := cluster.AllocIDs(r.stores), cluster.AllocIDs(r.stores)
 	for i, address := range addresses {
 		cluster.AddStore(stores[i], address)
@@ -71,7 +72,7 @@ func (r *regions) split(key []byte) {
 func (r *regions) notePut(rows int, middle []byte) {
 	r.mutex.Lock()
 	defer r.mutex.Unlock()
-	if r.rows += rows; r.rows >= 4*r.count*r.count {
+	if r.rows += rows; r.rows >= 4*r.count*r.count && r.rows >= r.rowsMin {
 		r.split(middle)
 	}
 }

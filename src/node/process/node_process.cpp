@@ -52,8 +52,8 @@ struct NodeProcess::Impl {
   Result<void> follow_folder(GroupsReport& report);
   gateway::NodeKeys node_keys();
   void add_web3_paths();
-  void start_amop(const NodeConfig& config);
-  Result<void> start_gateway(const NodeConfig& config);
+  void start_amop(const NodeConfig& config, const Hash& process);
+  Result<void> start_gateway(const NodeConfig& config, std::shared_ptr<const net::TlsContext> tls);
   std::vector<console::Ledger> ledgers();
   Result<void> start_console(const NodeConfig& config);
   Result<void> start_rpc(const NodeConfig& config);
@@ -240,11 +240,9 @@ std::vector<port::Problem> NodeProcess::Impl::site_problems() {
 }
 
 // Other nodes close a session on which a longer frame comes than they take: a client's message must not be one.
-void NodeProcess::Impl::start_amop(const NodeConfig& config) {
+void NodeProcess::Impl::start_amop(const NodeConfig& config, const Hash& process) {
   constexpr std::size_t kDataBytesMax = 16u << 20, kBesideData = 64u << 10;
-  amop::Identity self{.chain_id = config.chain_id, .process = {}};
-  if (!development)
-    if (const auto own = gateway::read_tls(served_gateway(config))) self.process = (*own)->certificate_hash();
+  amop::Identity self{.chain_id = config.chain_id, .process = process};
   if (config.site.rpc_port) self.instance = read_be<std::uint64_t>(self.process.bytes.data()) | 1;
   hello.amop = self;
   const bool on_disk = config.storage != StorageEngine::memory;
@@ -256,7 +254,7 @@ void NodeProcess::Impl::start_amop(const NodeConfig& config) {
       std::move(self), on_disk ? config.folder + "/amop" : "");
 }
 
-Result<void> NodeProcess::Impl::start_gateway(const NodeConfig& config) {
+Result<void> NodeProcess::Impl::start_gateway(const NodeConfig& config, std::shared_ptr<const net::TlsContext> tls) {
   std::vector<site::RelayedGroup> memberships;
   for (GroupSlot& group : groups)
     if (group.runs() || config.site.gateway_port) memberships.push_back(group.for_gateway());
@@ -266,9 +264,7 @@ Result<void> NodeProcess::Impl::start_gateway(const NodeConfig& config) {
       [this](const Hash& from, Bytes message) { amop->on_message(from, std::move(message)); },
       [this](const Hash& process, bool connected) { amop->on_peer(process, connected); }};
   if (config.site.gateway_port) {
-    auto tls = gateway::read_tls(p2p);
-    if (!tls) return pass(tls);
-    auto hub = std::make_unique<site::GatewayHub>(p2p, std::move(*tls), self, std::move(memberships), processes);
+    auto hub = std::make_unique<site::GatewayHub>(p2p, std::move(tls), self, std::move(memberships), processes);
     site::GatewayHub& for_services = *hub;
     to_gateway.open(*(gateway = std::move(hub)));
     return site_ports->listen_for_gateways(hello, for_services);
@@ -381,9 +377,14 @@ Result<void> NodeProcess::Impl::serve(const NodeConfig& config) {
     }
   }
   hello.chain_id = config.chain_id;
-  start_amop(config);
-  if (!development)  // else it is alone
-    if (const auto started = start_gateway(config); !started) return started;
+  if (development) {  // it is alone
+    start_amop(config, {});
+  } else {
+    const auto tls = gateway::read_tls(served_gateway(config));
+    if (!tls) return pass(tls);
+    start_amop(config, (*tls)->certificate_hash());
+    if (const auto started = start_gateway(config, *tls); !started) return started;
+  }
   if (config.site.rpc_port && !development)
     if (auto served = serve_rpc_services(config); !served) return served;
   if (executors)

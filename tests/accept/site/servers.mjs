@@ -36,15 +36,16 @@ async function startEtcd(folder) {
   async () => (await post(`${clients}/v3/kv/range`, '{"key":"eA=="}', 500)).status === 200).start();
 }
 
-async function startTikv(folder) {
+async function startTikv(folder, flags) {
   if (option('tikv', '')) return { address: option('tikv', '') };
   const port = await freePorts(17000, 2), address = `127.0.0.1:${port}`;
   const listens = async () => {
     const socket = connect(port, '127.0.0.1');
     return once(socket, 'connect').finally(() => socket.destroy());
   };
-  return new Server(folder, address, [join(dirname(hanse), 'tikv-double'), '-pd', address, '-kv', `127.0.0.1:${port + 1}`, '-dir', folder], listens).start();
+  return new Server(folder, address, [join(dirname(hanse), 'tikv-double'), '-pd', address, '-kv', `127.0.0.1:${port + 1}`, '-dir', folder, ...flags], listens).start();
 }
 
 // With `--tikv HOST:PORT` the ledgers go into that cluster, which is never killed.
-export const startServers = async folder => ({ etcd: await startEtcd(join(folder, 'etcd')), tikv: await startTikv(join(folder, 'tikv')) });
+export const startServers = async (folder, tikvFlags = []) =>
+  ({ etcd: await startEtcd(join(folder, 'etcd')), tikv: await startTikv(join(folder, 'tikv'), tikvFlags) });
