@@ -42,6 +42,8 @@ set_target_properties(hanse-random-blocks PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${
 # The device of the tests of keys in hardware. They load copies of it, which must not share their variables.
 add_library(test-device MODULE tests/device/sdf.cpp tests/device/pkcs11.cpp)
 target_include_directories(test-device PRIVATE ${CMAKE_SOURCE_DIR} ${P11_KIT_HEADERS})
+# Its handles are void* to the caller, as in any C library.
+target_compile_options(test-device PRIVATE $<$<CXX_COMPILER_ID:Clang>:-fno-sanitize=function>)
 target_link_libraries(test-device PRIVATE OpenSSL::Crypto)
 set_target_properties(test-device PROPERTIES PREFIX "" CXX_VISIBILITY_PRESET hidden)
 add_dependencies(crypto_test test-device)

@@ -80,7 +80,7 @@ Result<Attributes> attributes_of(std::string_view text, char separator, std::spa
 
 Result<std::string> absolute_path(std::string_view value, std::string_view name) {
   if (has_scheme(value, "file")) value = trimmed(value).substr(5);
-  if (value.starts_with("///")) value.remove_prefix(2);
+  while (value.starts_with("///")) value.remove_prefix(2);
   if (!value.starts_with('/') || value.contains('\0'))
     return fail(Code::bad_config, "the URI needs a file as {}, by a path that begins with /", name);
   return std::string(value);

@@ -68,6 +68,9 @@ function shown(folder) {
 }
 const expectNothingShown = (...folders) => folders.forEach(folder => same({ folder, ...shown(folder) }, { folder, secrets: 0, words: [] }));
 
+// But for the few that a log cuts in two, where one of its blocks ends.
+const expectAllShown = folder => assert(shown(folder).secrets >= 990, `${folder} shows only ${shown(folder).secrets}`);
+
 const api = async (chain, path, body) => {
   const answer = await (await fetch(`${chain.console(0)}/api/v1/${path}`,
     body && { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) })).json();
@@ -146,14 +149,29 @@ async function wrongKeys(chain) {
   await whileChanged(password, bytes => writeFileSync(password, Buffer.from(`\ufeff${String(bytes).trim()} \r\n`, 'utf16le')), () => expectEncrypted('status', node));
   await whileChanged(ini, () => rmSync(ini), async () => {
     await refuses(/encryption\.ini with its key is missing/, ...starts);
+    await refuses(/encryption\.ini with its key is missing/, 'certificate', 'renew', node, '--new-key');
     await refuses(/encryption\.ini with its key is missing/, 'encryption', 'on', node, '--password-file', password);
   });
   const earlier = readFileSync(ini);
   await expectEncrypted('rotate', node);
-  await whileChanged(ini, () => writeFileSync(ini, earlier), () => refuses(/older than a rotation/, ...starts));
+  await whileChanged(ini, () => writeFileSync(ini, earlier), async () => {
+    await refuses(/older than a rotation/, ...starts);
+    await refuses(/older than a rotation/, 'encryption', 'rotate', node);
+    same(readFileSync(ini), earlier);
+  });
   await refuses(/lies in the node's folder/, 'encryption', 'rotate', node, '--password-file', join(node, 'config.ini'));
   same(readdirSync(join(dataOf(chain, 0), '..')), before);
   console.log('a wrong, missing and rotated key are named, and the store stays');
+}
+
+async function changedTable(chain) {
+  const node = nodeOf(chain, 0);
+  const [table] = filesIn(dataOf(chain, 0)).filter(path => /\.sst(\.enc)?$/.test(path)).sort((a, b) => statSync(b).size - statSync(a).size);
+  await whileChanged(table, bytes => flip(table, bytes), async () => {
+    await refuses(/group0.data.*damaged/, 'backup', node, join(outside, 'damaged'));
+    await refuses(/damaged/, 'doctor', node);
+  });
+  assert(!existsSync(join(outside, 'damaged')), 'half a backup stays');
 }
 
 async function olderProgram(chain, program) {
@@ -228,19 +246,21 @@ async function anExistingNode(chain) {
   let running = await start(chain, 0);
   await plant(chain, 400);
   await does('backup', node, backup);
-  same(shown(node), { secrets: 1000, words: ['PRIVATE KEY', label] });
+  same(shown(node).words, ['PRIVATE KEY', label]);
+  expectAllShown(node);
   const inBackup = shown(backup).secrets;   // compression hides some
   assert(inBackup >= 500, `a plain backup shows only ${inBackup}`);
-  console.log(`without encryption the node shows 1000 secrets, and its backup ${inBackup}`);
+  console.log(`without encryption the node shows ${shown(node).secrets} secrets, and its backup ${inBackup}`);
   await refuses(/runs: stop it first/, 'encryption', 'on', node, '--password-file', password);
   await kill(running);
   await encryptWithKills(node, quick ? 2 : 25);
   expectNothingShown(node);
-  same(shown(readByTheManual(node)).secrets, 1000);
+  expectAllShown(readByTheManual(node));
   running = await start(chain, 0);
   await expectPlanted(chain);
   await kill(running, 'SIGTERM');
   await wrongKeys(chain);
+  await changedTable(chain);
   if (option('older', '')) await olderProgram(chain, option('older', ''));
   await archives(chain);
   await keyServices(chain);

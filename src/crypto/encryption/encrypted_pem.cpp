@@ -6,6 +6,7 @@
 
 #include "base/hex.hpp"
 #include "crypto/encryption/node_keys.hpp"
+#include "crypto/pem_file.hpp"
 
 namespace hanse::encryption {
 namespace {
@@ -54,6 +55,8 @@ Result<std::string> decrypt_pem(const std::string& path, std::string_view text) 
 
 Result<std::string> as_stored(const std::string& path, std::string_view text) {
   const auto file = has_open_private_key(text) ? keys_file_of(path) : std::nullopt;
+  if (!file && has_open_private_key(text) && is_encrypted_pem(read_small_file(path).value_or("")))
+    return pass(keys_for(path));  // its encryption.ini is missing
   if (!file) return std::string(text);
   std::error_code ignored;
   const fs::path inside =

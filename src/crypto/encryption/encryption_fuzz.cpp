@@ -4,6 +4,7 @@
 #include "crypto/encryption/encrypted_pem.hpp"
 #include "crypto/encryption/node_keys.hpp"
 #include "crypto/encryption/vault_transit.hpp"
+#include "crypto/suite.hpp"
 
 namespace hanse::encryption {
 namespace {
@@ -11,9 +12,9 @@ namespace {
 const Key kFuzzKey{Cipher::aes, {{1}}};
 
 // As far as it can be read.
-Bytes readable_content(BytesView stored) {
+Bytes readable_content(const Key& key, BytesView stored) {
   Bytes all;
-  auto file = Decryptor::open(reader_of(stored), {kFuzzKey}, true);
+  auto file = Decryptor::open(reader_of(stored), {key}, true);
   while (file) {
     const auto piece = file->next();
     if (!piece || piece->empty()) break;
@@ -27,22 +28,23 @@ Bytes readable_content(BytesView stored) {
 // No fuzzer guesses a tag, so the input is also taken as content and as a change to its encrypted form. Whatever is
 // read of that is a beginning of the content.
 FUZZ_TARGET(encrypted_file, .per_byte = 16, .fixed = 512u << 10) {
-  CHECK(readable_content(input).size() <= input.size());
+  CHECK(readable_content(kFuzzKey, input).size() <= input.size());
   if (const auto keys = decode_keys(input)) CHECK(equal(encode_keys(*keys), input));
   if (input.size() < 6) return;
   const Layout layout = input[0] % 2 == 0 ? Layout::chunks : Layout::frames;
-  Encryptor encryptor(kFuzzKey, layout);
+  const Key own{Cipher::aes, sha256(input)};  // so that the change cannot be a whole file under this key
+  Encryptor encryptor(own, layout);
   Bytes stored;
   encryptor.add(input.first(input.size() / 3), stored);
   encryptor.add(input.subspan(input.size() / 3), stored);
   encryptor.finish(stored);
-  CHECK(equal(readable_content(stored), input));
+  CHECK(equal(readable_content(own, stored), input));
   const std::size_t at = read_be<std::uint16_t>(&input[1]) % stored.size();
   const std::size_t count = std::min({std::size_t{input[3]}, stored.size() - at, input.size() - 6});
   std::ranges::copy(input.subspan(6, count), stored.begin() + static_cast<std::ptrdiff_t>(at));
   stored.resize(stored.size() - read_be<std::uint16_t>(&input[4]) % stored.size());
-  CHECK(as_text(input).starts_with(as_text(readable_content(stored))));
-  const auto key = key_of_file(stored, {kFuzzKey});
+  CHECK(as_text(input).starts_with(as_text(readable_content(own, stored))));
+  const auto key = key_of_file(stored, {own});
   if (!key || layout != Layout::chunks) return;
   Bytes part(input[3]);
   const std::size_t offset = at % input.size();

@@ -33,9 +33,8 @@ Result<Bytes> wrap_by_password(const std::string& file, Cipher cipher, const Sec
   const auto password = read_secret_line(file);
   if (!password) return pass(password);
   if (password->size() < kPasswordSizeMin)
-    return fail(Code::bad_key,
-                "the password in {} has fewer than {} characters: `openssl rand -hex 32` prints a good one", file,
-                kPasswordSizeMin);
+    return fail(Code::bad_key, "the password in {} has fewer than {} bytes: `openssl rand -hex 32` prints a good one",
+                file, kPasswordSizeMin);
   const Secret salt = random_secret();
   const auto key = key_of_password(*password, salt);
   if (!key) return pass(key);

@@ -98,6 +98,14 @@ void Authority::keep(const std::string& certificate, CertificateChange& change) 
     change.write(file(fmt::format("issued/{}-{}.crt", parsed->name, parsed->serial)), certificate, kPublicMode);
 }
 
+bool Authority::has_revoked(const std::string& certificates) const {
+  const auto lists = x509::load_revocation_lists(file("crl.pem"));
+  const auto parsed = x509::parse_certificates(certificates);
+  return lists && parsed && std::ranges::any_of(*lists, [&](const x509::RevocationList& list) {
+           return std::ranges::any_of(*parsed, std::bind_front(x509::revokes, std::cref(list)));
+         });
+}
+
 Result<std::vector<std::string>> Authority::issued_to(const std::string& name) const {
   std::vector<std::string> out;
   std::error_code none;

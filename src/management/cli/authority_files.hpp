@@ -43,6 +43,7 @@ class Authority {
   // Copies what somebody else issued, or an earlier release.
   void keep(const std::string& certificate, CertificateChange& change) const;
   Suite suite() const { return x509::suite_of(identity_.certificate); }
+  bool has_revoked(const std::string& certificates) const;  // one of them
   // All copies of a name that have not expired.
   Result<std::vector<std::string>> issued_to(const std::string& name) const;
   // Lists with these certificates on them, signed by whichever authority of the folder issued each. Without any the

@@ -116,20 +116,21 @@ Result<Answer> renew(const Options& options) {
   CertificateChange change;
   CertificateReport report;
   for (const node::NodeConfig& node : *nodes) {
-    const auto present =
-        options.new_key ? Result<std::string>(x509::create_key()) : read_open_key_file(node.gateway.key_file);
+    const std::string before = read_pem_file(node.gateway.cert_file).value_or("");
+    const bool was_revoked = authority->has_revoked(before), is_new = options.new_key || was_revoked;
+    const auto present = is_new ? Result<std::string>(x509::create_key()) : read_open_key_file(node.gateway.key_file);
     if (!present) return pass(present);
     const std::string key = x509::complete_key(*present, authority->suite());
     const auto request = request_of(node, key);
     if (!request) return pass(request);
-    const std::string before = read_pem_file(node.gateway.cert_file).value_or("");
     authority->keep(before, change);
     const auto certificate = authority->answer(*request, "", x509::Usage::node, change);
     if (!certificate) return pass(certificate);
-    if (options.new_key || key != *present) write_key(node, key, change);
+    if (is_new || key != *present) write_key(node, key, change);
     change.write(node.gateway.cert_file, *certificate + not_renewed(before, *certificate), kPublicMode);
-    report.done.push_back(fmt::format("{}: renewed by {} until {}", node.name, authority->name(),
-                                      date_of(x509::parse_certificate(*certificate)->valid_until_s)));
+    report.done.push_back(fmt::format("{}: renewed by {} until {}{}", node.name, authority->name(),
+                                      date_of(x509::parse_certificate(*certificate)->valid_until_s),
+                                      was_revoked ? "; it was revoked, and has a new key" : ""));
   }
   if (const auto applied = change.apply(*nodes); !applied) return pass(applied);
   report.tell_of_own_certificates(*nodes);
@@ -149,7 +150,11 @@ Result<Answer> request(const Options& options) {
   if (!node) return pass(node);
   const auto present = read_open_key_file(node->gateway.key_file);
   if (!present) return pass(present);
-  const std::string key = x509::complete_key(*present, options.sm ? Suite::sm : Suite::standard);
+  const std::vector<Row> rows = rows_of(*node).value_or(std::vector<Row>());
+  const bool was_revoked = std::ranges::any_of(rows, &Row::revoked);
+  const std::string kept =
+      was_revoked ? x509::create_key(x509::suite_of(read_pem_file(node->gateway.cert_file).value_or(""))) : *present;
+  const std::string key = x509::complete_key(kept, options.sm ? Suite::sm : Suite::standard);
   const auto text = request_of(*node, key);
   if (!text) return pass(text);
   CertificateChange change;
@@ -157,7 +162,8 @@ Result<Answer> request(const Options& options) {
   if (const auto applied = change.apply({}); !applied) return pass(applied);
   if (const auto written = write_small_file(options.file, *text, kPublicMode); !written) return pass(written);
   return CertificateReport{
-      {fmt::format("{} asks for a certificate for {}; the key stays in its folder", options.file, name_of(*node))},
+      {fmt::format("{} asks for a certificate for {}; the {} stays in its folder", options.file, name_of(*node),
+                   was_revoked ? "key was revoked, and a new one" : "key")},
       {},
       {fmt::format("whoever holds the authority: hanse certificate issue DIR {} ANSWER; then: hanse certificate "
                    "install {} ANSWER",

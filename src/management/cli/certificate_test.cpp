@@ -131,6 +131,22 @@ TEST(Certificate, AnAuthorityIsReplacedInThreeSteps) {
   EXPECT_TRUE(says(hanse({"certificate", "distrust", chain.dir, "chain0-ca-2"}).err, "would trust nobody"));
 }
 
+TEST(Certificate, ARevokedKeyIsNotCertifiedAgain) {
+  const Chain chain;
+  EXPECT_DONE(hanse({"client", "new", chain.dir, "payments"}));
+  const auto changes = [&](const std::string& key, const std::vector<std::string>& command) {
+    const std::string before = chain.text(key);
+    EXPECT_DONE(hanse(command));
+    return chain.text(key) != before;
+  };
+  EXPECT_FALSE(changes("node1/conf/tls.key", {"certificate", "renew", chain.dir}));
+  EXPECT_DONE(hanse({"certificate", "revoke", chain.dir, "node0", "node1", "payments"}));
+  EXPECT_TRUE(changes("node1/conf/tls.key", {"certificate", "renew", chain.path("node1")}));
+  EXPECT_TRUE(chain.good(1));
+  EXPECT_TRUE(changes("clients/payments/sdk.key", {"client", "renew", chain.dir, "payments"}));
+  EXPECT_TRUE(changes("node0/conf/tls.key", {"certificate", "request", chain.path("node0"), chain.path("asked")}));
+}
+
 TEST(Certificate, AllThatSomebodyHasIsRevoked) {
   const Chain chain;
   EXPECT_DONE(hanse({"certificate", "renew", chain.path("node1")}));

@@ -33,14 +33,15 @@ Result<std::string> request_for(const std::string& folder, const std::string& na
 }
 
 // Of an answered request all that its SDK needs but the key.
-Result<CertificateReport> write_answer(const Options& options, const std::string& name, const std::string& to,
-                                       const std::function<Result<std::string>(Suite, CertificateChange&)>& ask) {
+Result<CertificateReport> write_answer(
+    const Options& options, const std::string& name, const std::string& to,
+    const std::function<Result<std::string>(const Authority&, CertificateChange&)>& ask) {
   const auto nodes = nodes_in(options.folder);
   if (!nodes) return pass(nodes);
   const auto authority = Authority::open(options.authority, options.folder);
   if (!authority) return pass(authority);
   CertificateChange change;
-  const auto request = ask(authority->suite(), change);
+  const auto request = ask(*authority, change);
   if (!request) return pass(request);
   authority->keep(read_client_certificates(to), change);
   const auto certificate = authority->answer(*request, name, x509::Usage::client, change);
@@ -63,8 +64,8 @@ Result<Answer> make(const Options& options) {
   std::error_code none;
   if (fs::exists(to, none))
     return fail(Code::in_use, "{} is there already; `hanse client renew` issues another certificate", to);
-  auto report = write_answer(options, "", to, [&](Suite suite, CertificateChange& change) {
-    return request_for(to, options.name, "", suite, change);
+  auto report = write_answer(options, "", to, [&](const Authority& authority, CertificateChange& change) {
+    return request_for(to, options.name, "", authority.suite(), change);
   });
   if (!report) return pass(report);
   report->next.push_back("give the client that folder, which its SDK takes as certPath, and keep no copy of its keys");
@@ -76,8 +77,9 @@ Result<Answer> renew(const Options& options) {
   const auto key = read_client_keys(to);
   if (!key)
     return fail(key.error().code, "{}; a client that keeps its key asks with `hanse client request`", key.error().text);
-  const auto report = write_answer(options, "", to, [&](Suite suite, CertificateChange& change) {
-    return request_for(to, options.name, *key, suite, change);
+  const auto report = write_answer(options, "", to, [&](const Authority& authority, CertificateChange& change) {
+    const bool was_revoked = authority.has_revoked(read_client_certificates(to));
+    return request_for(to, options.name, was_revoked ? "" : *key, authority.suite(), change);
   });
   return report ? report->answer() : Result<Answer>(pass(report));
 }
@@ -103,7 +105,8 @@ Result<Answer> request(const Options& options) {
 Result<Answer> issue(const Options& options) {
   const auto asked = read_pem_file(options.file);
   if (!asked) return pass(asked);
-  auto report = write_answer(options, options.name, options.to, [&](Suite, CertificateChange&) { return *asked; });
+  auto report =
+      write_answer(options, options.name, options.to, [&](const Authority&, CertificateChange&) { return *asked; });
   if (!report) return pass(report);
   report->next.push_back(
       fmt::format("give the client the certificates in {}, for the folder where its sdk.key is", options.to));

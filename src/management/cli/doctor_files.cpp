@@ -18,10 +18,12 @@
 #include "management/cli/governance.hpp"
 #include "node/folder/certificates.hpp"
 #include "node/folder/copy_request.hpp"
+#include "node/folder/encrypted_node.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/group/expiry.hpp"
 #include "protocol/genesis.hpp"
 #include "storage/kv/kv_store.hpp"
+#include "storage/kv/verify_store.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -110,6 +112,24 @@ std::string fix_of(Code code) {
   return "start the node: where the other members are a quorum it fetches everything again; else restore a backup";
 }
 
+bool is_read_soon(const std::string& data) {
+  constexpr std::uintmax_t kBytesMax = std::uintmax_t{2} << 30;
+  std::uintmax_t bytes = 0;
+  std::error_code ignored;
+  for (const auto& entry : fs::directory_iterator(data, ignored))
+    if (entry.is_regular_file(ignored)) bytes += entry.file_size(ignored);
+  return bytes <= kBytesMax;
+}
+
+void look_at_rotation(const node::NodeConfig& config, Findings& out) {
+  if (!node::is_encrypted(config)) return;
+  const auto keys = encryption::load_node_keys(node::keys_file_in(config.folder));
+  if (!keys) return;  // look_at_group_key() tells
+  for (const node::EncryptedPart& part : node::encrypted_parts(config, *keys))
+    if (part.state == node::EncryptedPart::State::failing)
+      out.push_back({false, "data", part.path + ": " + part.detail, "`hanse encryption status` tells more"});
+}
+
 void look_at_store(const std::string& data, const Patient& node, Findings& out) {
   std::error_code ignored;
   const bool there = fs::exists(data + "/CURRENT", ignored);
@@ -124,7 +144,7 @@ void look_at_store(const std::string& data, const Patient& node, Findings& out) 
   if (const auto holder = holder_of(data + "/LOCK"))
     return out.push_back({true, "data", fmt::format("process {} has {} open, and it is not this node", *holder, data),
                           "stop that process first"});
-  if (const auto good = kv::inspect_rocksdb(data); !good)
+  if (const auto good = is_read_soon(data) ? kv::verify_rocksdb(data) : kv::inspect_rocksdb(data); !good)
     out.push_back({true, "data", good.error().text, fix_of(good.error().code)});
 }
 
@@ -179,6 +199,7 @@ void look_at_keys(const Patient& node, Findings& out) {
 void look_at_data(const Patient& node, Findings& out) {
   if (node.config.storage == node::StorageEngine::memory) return;
   for (const node::GroupFolder& group : node.config.groups) look_at_store(group.data_folder, node, out);
+  look_at_rotation(node.config, out);
 }
 
 }  // namespace hanse::cli

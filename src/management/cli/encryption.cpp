@@ -254,7 +254,7 @@ Result<Answer> encryption_rotate(const EncryptionOptions& options) {
   for (const LocalNode& one : all)
     if (const auto waited = options.no_wait ? Result<void>() : wait_for_rotation(one); !waited) return pass(waited);
   auto answer = encryption_status(options.folder);
-  if (answer)
+  if (answer && answer->exit_code == 0)
     answer->text +=
         "Renew your copy of each encryption.ini: the one before opens nothing that is written from here on.";
   return answer;

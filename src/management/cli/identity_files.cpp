@@ -4,6 +4,7 @@
 
 #include "crypto/pem_file.hpp"
 #include "management/cli/client_files.hpp"
+#include "management/cli/password.hpp"
 
 namespace hanse::cli {
 
@@ -21,10 +22,16 @@ Result<x509::Identity> write_authority(FolderWriter& writer, std::string_view na
 }
 
 Result<x509::Identity> load_authority(const std::string& folder) {
-  auto certificate = read_pem_file(folder + "/ca/ca.crt"), key = read_open_key_file(folder + "/ca/ca.key");
+  auto certificate = read_pem_file(folder + "/ca/ca.crt"), key = read_pem_file(folder + "/ca/ca.key");
   if (!certificate || !key)
     return fail(Code::io, "{}; who holds the chain's authority issues the certificate of a new node",
                 (certificate ? key : certificate).error().text);
+  if (key->contains("ENCRYPTED")) {
+    const auto password = read_password("", false);
+    key = password ? x509::open_key(*key, password->text)
+                   : fail(Code::bad_key, "it has a password, which this command asks for at a terminal");
+    if (!key) return fail(key.error().code, "{}/ca/ca.key: {}", folder, key.error().text);
+  }
   return x509::Identity{std::move(*certificate), std::move(*key)};
 }
 

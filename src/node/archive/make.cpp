@@ -195,6 +195,9 @@ Result<Moved> write_archive(ledger::Ledger& ledger, const Origin& origin, const 
                 kept, head, kept, below_max);
   const auto lock = make_and_lock(request.folder);
   if (!lock) return pass(lock);
+  if (std::error_code ignored;
+      request.keys_file.empty() && std::filesystem::exists(keys_file_in(request.folder), ignored))
+    return fail(Code::bad_config, "{} is encrypted, and this node is not: name another folder", request.folder);
   if (!request.keys_file.empty())
     if (const auto copied = copy_keys_file(request.keys_file, request.folder); !copied) return pass(copied);
   const auto files = list_files(request.folder);

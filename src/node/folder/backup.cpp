@@ -20,6 +20,7 @@
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/open_store.hpp"
 #include "storage/kv/store_encryption.hpp"
+#include "storage/kv/verify_store.hpp"
 
 namespace hanse::node {
 namespace {
@@ -100,6 +101,9 @@ Result<BackedUpGroup> back_up(const NodeConfig& config, const GroupFolder& group
   if (is_encrypted(config))  // after the store, whose key a rotation may have changed meanwhile
     if (const auto copied = copy_keys_file(keys_file_in(config.folder), to.parent_path().parent_path()); !copied)
       return pass(copied);
+  if (const auto whole = kv::verify_rocksdb((to / "data").string()); !whole)
+    return fail(whole.error().code, "no backup was made, as the copy of {} is not whole: {}", group.data_folder,
+                whole.error().text);
   const auto own = identity_of(group, (to / "genesis").string());
   if (!own) return pass(own);
   const auto ledger = open_ledger((to / "data").string(), own->genesis, config.history_blocks);

@@ -209,6 +209,13 @@ Result<void> write_next_key(const NodeConfig& config, const encryption::Encrypti
   const auto wrapped = encryption::load_wrapped_keys(keys_file_in(config.folder));
   auto keys = wrapped ? encryption::load_node_keys(keys_file_in(config.folder)) : pass(wrapped);
   if (!keys) return pass(keys);
+  // With a file that is older than a rotation, the new one would lack the key in use.
+  for (const std::string& store : stores_of(config))
+    if (const auto state = kv::encryption_of(store);
+        !state && state.error().code == Code::bad_key && !stays_as_it_is(store))
+      return pass(state);
+  if (const auto key = read_pem_file(config.gateway.key_file); !key && key.error().code == Code::bad_key)
+    return pass(key);
   keys->ring.insert(keys->ring.begin(), encryption::Key::generate(plan.cipher.value_or(wrapped->cipher)));
   return write_keys(config, plan.service == encryption::KeyService() ? wrapped->service : plan.service, keys->ring);
 }

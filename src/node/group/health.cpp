@@ -196,6 +196,13 @@ void judge_surroundings(const HealthFacts& facts, std::vector<Problem>& out) {
                    "free some disk space: reads get slower as the store grows"});
 }
 
+const char* fix_of_disk(const std::string& trouble) {
+  if (trouble.contains("TiKV")) return "bring TiKV back with its data; where it had lost some, restart the node too";
+  if (trouble.contains("damaged"))
+    return "look at the disk, and see docs/OPERATIONS.md, \"A file of a store is damaged\"";
+  return "free some disk space, or look at the disk: the node goes on by itself";
+}
+
 }  // namespace
 
 Health judge(const HealthFacts& facts) {
@@ -206,9 +213,7 @@ Health judge(const HealthFacts& facts) {
                             "this node must not vote again as it is: docs/OPERATIONS.md, \"A node halted\""});
   if (!facts.disk_trouble.empty())
     out.problems.push_back({ProblemKind::disk_failing, Severity::stopped, "halted: " + facts.disk_trouble,
-                            facts.disk_trouble.contains("TiKV")
-                                ? "bring TiKV back with its data, or see docs/MAX.md, \"TiKV\""
-                                : "free some disk space, or look at the disk: the node goes on by itself"});
+                            fix_of_disk(facts.disk_trouble)});
   else if (facts.store_away)
     out.problems.push_back({ProblemKind::disk_failing, Severity::not_ready, facts.store_away->text,
                             "bring TiKV back: the node goes on by itself"});

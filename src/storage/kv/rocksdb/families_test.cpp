@@ -5,9 +5,11 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <fstream>
 
 #include "base/temporary_folder.hpp"
 #include "storage/kv/format.hpp"
+#include "storage/kv/verify_store.hpp"
 
 namespace hanse::kv {
 namespace {
@@ -54,6 +56,25 @@ TEST(Families, ANewStoreHasOneForEachRisingTag) {
   EXPECT_EQ(families_of(folder), kAll);
   expect_both(folder, 1);
   EXPECT_TRUE(inspect_rocksdb(folder.data()));
+}
+
+TEST(Families, DamageInTheMiddleOfATableIsFoundByReadingAll) {
+  const Folder folder;
+  {
+    const auto store = open_rocksdb(folder.data()).value();
+    WriteBatch batch;
+    for (std::uint8_t i = 0; i < 200; ++i) batch.put(Bytes{0x96, i}, Bytes(4'000, i));
+    ASSERT_TRUE(store->write(batch, true));
+    store->settle();
+  }
+  EXPECT_TRUE(verify_rocksdb(folder.data()));
+  for (const auto& entry : std::filesystem::directory_iterator(folder.data()))
+    if (entry.path().extension() == ".sst" && entry.file_size() > 500'000)
+      std::fstream(entry.path(), std::ios::in | std::ios::out | std::ios::binary).seekp(400'000) << "harm";
+  EXPECT_TRUE(inspect_rocksdb(folder.data()));
+  const auto verified = verify_rocksdb(folder.data());
+  ASSERT_FALSE(verified);
+  EXPECT_EQ(verified.error().code, Code::corrupt);
 }
 
 TEST(Families, HashesAreNotCompressed) {

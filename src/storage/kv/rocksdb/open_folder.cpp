@@ -4,6 +4,7 @@
 #include "storage/kv/access_check.hpp"
 #include "storage/kv/rocksdb/key_rotation.hpp"
 #include "storage/kv/rocksdb/rocks_store.hpp"
+#include "storage/kv/verify_store.hpp"
 
 namespace hanse::kv {
 namespace {
@@ -47,6 +48,12 @@ Result<void> inspect_rocksdb(const std::string& folder) {
   if (auto good = check_access(folder); !good) return good;
   const auto found = files_of(folder, false);
   return found ? inspect_rocksdb_on(machine(), folder, found->files) : pass(found);
+}
+
+Result<void> verify_rocksdb(const std::string& folder) {
+  if (auto good = check_access(folder); !good) return good;
+  const auto found = files_of(folder, false);
+  return found ? inspect_rocksdb_on(machine(), folder, found->files, true) : pass(found);
 }
 
 Result<void> encrypt_store(const std::string& folder) {

@@ -461,7 +461,7 @@ Result<std::unique_ptr<KvStore>> open_rocksdb_on(rocksdb::Env& disk, const std::
 }
 
 Result<void> inspect_rocksdb_on(rocksdb::Env& disk, const std::string& folder,
-                                const std::shared_ptr<EncryptedFiles>& encrypted) {
+                                const std::shared_ptr<EncryptedFiles>& encrypted, bool reads_all) {
   StoreEnv env(disk, files_of(disk, encrypted));
   const auto diagnosis = std::make_shared<Diagnosis>(folder);
   if (auto good = with_lock(env, folder, [&] { return check_logs(env, folder, false); }); !good) return good;
@@ -473,6 +473,8 @@ Result<void> inspect_rocksdb_on(rocksdb::Env& disk, const std::string& folder,
       if (auto good = check_table(env, folder + "/" + file); !good) return good;
   const auto opened = open_with(disk, encrypted, folder, diagnosis, {}, true);
   if (!opened) return pass(opened);
+  if (const auto whole = reads_all ? (*opened)->db->VerifyChecksum() : rocksdb::Status(); !whole.ok())
+    return std::unexpected(diagnosis->error_of(whole));
   const auto row = read(*(*opened)->db, *(*opened)->families, {}, Bytes{kFormatTag}, *diagnosis);
   if (!row) return pass(row);
   return *row ? check_format_row(**row, folder) : Result<void>();

@@ -19,7 +19,7 @@ Result<std::unique_ptr<KvStore>> open_rocksdb_on(rocksdb::Env& env, const std::s
                                                  const std::shared_ptr<EncryptedFiles>& encrypted = nullptr);
 // What open_rocksdb_on() would say; changes nothing.
 Result<void> inspect_rocksdb_on(rocksdb::Env& env, const std::string& folder,
-                                const std::shared_ptr<EncryptedFiles>& encrypted);
+                                const std::shared_ptr<EncryptedFiles>& encrypted, bool reads_all = false);
 
 // Of a store that was opened here: the thread ends before the store is closed.
 void keep_thread(KvStore& store, std::jthread thread);
