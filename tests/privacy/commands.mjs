@@ -4,7 +4,7 @@
 import { deepStrictEqual as same, match } from 'node:assert';
 import { spawnSync } from 'node:child_process';
 import { createPrivateKey } from 'node:crypto';
-import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, openSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ethers, hanse } from '../accept/chain.mjs';
 import { ciphertextOf, paillierLibrary } from './oracles.mjs';
@@ -46,6 +46,9 @@ function usePaillier(shell) {
   shell.refuses('paillier encrypt --key chair/public.pem', /one whole number/, '1 000');
   shell.refuses('paillier encrypt --key chair/public.pem', /at most 1024 bits/, '9'.repeat(400));
   shell.refuses('paillier new chair', /chair/);
+  shell.refuses('paillier encrypt 87 --key chair/public.pem', /standard input/);
+  shell.save('short', '00');
+  shell.refuses('paillier add short first', /short: 1 bytes are no/);
 
   const jwk = createPrivateKey(shell.read('chair/secret.pem')).export({ format: 'jwk' });
   const [n, p, q] = [jwk.n, jwk.p, jwk.q].map(text => ethers.toBigInt(Buffer.from(text, 'base64url')));
@@ -75,7 +78,7 @@ function useGroup(shell, bits) {
 
 function useRing(shell) {
   const keys = [0, 1, 2].map(i => shell.run(`ring new ring${i}.key --position ${i}`));
-  shell.save('ring', keys.join('\n'));
+  shell.save('ring', keys.join('\n\ufeff'));
   shell.save('fewer', keys.slice(0, 2).join('\n'));
   const signature = shell.run('ring sign approved --key ring2.key --ring ring'), parameters = shell.run('ring parameters');
   shell.save('parameters', parameters);
@@ -95,7 +98,15 @@ function useProofs(shell) {
   shell.refuses('zkp prove either six seven zero', /neither/);
   shell.refuses('zkp prove sum six', /three openings/);
   same(shell.json('zkp prove Knowledge six').arguments[0], commitments[1]);
-  const ownBases = `--base ${commitments[1]} --base ${commitments[2]}`, withOwnBases = shell.run(`zkp prove knowledge six ${ownBases}`);
+  const ownBases = `--base ${commitments[1]} --base ${commitments[2]}`;
+  shell.run(`zkp commit own ${ownBases}`, '9');
+  shell.refuses('zkp prove knowledge own', /committed with other bases/);
+  shell.refuses('zkp commit -', /name a file/, '9');
+  match(shell.spawn('zkp prove equality six').stderr, /shows its value/);
+  same(shell.spawn(`zkp prove equality six ${ownBases}`).stderr, '');
+  shell.save('bare', shell.read('six').split('\n').slice(0, 2).join('\n'));
+  same(shell.json('zkp prove knowledge bare').arguments[0], commitments[1]);
+  const withOwnBases = shell.run(`zkp prove knowledge own ${ownBases}`);
   shell.refuses('zkp verify knowledge -', /other bases/, withOwnBases);
   shell.run(`zkp verify knowledge - ${ownBases}`, withOwnBases);
   return ['either seven again zero', 'either zero six zero', 'knowledge six', 'format six', 'sum six seven sum', 'product six seven product', 'equality six'].map(line => {
@@ -110,6 +121,9 @@ function useVrf(shell) {
   const key = shell.run('vrf new draw.key'), proofs = [1, 2].map(() => shell.run('vrf prove round-7 --key draw.key'));
   const [value, again] = proofs.map(proof => shell.run(`vrf verify round-7 ${key} ${proof}`));
   same(value, again);
+  shell.save('draw.public', key);
+  shell.refuses('vrf prove round-7 --key draw.public', /looks like a public key/);
+  same(spawnSync(hanse, ['crypto', 'ring', 'parameters'], { stdio: ['ignore', openSync('/dev/full', 'w'), 'ignore'] }).status, 1);
   shell.refuses(`vrf verify round-8 ${key} ${proofs[0]}`, /not that of this key/);
   return [`vrf ${value} ${ethers.hexlify(ethers.toUtf8Bytes('round-7'))} ${key} ${proofs[0]}`];
 }

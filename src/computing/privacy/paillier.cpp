@@ -68,7 +68,7 @@ Result<BigNumber> decrypt(const SecretKey& key, BytesView ciphertext) {
   const auto factor = read->modulus == modulus ? inverse(totient, modulus) : std::nullopt;
   if (!factor) return fail(Code::bad_key, "the ciphertext is for another key");
   BigNumber value = reduced((secret_power(read->value, totient, modulus * modulus) - 1) / modulus * *factor, modulus);
-  if (value > value_max(modulus)) value -= modulus;
+  if (value > modulus / 2) value -= modulus;
   return value;
 }
 

@@ -27,6 +27,7 @@ TEST(Paillier, ASumMayBeNegative) {
   EXPECT_EQ(decrypt(kKey, add(of(5).value(), of(-12).value()).value()).value(), -7);
   const BigNumber most = BigNumber(1) << 512;
   EXPECT_EQ(decrypt(kKey, of(most).value()).value(), most);
+  EXPECT_EQ(decrypt(kKey, add(of(most).value(), of(most).value()).value()).value(), BigNumber(2 * most));
   EXPECT_EQ(of(most + 1).error().code, Code::too_large);
 }
 

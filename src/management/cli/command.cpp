@@ -4,7 +4,9 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <cerrno>
 #include <cstdio>
+#include <cstring>
 
 #include "access/rpc/version.hpp"
 #include "codec/json_writer.hpp"
@@ -128,7 +130,9 @@ int Commands::run(int argc, const char* const* argv) {
     return kFailed;
   }
   print(stdout, format == Format::json ? answer->json : answer->text);
-  return answer->exit_code;
+  if (std::ferror(stdout) == 0 || errno == EPIPE) return answer->exit_code;
+  print(stderr, fmt::format("error: the command has run, but its answer cannot be written: {}", std::strerror(errno)));
+  return kFailed;
 }
 
 }  // namespace hanse::cli

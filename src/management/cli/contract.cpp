@@ -131,6 +131,7 @@ Result<Answer> call(const Options& options) {
   Answer answer;
   if (prepared->function.outputs.empty()) answer.text = to_hex0x(*output);
   const auto values = decode_values(prepared->function.outputs, *output);
+  if (const auto why = values ? std::nullopt : refusal_in(*output)) return fail(Code::refused, "{}", *why);
   if (!values) return fail(values.error().code, "the answer {} is not of the given types: {}", to_hex0x(*output), values.error().text);
   for (const std::string& value : *values) {
     answer.text += value + "\n";

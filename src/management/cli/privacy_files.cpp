@@ -37,7 +37,9 @@ Result<std::vector<std::string>> read_words(const std::string& path) {
   if (!text) return pass(text);
   std::istringstream stream(*text);
   std::vector<std::string> words;
-  for (std::string word; stream >> word;) words.push_back(word);
+  constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";  // of each file that was joined into this one
+  for (std::string word; stream >> word;)
+    words.push_back(word.substr(word.starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0));
   if (words.empty()) return fail(Code::bad_encoding, "{} is empty", path == "-" ? "standard input" : path);
   return words;
 }
@@ -51,6 +53,7 @@ Result<std::string> read_joined(const std::string& path) {
 }
 
 Result<void> write_new_secret(const std::string& path, std::string_view text) {
+  if (path == "-") return fail(Code::bad_request, "a secret is not printed: name a file for it");
   if (std::error_code ignored; std::filesystem::exists(path, ignored))
     return fail(Code::io, "{} exists: name another file, or remove it", path);
   return write_small_file(path, fmt::format("{}\n", text), kSecretMode);

@@ -52,6 +52,8 @@ privacy::BigNumber number_of_rsa(const RsaKey& key, const char* name) {
 Result<privacy::BigNumber> read_plaintext(const std::string& path) {
   constexpr std::size_t kBitsMax = 4096;
   const auto words = read_words(path);
+  if (!words && words.error().code == Code::io)
+    return fail(Code::io, "{}; the value stands in a file, or comes from standard input", words.error().text);
   if (!words) return pass(words);
   std::string_view digits = words->front();
   const bool is_negative = digits.starts_with('-');
@@ -94,7 +96,11 @@ Result<Answer> paillier_encrypt(const PrivacyOptions& options) {
 }
 
 Result<Answer> paillier_add(const PrivacyOptions& options) {
-  auto sum = read_decoded(options.files.front(), from_hex);
+  auto sum = read_decoded(options.files.front(), [](std::string_view text) -> Result<Bytes> {
+    auto first = from_hex(text);
+    const auto doubled = first ? privacy::paillier::add(*first, *first) : first;  // so that it is blamed itself
+    return doubled ? first : doubled;
+  });
   for (std::size_t i = 1; sum && i < options.files.size(); ++i) {
     const auto next = read_decoded(options.files[i], from_hex);
     if (!next) return pass(next);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// hanse crypto zkp, vrf. The opening of a commitment is a file of two lines: its value in decimal, its blinding in hex.
+// hanse crypto zkp, vrf. The opening of a commitment is a file of lines: its value in decimal, then in hex its
+// blinding and, where they are known, its two bases.
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
 #include "codec/json_writer.hpp"
@@ -18,6 +19,7 @@ namespace zkp = privacy::zkp;
 
 struct Opening {
   ristretto::Scalar value, blinding;
+  std::vector<std::string> bases;
 };
 
 Result<ristretto::Scalar> committed_value(std::string_view digits) {
@@ -34,10 +36,10 @@ Result<Opening> read_opening(const std::string& path) {
   const auto words = read_words(path);
   if (!words) return pass(words);
   const auto value = committed_value(words->front());
-  const auto blinding = ristretto::decode_scalar(from_hex(words->back()).value_or(Bytes()));
-  if (words->size() != 2 || !value || !blinding)
+  const auto blinding = ristretto::decode_scalar(from_hex(words->size() > 1 ? (*words)[1] : "").value_or(Bytes()));
+  if ((words->size() != 2 && words->size() != 4) || !value || !blinding)
     return fail(Code::bad_encoding, "{} is no opening of a commitment: `hanse crypto zkp commit` writes one", path);
-  return Opening{*value, *blinding};
+  return Opening{*value, *blinding, {words->begin() + 2, words->end()}};
 }
 
 // Without --base the last one is WeDPR's H, and the others are the generator.
@@ -60,7 +62,28 @@ const zkp::Shape& shape_named(std::string_view name) {
   return *std::ranges::find(zkp::kShapes, name, &zkp::Shape::name);
 }
 
-Result<zkp::Secrets> read_secrets(const zkp::Shape& shape, const std::vector<std::string>& files) {
+bool is_base(const std::string& text, const ristretto::Element& base) {
+  return equal(from_hex(text).value_or(Bytes()), base.encoding);
+}
+
+// A proof of equality is about the blinding alone, and shows it times each base.
+Result<void> check_bases(const zkp::Shape& shape, const Opening& opening, const std::string& file,
+                         const std::vector<ristretto::Element>& bases) {
+  if (shape.kind == zkp::Kind::equality) {
+    const auto is_its_own = [&](const ristretto::Element& base) { return is_base(opening.bases.back(), base); };
+    if (opening.bases.empty() || std::ranges::any_of(bases, is_its_own))
+      fmt::print(stderr, "warning: beside the commitment of {} this proof shows its value to whoever can guess it\n",
+                 file);
+    return {};
+  }
+  if (opening.bases.empty() || (is_base(opening.bases[0], bases.front()) && is_base(opening.bases[1], bases.back())))
+    return {};
+  return fail(Code::bad_request, "{} was committed with other bases: the first --base is {}, and the last {}", file,
+              printable(opening.bases[0]), printable(opening.bases[1]));
+}
+
+Result<zkp::Secrets> read_secrets(const zkp::Shape& shape, const std::vector<std::string>& files,
+                                  const std::vector<ristretto::Element>& bases) {
   if (files.size() != shape.blinding_count)
     return fail(Code::bad_request, "a proof of the kind {} takes {}", shape.name,
                 shape.blinding_count == 1 ? "one opening" : "three openings");
@@ -68,6 +91,7 @@ Result<zkp::Secrets> read_secrets(const zkp::Shape& shape, const std::vector<std
   for (const std::string& file : files) {
     const auto opening = read_opening(file);
     if (!opening) return pass(opening);
+    if (const auto fit = check_bases(shape, *opening, file, bases); !fit) return pass(fit);
     secrets.values.push_back(opening->value);
     secrets.blindings.push_back(opening->blinding);
   }
@@ -79,7 +103,12 @@ Result<zkp::Secrets> read_secrets(const zkp::Shape& shape, const std::vector<std
 }
 
 Result<Bytes> read_vrf_secret(const std::string& path) {
-  auto secret = read_decoded(path, from_hex);
+  auto secret = read_decoded(path, [](std::string_view text) -> Result<Bytes> {
+    auto bytes = from_hex(text);
+    if (bytes && text.starts_with("0x") && ristretto::decode_element(*bytes))
+      return fail(Code::bad_key, "it looks like a public key: a secret one is written without 0x");
+    return bytes;
+  });
   if (secret && secret->size() < ristretto::kSize)
     return fail(Code::bad_key, "{}: a VRF key has at least {} bytes", path, ristretto::kSize);
   return secret;
@@ -94,7 +123,8 @@ Result<Answer> zkp_commit(const PrivacyOptions& options) {
   if (!value) return pass(value);
   const ristretto::Scalar blinding = ristretto::random_scalar(system_random);
   const auto written =
-      write_new_secret(options.file, fmt::format("{}\n{}", words->front(), to_hex0x(blinding.encoding)));
+      write_new_secret(options.file, fmt::format("{}\n{}\n{}\n{}", words->front(), to_hex0x(blinding.encoding),
+                                                 to_hex0x(bases->front().encoding), to_hex0x(bases->back().encoding)));
   if (!written) return pass(written);
   return single_value("commitment", to_hex0x((*value * bases->front() + blinding * bases->back()).encoding));
 }
@@ -102,7 +132,7 @@ Result<Answer> zkp_commit(const PrivacyOptions& options) {
 Result<Answer> zkp_prove(const PrivacyOptions& options) {
   const zkp::Shape& shape = shape_named(options.kind);
   const auto bases = chosen_bases(options, shape.base_count);
-  const auto secrets = bases ? read_secrets(shape, options.files) : pass(bases);
+  const auto secrets = bases ? read_secrets(shape, options.files, *bases) : pass(bases);
   const auto arguments = secrets ? zkp::prove(shape.kind, *secrets, *bases, system_random) : pass(secrets);
   if (!arguments) return pass(arguments);
   std::string lines;

@@ -36,6 +36,8 @@ constexpr std::pair<std::int64_t, std::string_view> kReturnCodes[] = {
     {-51507, "no row has this key"},
     {-51508, "no row has this key"},
     {-51600, "they are not two ciphertexts for one Paillier key"},
+    {-51700, "the group signature does not hold"},
+    {-51800, "the ring signature does not hold"},
     {-51900, "it is a contract"},
     {-53001, "nothing has this path"},
     {-53002, "this name is taken"},
@@ -49,7 +51,9 @@ constexpr std::pair<std::int64_t, std::string_view> kReturnCodes[] = {
 
 std::optional<std::string> refusal_in(BytesView output) {
   constexpr std::size_t kWordSize = 32, kSignSize = kWordSize - sizeof(std::int64_t);
-  if (output.size() != kWordSize || std::ranges::count(output.first(kSignSize), 0xff) != kSignSize) return std::nullopt;
+  const bool has_false = output.size() == 2 * kWordSize && std::ranges::count(output.last(kWordSize), 0) == kWordSize;
+  if ((output.size() != kWordSize && !has_false) || std::ranges::count(output.first(kSignSize), 0xff) != kSignSize)
+    return std::nullopt;
   const auto code = static_cast<std::int64_t>(read_be<std::uint64_t>(output.data() + kSignSize));
   if (code >= 0) return std::nullopt;
   const auto* const known = std::ranges::find(kReturnCodes, code, [](const auto& one) { return one.first; });
