@@ -334,6 +334,38 @@ async function mistakes(chain) {
   console.log('old copies, backups, wrong promotions and a pair that is founded twice lose nothing, and make no second primary');
 }
 
+// etcd goes back by one takeover, and the process that it names leads again.
+async function restoredEtcd(chain) {
+  const site = await makeMax(chain, 0, { onTikv: false }), { etcd } = await chain.servers(), url = urlOf(site.rpc0);
+  const data = join(chain.dir, '../etcd'), stop = () => chain.jsonLater('chain', 'stop', chain.dir);
+  chain.start();
+  const [stale, later] = await inStep(site);
+  await etcd.kill();
+  cpSync(data, `${data}.old`, { recursive: true });
+  await etcd.start();
+  process.kill(pidOf(stale), 'SIGKILL');
+  const client = payer(url);
+  await until('a receipt', 60_000, () => client.receipts.length > 0);
+  await client.end(url);
+  await stop();
+  await etcd.kill();
+  rmSync(data, { recursive: true });
+  renameSync(`${data}.old`, data);
+  await etcd.start();
+  for (let start = 0; start < 2; start++) {
+    await chain.jsonLater('chain', 'start', chain.dir);
+    await says(later, /do not descend/);
+    await stop();
+  }
+  editFile(join(later.folder, 'config.ini'), text => text.replace(/\[failover\][^[]*/, ''));
+  chain.run('site', 'promote', later.folder, '--votes');
+  assert(/has led later/.test(said('site', 'promote', stale.folder, '--votes')), 'the partner of a process that runs alone was promoted');
+  await chain.jsonLater('chain', 'start', later.folder);
+  const [{ block_number: last }] = chain.json('backup', site.node.folder, join(chain.dir, '../backup')).groups;
+  assert(last >= Number(client.receipts.at(-1).blockNumber), 'blocks are lost, or the old store was backed up');
+  console.log('after a restored etcd the later store is not overwritten, and goes on alone');
+}
+
 async function members(chain) {
   chain.run('site', 'split', folderOf(chain, 1), ...await morePorts());
   const sites = [await makeMax(chain, 2, { onTikv: false }), await makeMax(chain, 3, { onTikv: true })], txs = option('txs', 100_000);
@@ -355,7 +387,7 @@ const stages = {
   takeover: [[chain => takeover(chain, false), 4], [chain => takeover(chain, true), 4]],
   kills: [[kills, 2]],
   growing: [[growing, 2]],
-  disasters: [[disasters, 1]],
+  disasters: [[disasters, 1], [restoredEtcd, 1]],
   mistakes: [[mistakes, 1]],
   members: [[members, 4]],
 };

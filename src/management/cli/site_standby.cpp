@@ -179,7 +179,7 @@ Result<SiteChange> plan_sync(const std::string& folder) {
 // Only the primary's stores have all votes, so the process that stays must be the primary.
 Result<void> take_out_standby(const LocalNode& home, SiteChange& change) {
   const ProcessHealth health = health_of({home}).front();
-  if (health.leads != true)
+  if (health.leads != true && home.config.failover.port)
     return fail(Code::refused, "{0} must run and be the primary: `hanse chain start {1}`, then `hanse site switch {1}`",
                 home.name, home.folder);
   if (auto could = check_could_start(home); !could) return could;

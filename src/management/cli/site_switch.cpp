@@ -61,6 +61,7 @@ std::optional<LocalProcess> later_leader(const std::string& folder) {
   for (const LocalProcess& process : pair_of(folder)) {
     const auto other = node::load_node_config(process.folder);
     if (std::error_code ignored; !other || std::filesystem::equivalent(process.folder, folder, ignored)) continue;
+    if (!other->failover.port) return process;  // it went on alone
     if (process.pid != 0 ? leads(process) : !running_process(folder) && node::has_led_later(*other, *own))
       return process;
   }
@@ -110,10 +111,11 @@ Result<Answer> site_promote(const std::string& folder, bool has_votes) {
   const auto lock = NodeLock::take(folder);
   if (!lock) return pass(lock);
   if (const auto later = later_leader(folder))
-    return fail(Code::refused,
-                "{0} has led later, and what only it has would be lost: hanse site promote {0} --votes. If its stores "
-                "are of no use, move them away first",
-                later->folder);
+    return fail(
+        Code::refused,
+        "{0} has led later than any store of this process, and what only it has would be lost: promote that one "
+        "with --votes, unless it runs alone. If its stores are of no use, move them away first",
+        later->folder);
   if (const auto promoted = node::promote(*config, has_votes); !promoted) return pass(promoted);
   if (const auto alone = withdraw_others(folder); !alone) return pass(alone);
   CertificateReport report;

@@ -17,8 +17,32 @@ void Pair::Impl::stand_by() {
     return;
   }
   if (is_asking) return;
-  if (std::exchange(freshness, Freshness::stale) == Freshness::fresh) return act_on(decide(candidate, known.row));
+  if (std::exchange(freshness, Freshness::stale) == Freshness::fresh) {
+    const auto noted = note_parting();
+    return act_on(noted ? decide(candidate, known.row) : Decision{.trouble = noted.error().text});
+  }
   if (may_ask(tick_ms())) ask_etcd(std::nullopt);
+}
+
+// A term has one primary. Where the row gives that in which a store has led to another store, etcd was restored and the
+// other process has led without it. The store then leaves the pair, so that it is not overwritten in a later term
+// either.
+Result<void> Pair::Impl::note_parting() {
+  auto store = stores.begin();
+  for (auto& [group, mark] : candidate.stores) {
+    kv::KvStore& own = **store++;
+    const auto& row = known.row;
+    if (!row || mark.state != StoreMark::State::own || mark.term != row->term || mark.pair != row->pair) continue;
+    if (const auto holder = row->holders.find(group); holder == row->holders.end() || holder->second == mark.id)
+      continue;
+    log.error("etcd was restored: {} leads in term {} again, without what this process wrote in it", row->primary,
+              row->term);
+    StoreMark parted = mark;
+    parted.pair = candidate.life;
+    if (auto written = write_mark(own, parted); !written) return written;
+    mark = parted;
+  }
+  return {};
 }
 
 void Pair::Impl::act_on(Decision decision) {

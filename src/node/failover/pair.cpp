@@ -176,6 +176,7 @@ Result<std::unique_ptr<Pair>> Pair::open(PairConfig config, Stores stores, Etcd 
     if (mark->id == 0 || mark->is_founders != impl->config.founds) {
       mark->id = impl->prng.next() | 1;
       mark->is_founders = impl->config.founds;
+      if (mark->term > 0 && mark->state == StoreMark::State::own) mark->state = StoreMark::State::copy;
       if (const auto written = write_mark(*store, *mark); !written) return pass(written);
     }
     impl->candidate.stores[group] = *mark;

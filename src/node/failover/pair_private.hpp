@@ -48,6 +48,7 @@ struct Pair::Impl {
 
   // ---- as_standby.cpp
   void stand_by();
+  Result<void> note_parting();
   void act_on(Decision decision);
   void take(ReceivedRows& received);
   Result<void> apply(const ReceivedRows& received);
