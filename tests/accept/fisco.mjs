@@ -6,6 +6,7 @@
 //   --java getters,tables     only these areas of tests/fisco/java/hanse/Main.java
 //   --c events,messages       only these areas of tests/fisco/c/main.py
 //   --tlcp                    with useSMCrypto = "true", against ports that take nothing but TLCP and, from this machine, plain HTTP
+//   --sm                      group0 has the SM suite too, so that all areas run with SM2 and SM3
 //   --sample                  those that take least; left out, with a line that says so, where there is no Java
 import { build, runC, runJava } from '../fisco/sdk.mjs';
 const { accept, assert, option, until } = await import('./chain.mjs');
@@ -22,7 +23,8 @@ if (sample) {
   only.c = 'handshake,contracts,events,messages,notifications';
 }
 const wants = client => only[client] || !(only.java || only.c);
-await accept('fisco', { args: ['--group', 'group0', '--group', 'group1:sm'] }, async chain => {
+const first = process.argv.includes('--sm') ? 'group0:sm' : 'group0';
+await accept('fisco', { args: ['--group', first, '--group', 'group1:sm'] }, async chain => {
   if (process.argv.includes('--tlcp')) for (let i = 0; i < chain.count; i++) chain.configure(i, 'rpc', 'protocols', 'tlcp');
   chain.start();
   await until('all are connected', 30_000, () => chain.status().every(node => node.peers === 3));

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ethers, hanse, root } from '../accept/chain.mjs';
 import { compiled } from '../web3/contracts.mjs';
+import { compiledForSm, sm3 } from './sm-contracts.mjs';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 const target = join(root, 'build/fisco'), packages = join(target, 'libraries');
@@ -33,14 +34,15 @@ export function build() {
 async function run(chain, name, command, options, nodes = [...Array(chain.count).keys()]) {
   const folder = join(chain.dir, '..', name);
   mkdirSync(folder);
-  const { contracts } = compiled(readdirSync(join(here, 'contracts')), join(here, 'contracts'));
+  const sm = process.argv.includes('--sm'), hash = sm ? sm3 : ethers.id;
+  const { contracts } = (sm ? compiledForSm : compiled)(readdirSync(join(here, 'contracts')), join(here, 'contracts'));
   for (const contract of Object.values(contracts)) {
     const functions = contract.abi.filter(each => each.type === 'function');
-    contract.selectors = Object.fromEntries(functions.map(each => [each.name, ethers.FunctionFragment.from(each).selector]));
+    contract.selectors = Object.fromEntries(functions.map(each => [each.name, hash(ethers.FunctionFragment.from(each).format()).slice(0, 10)]));
   }
   const peers = nodes.map(i => `127.0.0.1:${chain.ports.rpc + i}`);
   const settings = join(folder, 'settings.json');
-  writeFileSync(settings, JSON.stringify({ peers, certificates: join(chain.dir, 'sdk'), tlcp: process.argv.includes('--tlcp'), program: hanse, packages, contracts }));
+  writeFileSync(settings, JSON.stringify({ peers, certificates: join(chain.dir, 'sdk'), tlcp: process.argv.includes('--tlcp'), sm, program: hanse, packages, contracts }));
   const child = spawn(command[0], [...command.slice(1), settings, ...options.map(String)], { cwd: folder, stdio: 'inherit' });
   return await new Promise((done, failed) => child.on('error', failed).on('close', code => done(code === 0)));
 }

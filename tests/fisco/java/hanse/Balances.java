@@ -8,8 +8,6 @@ import org.fisco.bcos.sdk.v3.contract.precompiled.balance.BalanceService;
 import org.fisco.bcos.sdk.v3.contract.precompiled.sysconfig.SystemConfigService;
 import org.fisco.bcos.sdk.v3.crypto.CryptoSuite;
 import org.fisco.bcos.sdk.v3.crypto.keypair.CryptoKeyPair;
-import org.fisco.bcos.sdk.v3.crypto.keypair.ECDSAKeyPair;
-import org.fisco.bcos.sdk.v3.model.CryptoType;
 import org.fisco.bcos.sdk.v3.model.RetCode;
 import org.fisco.bcos.sdk.v3.transaction.manager.transactionv1.TransferTransactionService;
 import org.fisco.bcos.sdk.v3.transaction.tools.Convert.Unit;
@@ -26,7 +24,7 @@ final class Balances {
         checks.code("balances are switched on", 0, () -> config.setValueByKey("feature_balance", "1"));
         checks.code("their contract is, too", 0, () -> config.setValueByKey("feature_balance_precompiled", "1"));
         BalanceService service = new BalanceService(chain.client, account);
-        String somebody = new ECDSAKeyPair().generateKeyPair().getAddress();
+        String somebody = new CryptoSuite(chain.client.getCryptoType()).getCryptoKeyPair().getAddress();
         checks.equal("a new account has nothing", BigInteger.ZERO, service.getBalance(somebody));
         checks.code("not everybody makes money", REFUSED, () -> service.addBalance(somebody, "1", Unit.ETHER));
         checks.code("nor takes it", REFUSED, () -> service.subBalance(somebody, "1", Unit.WEI));
@@ -40,7 +38,7 @@ final class Balances {
 
     private static void moved(Checks checks, Chain chain, BalanceService service, String somebody) throws Exception {
         TransferTransactionService transfers = new TransferTransactionService(chain.client);
-        CryptoSuite rich = new CryptoSuite(CryptoType.ECDSA_TYPE, RICH);
+        CryptoSuite rich = new CryptoSuite(chain.client.getCryptoType(), RICH);
         checks.equal("who has coins sends some", 0, transfers.sendFunds(rich, somebody, BigDecimal.valueOf(3), Unit.ETHER).getStatus());
         checks.equal("and they arrive", Unit.ETHER.getWeiFactor().toBigInteger().multiply(BigInteger.valueOf(3)), service.getBalance(somebody));
         checks.code("who has none cannot", 10015, () -> new RetCode(transfers.sendFunds(somebody, BigDecimal.ONE, Unit.ETHER).getStatus(), ""));

@@ -23,6 +23,7 @@ final class Chain {
     final String program; // the hanse command
     final BcosSDK sdk; // knows all nodes
     final Client client; // of group0, over `sdk`
+    final boolean sm; // whether group0 was made with the SM suite
 
     private final Path certificates;
     private final boolean tlcp;
@@ -35,6 +36,7 @@ final class Chain {
         program = json.get("program").asText();
         certificates = Path.of(json.get("certificates").asText());
         tlcp = json.get("tlcp").asBoolean();
+        sm = json.get("sm").asBoolean();
         contracts = json.get("contracts");
         sdk = BcosSDK.build(config("all", peers));
         client = sdk.getClient("group0");

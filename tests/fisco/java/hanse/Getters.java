@@ -23,7 +23,7 @@ final class Getters {
         Client client = chain.client;
         checks.part(() -> blocks(checks, client));
         checks.part(() -> members(checks, client));
-        checks.part(() -> group(checks, client));
+        checks.part(() -> group(checks, client, chain.sm));
         checks.part(() -> numbers(checks, client));
         checks.part(() -> unknown(checks, client));
         checks.part(() -> asynchronous(checks, client));
@@ -68,7 +68,7 @@ final class Getters {
                 .endsWith(sync.getGenesisHash()), sync.getGenesisHash());
     }
 
-    private static void group(Checks checks, Client client) {
+    private static void group(Checks checks, Client client, boolean sm) {
         checks.that("the list of groups", client.getGroupList().getResult().getGroupList().contains("group0"), client.getGroupList().getResult());
         var group = client.getGroupInfo().getResult();
         checks.equal("the chain of the group", client.getChainId(), group.getChainID());
@@ -81,7 +81,7 @@ final class Getters {
         checks.equal("a node by its name", "node3", node.getName());
         checks.equal("a node's version", 3, Integer.parseInt(node.getIniConfig().getBinaryInfo().getVersion().split("\\.")[0]));
         checks.that("contracts are of the EVM", !client.isWASM(), client.isWASM());
-        checks.that("the suite is the standard one", client.getCryptoType() == 0, client.getCryptoType());
+        checks.that("the suite is the " + (sm ? "SM" : "standard") + " one", client.getCryptoType() == (sm ? 1 : 0), client.getCryptoType());
         checks.that("permissions are off", !client.isAuthCheck(), client.isAuthCheck());
         checks.that("transactions of version 1 are taken", client.isSupportTransactionV1(), client.getNegotiatedProtocol());
         checks.equal("the chain's version", 3, client.getChainCompatibilityVersion().getMajor());

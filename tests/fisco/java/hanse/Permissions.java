@@ -6,8 +6,8 @@ import java.math.BigInteger;
 import org.fisco.bcos.sdk.v3.contract.auth.manager.AuthManager;
 import org.fisco.bcos.sdk.v3.contract.auth.po.AccessStatus;
 import org.fisco.bcos.sdk.v3.contract.auth.po.AuthType;
+import org.fisco.bcos.sdk.v3.crypto.CryptoSuite;
 import org.fisco.bcos.sdk.v3.crypto.keypair.CryptoKeyPair;
-import org.fisco.bcos.sdk.v3.crypto.keypair.ECDSAKeyPair;
 import org.fisco.bcos.sdk.v3.utils.Hex;
 
 /** AuthManager on a chain whose permissions are off: everybody may, and who would change that is told so. */
@@ -17,7 +17,7 @@ final class Permissions {
     static void check(Checks checks, Chain chain) throws Exception {
         AuthManager auth = new AuthManager(chain.client, chain.client.getCryptoSuite().getCryptoKeyPair());
         Contract counter = chain.deploy("Counter", BigInteger.ONE);
-        CryptoKeyPair somebody = new ECDSAKeyPair().generateKeyPair();
+        CryptoKeyPair somebody = new CryptoSuite(chain.client.getCryptoType()).getCryptoKeyPair();
         byte[] count = java.util.Arrays.copyOf(counter.encode("count", ""), 4);
 
         checks.equal("nobody administers a contract", "0x" + "0".repeat(40), auth.getAdmin(counter.address));
