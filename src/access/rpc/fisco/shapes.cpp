@@ -155,7 +155,10 @@ void write_block(JsonWriter& json, const port::BlockView& block, const GroupName
   write_head(json, block.header);
   json.key("signatureList").begin_array();
   for (const IndexedSignature& each : block.header_signatures) {
-    json.begin_object().key("sealerIndex").number(std::int64_t{each.node}).key("signature").hex(each.signature).end_object();
+    constexpr std::size_t kSm2Size = 64;  // r and s; the SDKs do not verify them with the public key behind them
+    const BytesView signature =
+        BytesView(each.signature).first(each.signature.size() == 2 * kSm2Size ? kSm2Size : each.signature.size());
+    json.begin_object().key("sealerIndex").number(std::int64_t{each.node}).key("signature").hex(signature).end_object();
   }
   json.end_array();
   if (!shape.only_header) {
