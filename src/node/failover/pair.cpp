@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "node/failover/pair_private.hpp"
 
+#include <ranges>
+
 namespace hanse::failover {
 namespace {
 
