@@ -3,7 +3,7 @@
 #include "crypto/encryption/gcm.hpp"
 
 #include <gcrypt.h>
-#include <openssl/rand.h>
+#include <unistd.h>
 
 #include "base/check.hpp"
 #include "base/lower_case.hpp"
@@ -36,9 +36,10 @@ std::optional<Cipher> cipher_numbered(std::uint8_t number) {
   return static_cast<Cipher>(number);
 }
 
+// From the system: OpenSSL keeps a generator for each thread, and RocksDB's threads outlive it.
 Secret random_secret() {
   Secret secret;
-  CHECK(RAND_priv_bytes(secret.bytes.data(), Secret::kSize) == 1);
+  CHECK(::getentropy(secret.bytes.data(), Secret::kSize) == 0);
   return secret;
 }
 
