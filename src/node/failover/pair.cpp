@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "node/failover/pair_private.hpp"
-
 #include <ranges>
+
+#include "node/failover/pair_private.hpp"
 
 namespace hanse::failover {
 namespace {
