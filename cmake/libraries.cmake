@@ -49,3 +49,14 @@ endif()
 find_path(P11_KIT_HEADERS p11-kit/pkcs11.h PATH_SUFFIXES p11-kit-1 REQUIRED)   # libp11-kit-dev
 set_source_files_properties(src/crypto/pkcs11_session.cpp src/crypto/pkcs11_token.cpp
                             PROPERTIES INCLUDE_DIRECTORIES ${P11_KIT_HEADERS})
+
+# For Fabric's protocols and files. Their archives: packages then need no further library.
+find_library(NGHTTP2_ARCHIVE libnghttp2.a REQUIRED)                   # libnghttp2-dev
+find_library(RE2_ARCHIVE libre2.a REQUIRED)                           # libre2-dev
+find_library(YAML_ARCHIVE libyaml-cpp.a REQUIRED)                     # libyaml-cpp-dev
+add_library(http2 INTERFACE)
+add_library(regular_expressions INTERFACE)
+add_library(yaml INTERFACE)
+target_link_libraries(http2 INTERFACE ${NGHTTP2_ARCHIVE})
+target_link_libraries(regular_expressions INTERFACE ${RE2_ARCHIVE})
+target_link_libraries(yaml INTERFACE ${YAML_ARCHIVE})

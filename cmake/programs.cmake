@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright the Hanse authors
 # What a person starts: the product (`hanse`), the simulator (`hanse-sim`) and Ethereum's state tests (`hanse-statetest`).
-if(EXISTS ${CMAKE_SOURCE_DIR}/src/management/cli/hanse_main.cpp)
-  add_executable(hanse src/management/cli/hanse_main.cpp)
+if(EXISTS ${CMAKE_SOURCE_DIR}/src/program/hanse_main.cpp)
+  add_executable(hanse src/program/hanse_main.cpp)
   # glibc's malloc takes longer the longer a node runs; the sanitizers bring their own.
-  target_link_libraries(hanse PRIVATE room_management_cli $<$<CONFIG:Release>:PkgConfig::jemalloc>)
+  target_link_libraries(hanse PRIVATE room_fabric_commands $<$<CONFIG:Release>:PkgConfig::jemalloc>)
   # Packages for other systems than the Debian that it is built on carry its libraries there, ahead of LD_LIBRARY_PATH. A build
   # id would also stand for the symbols, which packages leave out and in which two builds of a commit may differ.
   set_target_properties(hanse PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR} BUILD_RPATH "$ORIGIN/../lib/hanse")
@@ -15,9 +15,9 @@ if(EXISTS ${CMAKE_SOURCE_DIR}/src/management/cli/hanse_main.cpp)
     target_link_options(hanse PRIVATE LINKER:-z,pack-relative-relocs)
   endif()
   if(CMAKE_BUILD_TYPE STREQUAL "Release")   # the precompiled headers do not fit -Os
-    foreach(room cli console light signer)
-      target_compile_options(room_management_${room} PRIVATE -Os)
-      set_target_properties(room_management_${room} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
+    foreach(room management_cli management_console management_light management_signer fabric_commands)
+      target_compile_options(room_${room} PRIVATE -Os)
+      set_target_properties(room_${room} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
     endforeach()
   endif()
 endif()
@@ -51,7 +51,7 @@ add_dependencies(node_group_test test-device)
 
 # They read options and call: half of their compilation would be to optimise the templates of CLI11.
 set_source_files_properties(sim/hanse_sim_main.cpp tests/state/hanse_statetest_main.cpp
-                            src/management/cli/hanse_main.cpp PROPERTIES COMPILE_OPTIONS -O1)
+                            src/program/hanse_main.cpp PROPERTIES COMPILE_OPTIONS -O1)
 
 # What a script can check of the house itself.
 add_test(NAME tools/rooms COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/rooms)

@@ -272,7 +272,7 @@ std::string TlsEngine::suite() const { return session_->suite(); }
 
 TlsPeer TlsEngine::peer() const {
   const X509* certificate = session_->peer_certificate();
-  CHECK(certificate);   // a session without one is not established
+  if (!certificate) return {};  // only where clients need none
   TlsPeer peer{hash_of_certificate(certificate), {}, subject_of(certificate)};
   unsigned char* key = nullptr;
   const int size = i2d_X509_PUBKEY(X509_get_X509_PUBKEY(certificate), &key);

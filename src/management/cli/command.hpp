@@ -73,7 +73,6 @@ void add_client(Commands& commands);
 void add_contract(Commands& commands);
 void add_query(Commands& commands);                            // block, tx, receipt show
 void add_proof(Commands& commands);
-void add_dev(Commands& commands);
 void add_amop(Commands& commands);  // publish, subscribe
 void add_console(Commands& commands);
 void add_signer(Commands& commands);

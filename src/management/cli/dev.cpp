@@ -6,12 +6,13 @@
 #include <cstdio>
 #include <future>
 
+#include "management/cli/dev.hpp"
+
 #include "access/net/address.hpp"
 #include "base/hex.hpp"
 #include "base/temporary_folder.hpp"
 #include "base/text_encoding.hpp"
 #include "codec/json_writer.hpp"
-#include "management/cli/command.hpp"
 #include "management/cli/dev_options.hpp"
 #include "management/cli/live_output.hpp"
 #include "management/cli/node_client.hpp"
@@ -70,6 +71,7 @@ struct Shown {
   const std::vector<node::NodeConfig>& configs;
   const std::string& home;
   std::uint64_t chain_id;
+  const Answer& more;  // of the extension
 };
 
 Address address_of(const KeyPair& key) { return hanse::address_of(key.suite, key.public_key); }
@@ -98,7 +100,9 @@ std::string as_json(const Shown& shown) {
   json.end_array().key("accounts").begin_array();
   for (const KeyPair& key : shown.accounts)
     json.begin_object().key("address").hex(address_of(key)).key("key").hex(key.secret).end_object();
-  return json.end_array().end_object().take();
+  json.end_array();
+  if (!shown.more.json.empty()) json.key("fabric").raw(shown.more.json);
+  return json.end_object().take();
 }
 
 std::string with_commas(std::uint64_t number) {
@@ -114,7 +118,7 @@ std::string name_of(const std::vector<KeyPair>& accounts, std::size_t i) {
 }
 
 std::string as_text(const Shown& shown) {
-  const auto& [options, accounts, configs, home, chain_id] = shown;
+  const auto& [options, accounts, configs, home, chain_id, more] = shown;
   std::string text =
       fmt::format("accounts, {} each; their keys are public: for development only\n", with_commas(options.coins()));
   for (std::size_t i = 0; i < accounts.size(); ++i)
@@ -131,7 +135,7 @@ std::string as_text(const Shown& shown) {
   if (!accounts.empty() && name_of(accounts, 0) == "test0")
     text +=
         fmt::format("next: hanse contract deploy FILE --from test0 --rpc {}\n", web3_url(configs.front()).value_or(""));
-  return text + "Ctrl-C stops\n";
+  return text + more.text + "Ctrl-C stops\n";
 }
 
 void print(const std::string& text) {
@@ -149,7 +153,8 @@ Result<std::vector<NodeLock>> lock(const std::vector<node::NodeConfig>& configs)
   return locks;
 }
 
-Result<Answer> dev(const DevOptions& options, Format format) {
+Result<Answer> dev(DevOptions options, const DevExtension& extension, Format format) {
+  if (extension.is_wanted()) options.plan.node_count = std::max<std::size_t>(options.plan.node_count, 2);
   allow_open_files();
   std::signal(SIGPIPE, SIG_IGN);                        // a peer that went away is an error of one write, not the end
   const StopSignals stop;
@@ -162,6 +167,7 @@ Result<Answer> dev(const DevOptions& options, Format format) {
   const std::string home = temporary ? temporary->path().string() : options.folder;
   if (!chain_nodes(home))
     if (auto written = write_chain(*plan, home); !written) return pass(written);
+  if (auto prepared = extension.is_wanted() ? extension.prepare(home) : Result<void>(); !prepared) return pass(prepared);
   const auto configs = load_configs(home);
   if (!configs) return pass(configs);
   const auto genesis = Genesis::load(configs->front().groups.front().genesis_file);
@@ -182,7 +188,9 @@ Result<Answer> dev(const DevOptions& options, Format format) {
   }
   auto nodes = start_nodes(*configs, development);
   if (!nodes) return pass(nodes);
-  const Shown shown{options, *accounts, *configs, home, genesis->config.web3_chain_id};
+  const auto more = extension.is_wanted() ? extension.finish(home) : Answer();
+  if (!more) return more;
+  const Shown shown{options, *accounts, *configs, home, genesis->config.web3_chain_id, *more};
   if (!options.quiet) print(format == Format::json ? as_json(shown) + "\n" : as_text(shown));
   if (!options.no_open && configs->front().console.enabled) open_in_browser(console_url(configs->front()));
   output.begin();
@@ -197,12 +205,13 @@ Result<Answer> dev(const DevOptions& options, Format format) {
 
 }  // namespace
 
-void add_dev(Commands& commands) {
+void add_dev(Commands& commands, const DevExtension& extension) {
   auto options = std::make_shared<DevOptions>();
   options->plan.node_count = 1;
-  declare(commands.add(commands.root(), "dev", "a development chain in one process, with funded accounts, until Ctrl-C",
-                       "hanse dev", [options](Format format) { return dev(*options, format); }),
-          *options);
+  CLI::App& app = commands.add(commands.root(), "dev", "a development chain in one process, with funded accounts, until Ctrl-C",
+                               "hanse dev", [options, extension](Format format) { return dev(*options, extension, format); });
+  declare(app, *options);
+  extension.declare(app);
 }
 
 }  // namespace hanse::cli

@@ -18,7 +18,7 @@ constexpr NamedShape kNamedShapes[] = {
     {"Role", "'none'|'viewer'|'developer'|'admin'"},
     {"Level", "'warning'|'error'"},
     {"Session", "{name:text role:Role node?:text folder?:text version?:text groups?:[{id:text is_sm:flag genesis:hash}] "
-                "is_development?:flag is_site?:flag signers?:[text] web3?:text native?:text web3_group?:text}"},
+                "is_development?:flag is_site?:flag more_methods?:[text] signers?:[text] web3?:text native?:text web3_group?:text}"},
     {"AuditEntry", "{id:integer at_ms:integer name:text address:text method:text arguments:text error:text}"},
     {"JsonRpcAnswer", "{jsonrpc:'2.0' id:integer result?:any error?:{code:integer message:text data?:any}}"},
 

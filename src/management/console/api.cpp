@@ -94,9 +94,10 @@ net::HttpResponse answer_api(const Services& services, const std::string& owner_
   const std::string_view name =
       std::string_view(request.target).substr(0, request.target.find('?')).substr(kApiPath.size());
   const std::string_view web3_method = name.starts_with(kWeb3) ? name.substr(kWeb3.size()) : "";
-  const auto method = std::ranges::find(methods(), web3_method.empty() ? name : "web3", &Method::name);
-  if (method == methods().end())
-    return refusal({Code::unknown_method, "no such method; /api/v1/openapi.json lists them"});
+  const std::vector<const Method*> all = methods_of(services.node);
+  const auto found = std::ranges::find(all, web3_method.empty() ? name : "web3", &Method::name);
+  if (found == all.end()) return refusal({Code::unknown_method, "no such method; /api/v1/openapi.json lists them"});
+  const Method* const method = *found;
   if (request.method != "POST" && (request.method != "GET" || method->effect >= Effect::acts))
     return refusal(405, {Code::bad_request, "POST expected"});
   if (method->role == Role::none && is_cross_site(request))

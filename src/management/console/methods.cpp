@@ -4,7 +4,9 @@
 
 namespace hanse::console {
 
-std::span<const Method> methods() {
+namespace {
+
+std::span<const Method> own_methods() {
   using enum Effect;
   using enum node::ConsoleRole;
   constexpr Field kGroup{"group", Kind::name, false}, kName{"name"}, kAddress{"address", Kind::address},
@@ -89,6 +91,15 @@ std::span<const Method> methods() {
   };
   // clang-format on
   return kMethods;
+}
+
+}  // namespace
+
+std::vector<const Method*> methods_of(const Surroundings& node) {
+  std::vector<const Method*> all;
+  for (const std::span<const Method> some : {own_methods(), node.more_methods})
+    for (const Method& one : some) all.push_back(&one);
+  return all;
 }
 
 }  // namespace hanse::console

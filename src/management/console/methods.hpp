@@ -63,12 +63,12 @@ struct Method {
   Role role;
   Effect effect;
   std::vector<Field> fields;
-  Handler* handle;
+  std::function<Handler> handle;
   std::string_view doc;
   std::string_view answer = "{}";  // its shape, as answer_schema.hpp writes one
 };
 
-std::span<const Method> methods();
+std::vector<const Method*> methods_of(const Surroundings& node);  // the console's own, and those of other parts
 
 // chain_methods.cpp
 Handler status, quorum, blocks, block, account, search, rebuild_index, web3, send;

@@ -97,7 +97,7 @@ Result<Json> open_api(const Call& call) {
   const auto discovered = parse_json(ask_web3(call, "rpc.discover", Json()));
   if (!discovered) return discovered;
   Json paths;
-  for (const Method& method : methods()) paths[fmt::format("/api/v1/{}", method.name)] = path_item(method);
+  for (const Method* one : methods_of(call.node)) paths[fmt::format("/api/v1/{}", one->name)] = path_item(*one);
   for (const Json& method : discovered->at("result").at("methods"))
     if (const std::string name = method.value("name", ""); is_relayed(name))
       paths["/api/v1/web3/" + name] = web3_path_item(method);

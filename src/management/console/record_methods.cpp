@@ -86,6 +86,8 @@ Result<Json> session(const Call& call) {
                  {"is_development", config.console.is_development},
                  {"is_site", config.site.has_services()},
                  {"signers", config.console.signers}});
+  answer["more_methods"] = Json::array();
+  for (const Method& one : call.node.more_methods) answer["more_methods"].push_back(one.name);
   add_client_addresses(config, answer);
   // The web3 port serves the first standard group that is listed.
   for (const Ledger& ledger : call.node.ledgers())

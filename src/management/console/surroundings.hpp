@@ -19,6 +19,8 @@ struct Ledger {
   const std::string& id() const { return endpoint.group_id; }
 };
 
+struct Method;
+
 struct Surroundings {
   node::NodeConfig config;  // as the node started
   std::function<std::vector<Ledger>()> ledgers;
@@ -26,6 +28,7 @@ struct Surroundings {
   amop::Broker& amop;
   Registry& metrics;
   Log log;
+  std::span<const Method> more_methods;  // of another part of the node, for pages of its own
 };
 
 inline TimeMs wall_ms() {

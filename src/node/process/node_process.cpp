@@ -2,10 +2,13 @@
 // Copyright the Hanse authors
 #include "node/process/node_process.hpp"
 
+#include <filesystem>
+
 #include "access/amop/amop.hpp"
 #include "access/gateway/device_identity.hpp"
 #include "access/net/tls.hpp"
 #include "computing/executor/code_caches.hpp"
+#include "fabric/service/service.hpp"
 #include "management/console/console.hpp"
 #include "node/development/development.hpp"
 #include "node/executors/executors.hpp"
@@ -36,6 +39,7 @@ struct NodeProcess::Impl {
     gateway.reset();
     amop.reset();
     for (GroupSlot& group : groups) group.close();
+    fabric.reset();
     failover.reset();
     if (answered_token) remove_groups_report(settings.folder);
     log.info("stopped");
@@ -76,6 +80,7 @@ struct NodeProcess::Impl {
   site::Hello hello{.build = kVersion};  // to its services
   Threads threads;
   std::unique_ptr<Failover> failover;  // null: it has no standby
+  std::unique_ptr<fabric::Service> fabric;  // null: it has no fabric.ini
   std::mutex groups_mutex;             // for adding to the next one, and for reading it on other threads
   std::deque<GroupSlot> groups;
   std::vector<std::pair<port::GroupName, std::unique_ptr<Development>>> development_groups;  // instead of those
@@ -236,6 +241,7 @@ std::vector<port::Problem> NodeProcess::Impl::site_problems() {
   std::vector<port::Problem> found;
   if (executors) found = executors->problems();
   if (failover) std::ranges::move(failover->pair().problems(), std::back_inserter(found));
+  if (fabric) std::ranges::move(fabric->problems(), std::back_inserter(found));
   return found;
 }
 
@@ -310,7 +316,8 @@ std::vector<console::Ledger> NodeProcess::Impl::ledgers() {
 
 Result<void> NodeProcess::Impl::start_console(const NodeConfig& config) {
   auto started = console::Console::start(
-      {config, [this] { return ledgers(); }, [this] { return neighbours(); }, *amop, metrics, log.with("console")});
+      {config, [this] { return ledgers(); }, [this] { return neighbours(); }, *amop, metrics, log.with("console"),
+       fabric ? fabric->console_methods() : std::span<const console::Method>()});
   if (!started) return pass(started);
   console = std::move(*started);
   return {};
@@ -346,6 +353,11 @@ Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
   site_ports.emplace(settings, metrics, log);
   if (!development) certificates.look_at(settings, metrics);
   if (config.site.executor_port && !development) executors.emplace(config.executors, metrics, log.with("executors"));
+  if (config.failover.port && std::filesystem::exists(config.folder + "/fabric.ini"))
+    return fail(Code::bad_config, "a standby does not take over channels: give fabric.ini to a node without [failover]");
+  auto channels = fabric::Service::start(config.folder, threads, metrics, log.with("fabric"));
+  if (!channels) return pass(channels);
+  fabric = std::move(*channels);
   if (development) return serve(config);
   if (!config.failover.port) {
     const auto left = leave_pair_if_promoted(config, log);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include "computing/trace_process/serve.hpp"
+#include "fabric/commands/commands.hpp"
 #include "management/cli/archive.hpp"
 #include "management/cli/command.hpp"
 #include "management/cli/encryption.hpp"
@@ -18,7 +19,7 @@ int main(int argc, char** argv) {
     add_node_run(commands, commands.noun("node", kNodeHelp));
     return commands.run(argc, argv);
   }
-  add_dev(commands);
+  add_dev(commands, hanse::fabric::dev_extension());
   CLI::App& chain = commands.noun("chain", "a chain of several nodes on this machine");
   add_chain_new(commands, chain);
   add_chain_assemble(commands, chain);
@@ -29,6 +30,8 @@ int main(int argc, char** argv) {
   add_node_request(commands, node);
   add_node_members(commands, node);
   add_group(commands);
+  hanse::fabric::add_channel(commands);
+  hanse::fabric::add_chaincode(commands);
   add_site(commands);
   add_service_run(commands);
   add_org(commands);

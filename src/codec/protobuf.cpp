@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "codec/protobuf.hpp"
+
+#include <algorithm>
+
+namespace hanse::protobuf {
+
+void append_varint(std::string& out, std::uint64_t value) {
+  for (; value >= 0x80; value >>= 7) out.push_back(static_cast<char>(value | 0x80));
+  out.push_back(static_cast<char>(value));
+}
+
+namespace detail {
+namespace {
+
+constexpr std::uint64_t kNumberMax = (1u << 29) - 1;
+constexpr std::size_t kMemoryPerByte = 32, kMemoryMin = 4096, kMemoryMax = 256u << 20;  // of the items of all lists
+
+void put_tag(std::string& out, int number, WireType type) {
+  append_varint(out, static_cast<std::uint64_t>(number) << 3 | static_cast<std::uint64_t>(type));
+}
+
+bool take_varint(std::string_view& rest, std::uint64_t& value) {
+  value = 0;
+  for (unsigned shift = 0; shift < 64 && !rest.empty(); shift += 7) {
+    const auto byte = static_cast<std::uint8_t>(rest.front());
+    rest.remove_prefix(1);
+    value |= std::uint64_t{byte & 0x7fu} << shift;
+    if (byte < 0x80) return shift < 63 || byte < 2;
+  }
+  return false;
+}
+
+bool take_field(std::string_view& rest, Field& field) {
+  std::uint64_t tag = 0, size = 0;
+  if (!take_varint(rest, tag)) return false;
+  field.number = tag >> 3;
+  field.type = static_cast<WireType>(tag & 7);
+  if (field.number == 0 || field.number > kNumberMax) return false;
+  if (field.type == WireType::varint) return take_varint(rest, field.integer);
+  if (field.type == WireType::fixed64) size = 8;
+  else if (field.type == WireType::fixed32) size = 4;
+  else if (field.type != WireType::bytes || !take_varint(rest, size)) return false;
+  if (size > rest.size()) return false;
+  field.bytes = rest.substr(0, size);
+  rest.remove_prefix(size);
+  return true;
+}
+
+}  // namespace
+
+void put_integer(std::string& out, int number, std::uint64_t value) {
+  put_tag(out, number, WireType::varint);
+  append_varint(out, value);
+}
+
+void put_bytes(std::string& out, int number, std::string_view value) {
+  put_tag(out, number, WireType::bytes);
+  append_varint(out, value.size());
+  out.append(value);
+}
+
+// One byte stands for the length until that is known.
+std::size_t begin_nested(std::string& out, int number) {
+  put_tag(out, number, WireType::bytes);
+  out.push_back(0);
+  return out.size();
+}
+
+void end_nested(std::string& out, std::size_t begin) {
+  std::string length;
+  append_varint(length, out.size() - begin);
+  out.replace(begin - 1, 1, length);
+}
+
+Reader::Reader(std::size_t input_size) : memory_left(std::min(kMemoryMin + kMemoryPerByte * input_size, kMemoryMax)) {}
+
+bool Reader::next(std::string_view& rest, Field& field) {
+  if (problem || rest.empty()) return false;
+  if (!take_field(rest, field)) problem = "cannot parse invalid wire-format data";
+  return problem == nullptr;
+}
+
+bool Reader::take_memory(std::size_t bytes) {
+  if (bytes > memory_left) problem = "its lists would take more than 32 times its size, or more than 256 MiB";
+  else memory_left -= bytes;
+  return problem == nullptr;
+}
+
+Error Reader::error() const { return {Code::bad_encoding, std::string("proto: ") + problem}; }
+
+}  // namespace detail
+}  // namespace hanse::protobuf

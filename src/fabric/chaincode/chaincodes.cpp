@@ -1,0 +1,226 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/chaincode/chaincodes.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+
+#include "base/hex.hpp"
+#include "base/text_encoding.hpp"
+#include "crypto/pem_file.hpp"
+#include "fabric/chaincode/sample.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr TimeMs kDialPatienceMs = 3'000;
+constexpr std::size_t kInstallsMax = 8, kLaunchesMax = 10'000;
+constexpr const char* kAsService =
+    "run it as a service, and install a package of type ccaas whose connection.json has its address";
+
+bool is_program(const Package& package) { return package.type == "golang" || package.type == "node" || package.type == "java"; }
+
+Result<std::string> read_file(const std::string& path) {
+  std::ifstream file(path, std::ios::binary);
+  std::string bytes(std::istreambuf_iterator<char>(file), {});
+  if (!file.is_open() || file.bad()) return fail(Code::io, "{} cannot be read", path);
+  return bytes;
+}
+
+Result<void> write_files(const fs::path& folder, const Files& files) {
+  std::error_code error;
+  fs::remove_all(folder, error);
+  for (const auto& [name, content] : files) {
+    fs::create_directories((folder / name).parent_path(), error);
+    if (!(std::ofstream(folder / name, std::ios::binary) << content).flush())
+      return fail(Code::io, "{} cannot be written", printable((folder / name).string()));
+  }
+  return {};
+}
+
+}  // namespace
+
+std::string Chaincodes::path_of(const std::string& package_id) const {
+  std::string name = package_id;
+  std::ranges::replace(name, ':', '.');  // npm puts folders into PATH
+  return settings_.folder + "/" + name;
+}
+
+ChaincodeProgram Chaincodes::program_of(const Package& package) const {
+  return {package.type, path_of(package.id) + "/src", package.path, path_of(package.id)};
+}
+
+void Chaincodes::load() {
+  std::error_code absent;
+  for (const auto& entry : fs::directory_iterator(settings_.folder, absent)) {
+    if (!entry.path().string().ends_with(".tar.gz")) continue;
+    const auto bytes = read_file(entry.path());
+    const auto opened = bytes ? open_package(*bytes, settings_.variables) : pass(bytes);
+    if (opened) packages_[opened->package.id] = opened->package;
+    else log_.error("the package {} is not used: {}", entry.path().string(), opened.error().text);
+  }
+}
+
+// The package's file is written last: it says that the installation is whole.
+Result<Package> Chaincodes::store(const std::string& bytes, const std::stop_token& stop) const {
+  const auto opened = open_package(bytes, settings_.variables);
+  if (!opened) return within("could not parse as a chaincode install package", opened.error());
+  const Package& package = opened->package;
+  const std::string path = path_of(package.id);
+  std::error_code error;
+  if (fs::exists(path + ".tar.gz", error)) return fail(Code::in_use, "chaincode already successfully installed (package ID '{}')", package.id);
+  fs::create_directories(settings_.folder, error);
+  Result<void> built;
+  if (is_program(package) && settings_.builds) {
+    built = write_files(path, opened->code);
+    if (built) built = build(program_of(package), stop);
+    if (!built) fs::remove_all(path, error);
+  } else if (is_program(package)) {
+    built = fail(Code::not_supported, "this peer builds no packages of type {}: set [chaincode] build = true in its fabric.ini, or {}", package.type, kAsService);
+  } else if (package.type == "ccaas") {
+    if (const auto address = net::parse_host_port(package.service.address); !address) built = within("connection.json", address.error());
+  } else if (package.type != kSampleType) {
+    built = fail(Code::not_supported, "the package type '{:.100}' is not known: {}", printable(package.type), kAsService);
+  }
+  if (!built) return within("could not build chaincode", built.error());
+  const auto written = write_small_file(path + ".tar.gz", bytes, kSecretMode);
+  return written ? Result<Package>(package) : pass(written);
+}
+
+void Chaincodes::install(std::string bytes, Installed then) {
+  if (installs_.size() >= kInstallsMax) return then(fail(Code::rate_limited, "{} installations wait already", kInstallsMax));
+  installs_.emplace_back(std::move(bytes), std::move(then));
+  if (installs_.size() == 1) install_next();
+}
+
+void Chaincodes::install_next() {
+  installer_ = std::jthread([this, bytes = std::move(installs_.front().first)](const std::stop_token& stop) {
+    parts_.loop.post([this, package = store(bytes, stop)] {
+      Installed then = std::move(installs_.front().second);
+      installs_.pop_front();
+      if (package) packages_[package->id] = *package, log_.info("the package {} is installed", package->id);
+      if (!installs_.empty()) install_next();
+      then(package);
+    });
+  });
+}
+
+Result<std::string> Chaincodes::bytes_of(const std::string& package_id) const {
+  if (packages_.contains(package_id)) return read_file(path_of(package_id) + ".tar.gz");
+  return fail(Code::not_found, "chaincode install package '{:.300}' not found", printable(package_id));
+}
+
+bool Chaincodes::can_run(const std::string& package_id) const {
+  const auto launched = launches_.find(package_id);
+  return packages_.contains(package_id) || (launched != launches_.end() && launched->second.session);
+}
+
+void Chaincodes::invoke(const std::string& package_id, Invocation invocation, Completed completed) {
+  Launch& launched = launches_[package_id];
+  const TimeMs now_ms = parts_.runtime.steady_ms();
+  if (launched.session && launched.session->is_open())
+    return launched.session->invoke(std::move(invocation), now_ms + settings_.timeout_ms, std::move(completed));
+  launched.waiting.push_back({std::move(invocation), now_ms + settings_.timeout_ms, std::move(completed)});
+  if (launched.waiting.size() > 1) return;
+  launched.began_ms = now_ms;
+  const auto package = packages_.find(package_id);
+  const auto begun = package == packages_.end() ? fail(Code::not_found, "it does not run") : launch(package->second, launched);
+  if (!begun) give_up(package_id, begun.error().text);
+}
+
+Result<void> Chaincodes::launch(const Package& package, Launch& into) {
+  into.secret_name = package.id + "-" + to_hex(KeyPair::generate(Suite::standard).secret).substr(0, 32);
+  if (is_program(package)) {
+    if (!settings_.builds) return fail(Code::not_supported, "[chaincode] build is off in fabric.ini");
+    auto process = ChaincodeProcess::start(program_of(package), {settings_.own_address, settings_.msp_id, into.secret_name, path_of(package.id) + ".log"});
+    if (process) into.process.emplace(std::move(*process));
+    return process ? Result<void>() : pass(process);
+  }
+  const ServiceAddress& service = package.service;
+  const auto address = net::parse_host_port(package.type == kSampleType ? settings_.own_address : service.address);
+  if (!address) return pass(address);
+  const TlsIdentity own = service.client_cert.empty() ? settings_.tls : TlsIdentity{{"client_cert", service.client_cert}, {"client_key", service.client_key}};
+  const auto tls = service.needs_tls ? net::grpc_client_tls({"root_cert", service.root_cert}, service.domain.empty() ? address->host : service.domain, own.certificate, own.key)
+                                     : nullptr;
+  if (!tls) return pass(tls);
+  if (!into.client) into.client = std::make_unique<net::GrpcClient>(parts_.loop, *address, *tls);
+  if (package.type == kSampleType) run_sample(into.client->open(kRegister), into.secret_name);
+  else dial(package, into);
+  return {};
+}
+
+void Chaincodes::dial(const Package& package, Launch& into) {
+  if (!std::exchange(into.is_dialling, true)) serve(into.client->open("/protos.Chaincode/Connect"), package.id);
+}
+
+// Whoever has dialled, the chaincode speaks first.
+void Chaincodes::serve(const GrpcStreamPtr& stream, const std::string& dialled_for) {
+  struct Conversation {
+    std::string package_id, problem;
+    std::shared_ptr<Session> session;
+  };
+  const auto state = std::make_shared<Conversation>(Conversation{dialled_for});
+  stream->on_half_close = [stream] { stream->finish(); };
+  stream->on_message = [this, stream, state, is_dialled = !dialled_for.empty()](const std::string& bytes) {
+    auto message = decode<ShimMessage>(bytes);
+    if (message && state->session) return state->session->on_message(std::move(*message));
+    if (!message || message->type != ShimType::register_chaincode) return stream->cancel({GrpcCode::internal, "it does not speak the shim protocol"});
+    const std::string name = decode<ChaincodeId>(message->payload).value_or(ChaincodeId()).name;
+    const auto own = std::ranges::find_if(launches_, [&](const auto& one) { return !name.empty() && one.second.secret_name == name; });
+    if (is_dialled && name != state->package_id)
+      log_.warn("the service of {} calls itself {:.300}: check its CHAINCODE_ID", state->package_id, name);
+    if (!is_dialled && own == launches_.end() && (!settings_.is_development || launches_.size() >= kLaunchesMax))
+      return stream->finish({GrpcCode::permission_denied, "this peer has not started it, and [chaincode] development is off in fabric.ini"});
+    if (!is_dialled) state->package_id = own == launches_.end() ? name : own->first;
+    begin_session(state->package_id, state->session = std::make_shared<Session>(parts_, stream));
+  };
+  stream->on_end = [this, state, is_dialled = !dialled_for.empty()](const GrpcStatus& status) {
+    if (state->package_id.empty()) return;
+    Launch& launched = launches_[state->package_id];
+    if (is_dialled && !state->session) launched.is_dialling = false;
+    if (state->session && launched.session == state->session) {
+      log_.warn("the chaincode {} has gone: {}", state->package_id, status.message);
+      launched.session.reset();
+      if (launched.waiting.empty()) launched.process.reset();
+    }
+    if (state->session) state->session->end();
+    else if (parts_.runtime.steady_ms() - launched.began_ms > kDialPatienceMs)
+      give_up(state->package_id, fmt::format("its service at {} does not answer: {}", net::to_text(launched.client->address()), status.message));
+  };
+}
+
+void Chaincodes::begin_session(const std::string& package_id, const std::shared_ptr<Session>& session) {
+  Launch& launched = launches_[package_id];
+  launched.is_dialling = false;
+  if (const auto earlier = std::exchange(launched.session, session)) earlier->end();
+  log_.info("the chaincode {} is ready", package_id);
+  for (Waiting& one : std::exchange(launched.waiting, {})) session->invoke(std::move(one.invocation), one.deadline_ms, std::move(one.completed));
+}
+
+void Chaincodes::give_up(const std::string& package_id, const std::string& why) {
+  Launch& launched = launches_[package_id];
+  launched.process.reset();
+  if (!launched.waiting.empty()) log_.error("the chaincode {} does not start: {}", package_id, why);
+  for (Waiting& one : std::exchange(launched.waiting, {}))
+    one.completed(fail(Code::unreachable, "failed to execute transaction {}: could not launch chaincode {}: {}", one.invocation.tx_id(), package_id, why));
+}
+
+void Chaincodes::tick() {
+  const TimeMs now_ms = parts_.runtime.steady_ms();
+  for (auto& [id, launched] : launches_) {
+    if (const auto session = launched.session) session->expire(now_ms);
+    if (launched.waiting.empty()) continue;
+    if (launched.waiting.front().deadline_ms < now_ms) give_up(id, "it has not registered in time");
+    else if (launched.process && launched.process->has_ended()) give_up(id, "its program has ended: see " + path_of(id) + ".log");
+    else if (packages_.at(id).type == "ccaas") dial(packages_.at(id), launched);
+  }
+}
+
+net::GrpcMethods Chaincodes::methods() {
+  return {{kRegister, [this](const GrpcStreamPtr& stream) { serve(stream, ""); }}};
+}
+
+}  // namespace hanse::fabric

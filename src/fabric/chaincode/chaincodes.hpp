@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The packages that are installed at a peer, and a session with each that is in use. A service is dialled, and a program
+// is started, at its first invocation and again after it has gone.
+//
+// A program registers on the chaincode port under a name with a random part, so that no other process of the machine
+// can take its place. In development any process may, under any name: that is how `hanse chaincode run` comes in.
+#pragma once
+#include <deque>
+#include <thread>
+
+#include "fabric/chaincode/program.hpp"
+#include "fabric/chaincode/session.hpp"
+#include "fabric/lifecycle/package.hpp"
+
+namespace hanse::fabric {
+
+struct ChaincodeSettings {
+  std::string folder, msp_id;
+  std::string own_address;  // of the chaincode port
+  TlsIdentity tls;          // shown to a service that asks for a certificate, unless its package has one
+  std::map<std::string, std::string> variables;
+  bool builds = false, is_development = false;
+  TimeMs timeout_ms = 30'000;
+};
+
+class Chaincodes {
+ public:
+  Chaincodes(ChaincodeSettings settings, SessionParts parts, Log log)
+      : settings_(std::move(settings)), parts_(std::move(parts)), log_(std::move(log)) {}
+
+  void load();  // a package that cannot be read is logged
+  void tick();
+  net::GrpcMethods methods();
+
+  using Installed = std::move_only_function<void(Result<Package>)>;
+  void install(std::string bytes, Installed then);
+  const std::map<std::string, Package>& packages() const { return packages_; }
+  Result<std::string> bytes_of(const std::string& package_id) const;
+
+  bool can_run(const std::string& package_id) const;
+  void invoke(const std::string& package_id, Invocation invocation, Completed completed);
+
+ private:
+  struct Waiting {
+    Invocation invocation;
+    TimeMs deadline_ms = 0;
+    Completed completed;
+  };
+  struct Launch {
+    std::shared_ptr<Session> session;  // second owners: its stream's handlers
+    std::vector<Waiting> waiting;
+    std::string secret_name;
+    std::unique_ptr<net::GrpcClient> client;
+    std::optional<ChaincodeProcess> process;
+    bool is_dialling = false;
+    TimeMs began_ms = 0;
+  };
+
+  std::string path_of(const std::string& package_id) const;
+  ChaincodeProgram program_of(const Package& package) const;
+  Result<Package> store(const std::string& bytes, const std::stop_token& stop) const;
+  void install_next();
+  Result<void> launch(const Package& package, Launch& into);
+  void dial(const Package& package, Launch& into);
+  void serve(const GrpcStreamPtr& stream, const std::string& dialled_for);
+  void begin_session(const std::string& package_id, const std::shared_ptr<Session>& session);
+  void give_up(const std::string& package_id, const std::string& why);
+
+  const ChaincodeSettings settings_;
+  const SessionParts parts_;
+  const Log log_;
+  std::map<std::string, Package> packages_;
+  std::map<std::string, Launch> launches_;
+  std::deque<std::pair<std::string, Installed>> installs_;  // the first is under way
+  std::jthread installer_;
+};
+
+}  // namespace hanse::fabric

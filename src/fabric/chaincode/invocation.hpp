@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// One call of a chaincode within a transaction, and what the chaincode may ask of the ledger meanwhile.
+#pragma once
+#include "fabric/lifecycle/definitions.hpp"
+#include "fabric/wire/envelopes.hpp"
+
+namespace hanse::fabric {
+
+// Chaincodes that call each other share the proposal, and on one channel the simulation too.
+struct Invocation {
+  ChannelState channel;  // without a view: the proposal names no channel
+  std::shared_ptr<Simulation> simulation;
+  std::shared_ptr<const OpenedProposal> proposal;
+  IdentityPtr creator;
+  std::string chaincode;
+  ChaincodeInput input;
+  bool is_nested = false;
+
+  const std::string& tx_id() const { return proposal->channel.tx_id; }
+};
+
+struct Completion {
+  Response response;
+  std::optional<ChaincodeEvent> event;
+};
+
+using Completed = std::move_only_function<void(Result<Completion>)>;
+
+inline constexpr std::size_t kQueryResultsMax = 100'000;
+
+// The requests that need nothing but the simulation. Each gives the payload of its RESPONSE.
+class StateRequests {
+ public:
+  explicit StateRequests(const Invocation& invocation) : invocation_(invocation) {}
+
+  Result<std::string> answer(ShimType type, std::string_view payload);
+
+  // A rich query runs elsewhere, between these two.
+  Result<Scope> begin_query(const QueryRequest& request, const Page& page);
+  std::string give_results(std::vector<KeyValue> rows, const std::optional<std::string>& bookmark);
+
+ private:
+  enum class Access : std::uint8_t { hashes, read, write };
+  struct Iterator {
+    Cursor cursor;
+    std::optional<std::string> ahead;
+    std::size_t left = kQueryResultsMax;
+  };
+
+  Result<Scope> scope_of(const std::string& collection, Access access) const;
+  Result<std::string> read(ShimType type, const KeyRequest& request);
+  Result<std::string> read_several(const KeysRequest& request);
+  Result<void> write(ShimType type, WriteRecord record);
+  Result<std::string> range(const RangeRequest& request);
+  std::string begin_iterator(Cursor cursor);
+  std::string next_results(const std::string& id);
+
+  const Invocation& invocation_;
+  std::map<std::string, Iterator> iterators_;
+  std::size_t iterator_count_ = 0;
+};
+
+inline bool is_paginated(const Page& page) { return page.size != 0 || !page.bookmark.empty(); }
+inline std::size_t size_of(const Page& page) { return page.size > 0 ? std::min<std::size_t>(page.size, kQueryResultsMax) : kQueryResultsMax; }
+
+std::string_view name_of(ShimType type);  // of a request; empty: it is none
+
+}  // namespace hanse::fabric

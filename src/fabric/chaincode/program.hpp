@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Chaincode as a program of this machine, built by the toolchain in PATH: go, npm, or mvn or gradle. It dials the peer.
+#pragma once
+#include <sys/types.h>
+
+#include <stop_token>
+#include <utility>
+
+#include "base/result.hpp"
+
+namespace hanse::fabric {
+
+struct ChaincodeProgram {
+  std::string type;    // golang, node or java
+  std::string source;  // its folder
+  std::string path;    // of a Go program's main package; empty: the folder itself
+  std::string output;  // a folder for what is built beside the source
+};
+
+Result<std::string> type_of_source(const std::string& folder);  // by go.mod, package.json, pom.xml or build.gradle
+
+// Errors: execution_failed with the end of what the toolchain said, not_found (it is not installed), timeout.
+Result<void> build(const ChaincodeProgram& program, const std::stop_token& stop);
+
+// Ends with its owner, with all that it has started.
+class ChaincodeProcess {
+ public:
+  struct Peer {
+    std::string address, msp_id;
+    std::string name;      // that it registers with
+    std::string log_file;  // empty: it writes where this process does
+  };
+
+  static Result<ChaincodeProcess> start(const ChaincodeProgram& program, const Peer& peer);
+  ChaincodeProcess(ChaincodeProcess&& other) noexcept : pid_(std::exchange(other.pid_, 0)) {}
+  ~ChaincodeProcess();
+  bool has_ended() const;
+
+ private:
+  explicit ChaincodeProcess(pid_t pid) : pid_(pid) {}
+  pid_t pid_;
+};
+
+}  // namespace hanse::fabric

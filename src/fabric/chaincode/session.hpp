@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The peer's side of the shim protocol, on one stream to a chaincode that has registered. Any number of transactions
+// run at once, each with one request at a time. Every invocation ends exactly once, whatever the chaincode does.
+#pragma once
+#include <stop_token>
+
+#include "fabric/chaincode/invocation.hpp"
+#include "fabric/transport/transport.hpp"
+#include "node/runtime/runtime.hpp"
+
+namespace hanse::fabric {
+
+struct SessionParts {
+  net::IoLoop& loop;
+  node::Runtime& runtime;
+  node::Jobs& queries;
+  std::stop_token stop;  // of the queries
+  // A chaincode calls another one: "name", or "name/channel".
+  std::function<void(const Invocation& caller, const std::string& name, ChaincodeInput input, Completed)> invoke;
+};
+
+class Session : public std::enable_shared_from_this<Session> {
+ public:
+  Session(const SessionParts& parts, GrpcStreamPtr stream);  // tells the chaincode that it is registered
+
+  bool is_open() const { return stream_->is_open(); }
+  void invoke(Invocation invocation, TimeMs deadline_ms, Completed completed);
+  void on_message(ShimMessage message);
+  void expire(TimeMs now_ms);
+  void end();  // with all that runs
+
+ private:
+  struct Running {
+    Running(Invocation of, TimeMs deadline_ms, Completed completed)
+        : invocation(std::move(of)), deadline_ms(deadline_ms), completed(std::move(completed)) {}
+    Invocation invocation;
+    StateRequests requests{invocation};
+    TimeMs deadline_ms;
+    Completed completed;
+    bool is_waiting = false;  // for the answer to a request
+  };
+  using RunningPtr = std::shared_ptr<Running>;  // second owner: a request that is answered later
+  using Key = std::pair<std::string, std::string>;  // channel and transaction
+
+  void reply(const Key& key, ShimType request, Result<std::string> answer);
+  std::move_only_function<void(Result<std::string>)> reply_later(const Key& key, const RunningPtr& running, ShimType request);
+  void query(const Key& key, const RunningPtr& running, std::string_view payload);
+  void call_other(const Key& key, const RunningPtr& running, std::string_view payload);
+
+  const SessionParts& parts_;
+  const GrpcStreamPtr stream_;
+  std::map<Key, RunningPtr> running_;
+};
+
+}  // namespace hanse::fabric

@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// hanse chaincode run, deploy, invoke, query; hanse dev --fabric
+#include <CLI/CLI.hpp>
+#include <filesystem>
+
+#include "base/hex.hpp"
+#include "base/temporary_folder.hpp"
+#include "base/text_encoding.hpp"
+#include "crypto/pem_file.hpp"
+#include "fabric/chaincode/program.hpp"
+#include "fabric/chaincode/sample.hpp"
+#include "fabric/commands/channel_setup.hpp"
+#include "fabric/commands/commands.hpp"
+#include "fabric/commands/organisations.hpp"
+#include "fabric/lifecycle/package.hpp"
+#include "fabric/query/collation.hpp"
+#include "management/cli/chain_files.hpp"
+#include "management/cli/node_process.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+namespace fs = std::filesystem;
+
+struct ChaincodeOptions {
+  std::string folder, source, organisation;
+  ChaincodePlan plan;
+  std::vector<std::string> args;
+};
+
+std::string json_text(const Json& json) { return json.dump(-1, ' ', false, Json::error_handler_t::replace); }
+
+Result<std::int64_t> deploy(LocalNetwork& network, ChaincodePlan plan, std::string package) {
+  const auto opened = open_package(package);
+  if (!opened) return pass(opened);
+  plan.package = std::move(package), plan.package_id = opened->package.id;
+  return define_chaincode(network, plan);
+}
+
+Result<cli::Answer> chaincode_deploy(const ChaincodeOptions& options) {
+  auto package = options.source == kSampleType ? make_package(kSampleType, kSampleType, {}) : read_whole_file(options.source);
+  const auto network = package ? LocalNetwork::open(options.folder) : pass(package);
+  const auto sequence = network ? deploy(**network, options.plan, std::move(*package)) : pass(network);
+  if (!sequence) return pass(sequence);
+  return cli::Answer{fmt::format("{} is defined on {}, at sequence {}", options.plan.name, options.plan.channel_id, *sequence), json_text({{"sequence", *sequence}})};
+}
+
+void say(const std::string& line) {
+  fmt::print("{}\n", line);
+  std::fflush(stdout);
+}
+
+// The definition names no package, so the next run changes nothing on the channel.
+Result<cli::Answer> chaincode_run(ChaincodeOptions options) {
+  const auto type = type_of_source(options.source);
+  const auto network = type ? LocalNetwork::open(options.folder) : pass(type);
+  if (!network) return pass(network);
+  for (const LocalNode* peer : (*network)->peers())
+    if (!peer->settings.is_development)
+      return fail(Code::bad_config, "{}: [chaincode] development is off; `hanse dev --fabric` has it on", settings_file_in(peer->folder));
+  const TemporaryFolder output("chaincode");
+  const ChaincodeProgram program{*type, fs::absolute(options.source), "", output.path()};
+  say(fmt::format("building {} as {}", options.source, *type));
+  const auto built = build(program, {});
+  options.plan.package_id = options.plan.name + ":development";
+  const auto defined = built ? define_chaincode(**network, options.plan) : pass(built);
+  if (!defined) return pass(defined);
+  const cli::StopSignals stop;
+  std::vector<ChaincodeProcess> processes;
+  for (const LocalNode* peer : (*network)->peers()) {
+    auto process = ChaincodeProcess::start(program, {fmt::format("127.0.0.1:{}", peer->settings.chaincode_port), peer->settings.peer->msp_id, options.plan.package_id});
+    if (!process) return pass(process);
+    processes.push_back(std::move(*process));
+  }
+  say(fmt::format("{} runs for {} peer(s) of {}; after an edit, Ctrl-C and run it again", options.plan.name, processes.size(), options.plan.channel_id));
+  while (!stop.wait_for(200ms))
+    if (std::ranges::any_of(processes, &ChaincodeProcess::has_ended)) return fail(Code::execution_failed, "the chaincode has ended");
+  return cli::Answer{};
+}
+
+Result<cli::Answer> chaincode_call(const ChaincodeOptions& options, bool submits) {
+  const auto network = LocalNetwork::open(options.folder);
+  const auto peer = network ? (*network)->peer_of(options.organisation) : pass(network);
+  if (!peer) return pass(peer);
+  const Call call{options.plan.channel_id, options.plan.name, options.args};
+  const auto shown = [](const std::string& result) { return ::isatty(STDOUT_FILENO) != 0 ? printable(result) : result; };
+  if (!submits) {
+    const auto result = (*network)->evaluate(**peer, call);
+    if (!result) return pass(result);
+    return cli::Answer{shown(*result), json_text({{"result", *result}, {"hex", to_hex(as_bytes(*result))}})};
+  }
+  const auto done = (*network)->submit(**peer, call);
+  if (!done) return pass(done);
+  return cli::Answer{fmt::format("the transaction {} is valid, in block {}\n{}", done->tx_id, done->block_number, shown(done->result)),
+                     json_text({{"id", done->tx_id}, {"block", done->block_number}, {"result", done->result}, {"hex", to_hex(as_bytes(done->result))}})};
+}
+
+Result<void> prepare_development(const std::string& home, const NetworkPlan& plan) {
+  const auto nodes = cli::chain_nodes(home);
+  if (!nodes || std::ranges::any_of(*nodes, has_settings)) return nodes ? Result<void>() : pass(nodes);
+  const auto written = write_organisations(home, *nodes, plan);
+  const auto network = written ? LocalNetwork::open(home) : pass(written);
+  const auto block = network ? genesis_of(**network, {.id = kUsualChannel, .consensus = nodes->size() >= 4 ? ConsensusKind::pbft : ConsensusKind::raft}) : pass(network);
+  const auto joined = block ? join_nodes(**network, encode(*block)) : pass(block);
+  return joined ? write_small_file(fmt::format("{}/{}.block", home, kUsualChannel), encode(*block), kPublicMode) : pass(joined);
+}
+
+// A chain that is kept keeps whatever has become of `basic`.
+Result<cli::Answer> finish_development(const std::string& home) {
+  const auto network = LocalNetwork::open(home);
+  const auto first = network ? (*network)->peer_of("") : pass(network);
+  const auto config = first ? (*network)->config(**first, kUsualChannel) : pass(first);
+  if (!config) return pass(config);
+  if (!(*network)->ask(**first, {kUsualChannel, "_lifecycle", {"QueryChaincodeDefinition", encode(DefinitionName{"basic"})}}))
+    if (const auto defined = deploy(**network, {.name = "basic"}, make_package(kSampleType, kSampleType, {})); !defined) return pass(defined);
+  std::string text = fmt::format("\nFabric channel {} with the chaincode basic, ordered by {}\n", kUsualChannel, (*config)->consensus_in_words());
+  Json json{{"channel", kUsualChannel}, {"chaincode", "basic"}, {"organizations", home + "/organizations"}};
+  for (const LocalNode* peer : (*network)->peers()) {
+    text += fmt::format("  {}  {}\n", peer->settings.peer->msp_id, peer->settings.peer_address);
+    json["peers"].push_back({{"mspId", peer->settings.peer->msp_id}, {"address", peer->settings.peer_address}});
+  }
+  text += fmt::format("  keys and certificates: {0}/organizations\nnext: hanse chaincode invoke basic InitLedger --dir {0}\n", home);
+  return cli::Answer{text, json_text(json)};
+}
+
+}  // namespace
+
+void add_chaincode(cli::Commands& commands) {
+  CLI::App& chaincode = commands.noun("chaincode", "a chaincode on a channel of Hyperledger Fabric");
+  const auto options = std::make_shared<ChaincodeOptions>();
+  CLI::App& run = commands.add(chaincode, "run", "build a chaincode in Go, JavaScript or Java, define it, and run it for the peers of `hanse dev --fabric` until Ctrl-C",
+                               "hanse chaincode run ./chaincode-go --name assets --dir /tmp/dev", [options](cli::Format) { return chaincode_run(*options); });
+  CLI::App& deployment = commands.add(chaincode, "deploy", "install a package, approve it for each organisation of the folder, and commit it",
+                                      "hanse chaincode deploy basic.tar.gz --name basic --dir /tmp/chain", [options](cli::Format) { return chaincode_deploy(*options); });
+  run.add_option("SOURCE", options->source, "its folder")->required();
+  deployment.add_option("PACKAGE", options->source, "a file of `peer lifecycle chaincode package`, or `sample` for the one in this program")->required();
+  for (CLI::App* app : {&run, &deployment}) {
+    app->add_option("--name", options->plan.name, "on the channel")->required();
+    app->add_option("--policy", options->plan.policy, "who endorses: OR('Org1MSP.peer', 'Org2MSP.peer'); without it a majority");
+    app->add_option("--collections", options->plan.collections_file, "a JSON file of private collections, as `peer lifecycle` takes it");
+  }
+  CLI::App& invoke = commands.add(chaincode, "invoke", "send a transaction, and wait until it is committed",
+                                  "hanse chaincode invoke basic TransferAsset asset1 Riga --dir /tmp/chain", [options](cli::Format) { return chaincode_call(*options, true); });
+  CLI::App& query = commands.add(chaincode, "query", "run a function at one peer, and change nothing",
+                                 "hanse chaincode query basic GetAllAssets --dir /tmp/chain", [options](cli::Format) { return chaincode_call(*options, false); });
+  for (CLI::App* app : {&invoke, &query}) {
+    app->add_option("NAME", options->plan.name, "of the chaincode")->required();
+    app->add_option(cli::kVerbatim, options->args, "the function, and its arguments")->required();
+    app->add_option("--org", options->organisation, "the MSP whose administrator calls; without it the first");
+  }
+  for (CLI::App* app : {&run, &deployment, &invoke, &query}) {
+    app->add_option("--dir", options->folder, "a chain's folder, or a node's")->required();
+    app->add_option("--channel", options->plan.channel_id, "its name")->capture_default_str();
+  }
+}
+
+cli::DevExtension dev_extension() {
+  struct Wanted {
+    bool is_wanted = false;
+    NetworkPlan plan{.is_development = true};
+  };
+  const auto wanted = std::make_shared<Wanted>();  // the parser and each step hold it
+  return {[wanted](CLI::App& app) {
+            CLI::Option* flag = app.add_flag("--fabric", wanted->is_wanted, "also a channel of Hyperledger Fabric with a sample chaincode, and an organisation for each of two nodes or more");
+            app.add_option("--fabric-port", wanted->plan.first_port, "of node0's orderer; then its peer, chaincodes and osnadmin, and each further node 2000 above")
+                ->check(CLI::Range(1, 65'532))->capture_default_str()->needs(flag);
+          },
+          [wanted] { return wanted->is_wanted; },
+          [wanted](const std::string& home) { return prepare_development(home, wanted->plan); }, finish_development};
+}
+
+}  // namespace hanse::fabric

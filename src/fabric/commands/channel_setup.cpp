@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/commands/channel_setup.hpp"
+
+#include <filesystem>
+#include <thread>
+
+#include "base/hex.hpp"
+#include "crypto/pem_file.hpp"
+#include "fabric/lifecycle/package.hpp"
+#include "fabric/lifecycle/records.hpp"
+#include "fabric/msp/msp_folder.hpp"
+#include "fabric/policy/policy_text.hpp"
+#include "fabric/query/collation.hpp"
+#include "fabric/wire/envelopes.hpp"
+#include "management/cli/node_process.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::chrono::milliseconds kJoinWithin = 30s, kLookEvery = 10ms;
+
+Result<void> wait_for_joining(const fs::path& file, const std::string& node_folder) {
+  std::error_code ignored;
+  for (auto waited = 0ms; fs::exists(file, ignored); waited += kLookEvery) {
+    if (waited > kJoinWithin) return fail(Code::timeout, "{} does not take the block: restart it, if it began without its fabric.ini", node_folder);
+    std::this_thread::sleep_for(kLookEvery);
+  }
+  const fs::path refusal = fs::path(file).replace_extension("refused");
+  const auto why = read_small_file(refusal);
+  fs::remove(refusal, ignored);
+  if (why) return fail(Code::refused, "{}: {}", node_folder, *why);
+  return {};
+}
+
+Result<StaticCollection> collection_in(const Json& json) {
+  const auto members = parse_policy(json.at("policy").get<std::string>());
+  if (!members) return pass(members);
+  StaticCollection collection{json.at("name"), MemberPolicy{*members}, json.value("requiredPeerCount", 0), json.value("maxPeerCount", 1),
+                              json.value("blockToLive", 0ull), json.value("memberOnlyRead", false), json.value("memberOnlyWrite", false)};
+  const Json endorsement = json.value("endorsementPolicy", Json::object());
+  if (endorsement.contains("channelConfigPolicy")) collection.endorsement_policy = {.reference = endorsement["channelConfigPolicy"].get<std::string>()};
+  if (!endorsement.contains("signaturePolicy")) return collection;
+  const auto policy = parse_policy(endorsement["signaturePolicy"].get<std::string>());
+  if (!policy) return pass(policy);
+  collection.endorsement_policy = {*policy};
+  return collection;
+}
+
+// The file that `peer lifecycle` takes.
+Result<CollectionConfigs> read_collections(const std::string& file) try {
+  const auto text = file.empty() ? "[]" : read_text_file(file);
+  if (!text) return pass(text);
+  const auto wrapped = parse_object("{\"all\":" + *text + "}");
+  if (!wrapped || !wrapped->at("all").is_array()) return fail(Code::bad_config, "{} is no JSON list of collections", file);
+  CollectionConfigs all;
+  for (const Json& one : wrapped->at("all")) {
+    const auto collection = collection_in(one);
+    if (!collection) return within(file, collection.error());
+    all.configs.push_back({*collection});
+  }
+  return all;
+} catch (const Json::exception& problem) {
+  return fail(Code::bad_config, "{}: {}", file, problem.what());
+}
+
+Result<DefinitionArgs> definition_of(const ChaincodePlan& plan) {
+  const auto collections = read_collections(plan.collections_file);
+  if (!collections) return pass(collections);
+  ApplicationPolicy policy{.reference = "/Channel/Application/Endorsement"};
+  if (!plan.policy.empty()) {
+    const auto parsed = parse_policy(plan.policy);
+    if (!parsed) return pass(parsed);
+    policy = {*parsed};
+  }
+  return DefinitionArgs{1, plan.name, "1", "", "", encode(policy), *collections};
+}
+
+Call lifecycle(const std::string& channel_id, const char* function, std::string argument) {
+  return {channel_id, kLifecycle, {function, std::move(argument)}};
+}
+
+// The committed definition if it is as wanted, else the next one.
+Result<bool> continue_sequence(LocalNetwork& network, const LocalNode& peer, const std::string& channel_id, DefinitionArgs& wanted) {
+  const auto answer = network.ask(peer, lifecycle(channel_id, "QueryChaincodeDefinition", encode(DefinitionName{wanted.name})));
+  if (!answer && answer.error().code == Code::not_found) return false;
+  const auto present = answer ? decode<QueriedDefinition<Approvals>>(*answer) : pass(answer);
+  if (!present) return pass(present);
+  const bool is_same = present->validation_parameter == wanted.validation_parameter && !present->init_required &&
+                       present->collections.value_or(CollectionConfigs()) == *wanted.collections;
+  wanted.sequence = present->sequence + (is_same ? 0 : 1);
+  wanted.version = is_same ? present->version : std::to_string(wanted.sequence);
+  return is_same;
+}
+
+}  // namespace
+
+Result<BftConsenter> consenter_of(const LocalNode& node, std::uint32_t id) {
+  const RoleSettings& role = *node.settings.orderer;
+  const auto signer = read_signer(role.msp_id, role.msp_folder);
+  const auto tls = signer ? read_tls(role) : pass(signer);
+  if (!tls) return pass(tls);
+  const std::string host = node.settings.peer ? net::parse_host_port(node.settings.peer_address)->host : "localhost";
+  return BftConsenter{id, host, role.port, role.msp_id, decode<SerializedIdentity>(signer->identity().serialized)->certificate,
+                      tls->certificate.text, tls->certificate.text};
+}
+
+Result<Block> genesis_of(const LocalNetwork& network, ChannelPlan plan) {
+  for (const LocalNode& node : network.nodes()) {
+    if (const auto& role = node.settings.orderer) {
+      const auto msp = read_msp_folder(role->msp_id, role->msp_folder);
+      const auto consenter = msp ? consenter_of(node, static_cast<std::uint32_t>(plan.consenters.size() + 1)) : pass(msp);
+      if (!consenter) return pass(consenter);
+      if (!plan.consenters.empty() && plan.orderer_msp.name != msp->name)
+        return fail(Code::not_supported, "the orderers are of several organisations: make the block with configtxgen");
+      plan.orderer_msp = *msp, plan.consenters.push_back(*consenter);
+    }
+    if (const auto& role = node.settings.peer) {
+      const auto msp = read_msp_folder(role->msp_id, role->msp_folder);
+      if (!msp) return pass(msp);
+      const auto address = net::parse_host_port(node.settings.peer_address);
+      auto known = std::ranges::find_if(plan.peers, [&](const auto& one) { return one.msp.name == msp->name; });
+      if (known == plan.peers.end()) known = plan.peers.insert(known, {*msp});
+      known->anchors.push_back({address->host, address->port});
+    }
+  }
+  plan.time_ms = wall_ms();
+  Block block = genesis_block(plan);
+  if (const auto checked = ChannelConfig::from(block); !checked) return pass(checked);
+  return block;
+}
+
+Result<std::vector<std::string>> join_nodes(const LocalNetwork& network, const std::string& block) {
+  const std::string name = "/" + to_hex(sha256_of({block})).substr(0, 16) + ".block";
+  for (const LocalNode& node : network.nodes()) {
+    std::error_code ignored;
+    fs::create_directories(join_folder_of(node.settings), ignored);
+    if (const auto written = write_small_file(join_folder_of(node.settings) + name, block, kPublicMode); !written) return pass(written);
+  }
+  std::vector<std::string> outcomes;
+  Result<void> all_joined;
+  for (const LocalNode& node : network.nodes()) {
+    const bool runs = cli::is_serving(node.folder);
+    const auto joined = runs ? wait_for_joining(join_folder_of(node.settings) + name, node.folder) : Result<void>();
+    if (all_joined) all_joined = joined;
+    outcomes.emplace_back(runs ? "joined" : "joins at its next start");
+  }
+  return all_joined ? Result<std::vector<std::string>>(outcomes) : pass(all_joined);
+}
+
+Result<std::int64_t> define_chaincode(LocalNetwork& network, const ChaincodePlan& plan) {
+  const auto first = network.peer_of("");
+  auto definition = first ? definition_of(plan) : pass(first);
+  const auto is_committed = definition ? continue_sequence(network, **first, plan.channel_id, *definition) : pass(definition);
+  if (!is_committed) return pass(is_committed);
+  DefinitionArgs approval = *definition;
+  approval.source = {{}, TextValue{plan.package_id}};
+  std::set<std::string> organisations;
+  for (const LocalNode* peer : network.peers()) {
+    const std::string& msp_id = peer->settings.peer->msp_id;
+    if (!plan.package.empty() && !network.ask(*peer, lifecycle("", "QueryInstalledChaincode", encode(TextValue{plan.package_id}))))
+      if (const auto installed = network.ask(*peer, lifecycle("", "InstallChaincode", encode(TextValue{plan.package}))); !installed) return pass(installed);
+    const auto answer = network.ask(*peer, lifecycle(plan.channel_id, "QueryApprovedChaincodeDefinition", encode(DefinitionName{plan.name, approval.sequence})));
+    const auto old = decode<QueriedDefinition<ChaincodeSource>>(answer.value_or("")).value_or(QueriedDefinition<ChaincodeSource>());
+    const bool has_approved = old.last.package_id && old.last.package_id->text == plan.package_id && old.version == approval.version &&
+                              old.validation_parameter == approval.validation_parameter && old.collections == approval.collections;
+    if (!organisations.insert(msp_id).second || has_approved) continue;
+    if (const auto sent = network.submit(*peer, lifecycle(plan.channel_id, "ApproveChaincodeDefinitionForMyOrg", encode(approval)), {msp_id}); !sent)
+      return pass(sent);
+  }
+  if (*is_committed) return definition->sequence;
+  // The last to approve has all blocks with approvals.
+  const auto sent = network.submit(*network.peers().back(), lifecycle(plan.channel_id, "CommitChaincodeDefinition", encode(*definition)));
+  if (!sent) return within("the organisations of this folder have approved, and it is not committed", sent.error());
+  return definition->sequence;
+}
+
+}  // namespace hanse::fabric

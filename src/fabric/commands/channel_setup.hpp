@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What makes a channel of the nodes in a folder, and puts a chaincode on it. For the sources of this room.
+#pragma once
+#include "fabric/commands/local_network.hpp"
+#include "fabric/config/genesis.hpp"
+#include "management/cli/command.hpp"
+
+namespace hanse::fabric {
+
+inline constexpr const char* kUsualChannel = "mychannel";
+
+Result<BftConsenter> consenter_of(const LocalNode& node, std::uint32_t id);
+Result<Block> genesis_of(const LocalNetwork& network, ChannelPlan plan);  // of all its peers and orderers
+
+// Answers for each node "joined" or "joins at its next start". Errors: what a node that runs has answered.
+Result<std::vector<std::string>> join_nodes(const LocalNetwork& network, const std::string& block);
+
+struct ChaincodePlan {
+  std::string channel_id = kUsualChannel, name;
+  std::string package;     // to install; empty: none
+  std::string package_id;  // to approve
+  std::string policy;      // as people write one; empty: the channel's
+  std::string collections_file;
+};
+
+// Installs, approves for each organisation of the folder, and commits. Answers the sequence; where all is as planned
+// already, nothing is sent.
+Result<std::int64_t> define_chaincode(LocalNetwork& network, const ChaincodePlan& plan);
+
+void add_channel_update(cli::Commands& commands, CLI::App& channel);
+void add_channel_prove(cli::Commands& commands, CLI::App& channel);
+
+}  // namespace hanse::fabric

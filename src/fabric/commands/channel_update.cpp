@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// hanse channel update: fetch, change, compute the difference, sign and send, in one command.
+#include <CLI/CLI.hpp>
+#include <thread>
+
+#include "crypto/pem_file.hpp"
+#include "fabric/commands/channel_setup.hpp"
+#include "fabric/config/config_update.hpp"
+#include "fabric/msp/msp_folder.hpp"
+#include "fabric/query/collation.hpp"
+#include "fabric/wire/envelopes.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+using Assignments = std::vector<std::string>;  // "MSPID=VALUE"
+
+struct UpdateOptions {
+  std::string channel_id, folder, from_file, out_file, added_consenter, removed_consenter;
+  Assignments added, anchors, revocations, signers;
+  std::vector<std::string> removed;
+  std::optional<std::uint32_t> block_size;
+};
+
+constexpr std::chrono::milliseconds kTakesEffectWithin = 30s, kAskEvery = 20ms;
+
+Result<void> for_each_assignment(const Assignments& all, const std::function<Result<void>(const std::string&, const std::string&)>& use) {
+  for (const std::string& one : all) {
+    const std::size_t at = one.find('=');
+    if (at == 0 || at == one.npos) return fail(Code::bad_request, "'{}' is not MSPID=VALUE", one);
+    if (auto used = use(one.substr(0, at), one.substr(at + 1)); !used) return used;
+  }
+  return {};
+}
+
+// Of peers first. A group that is new has its MSP's name.
+ConfigGroup* group_of(ConfigGroup& root, const ChannelConfig& config, const std::string& msp_id) {
+  const Organisation* known = config.organisation(msp_id);
+  auto& of_peers = root.groups.at(kApplication).groups;
+  if (const auto found = of_peers.find(known ? known->group : msp_id); found != of_peers.end()) return &found->second;
+  const auto orderer = std::ranges::find(config.orderers, msp_id, &Organisation::msp_id);
+  return orderer == config.orderers.end() ? nullptr : &root.groups.at(kOrderer).groups.at(orderer->group);
+}
+
+Result<void> change_organisations(ConfigGroup& root, const ChannelConfig& config, const UpdateOptions& options) {
+  const auto no_member = [](const std::string& id) { return fail(Code::not_found, "{} is no organisation of the channel", id); };
+  auto& groups = root.groups.at(kApplication).groups;
+  for (const std::string& id : options.removed)
+    if (const Organisation* one = config.organisation(id); !one || groups.erase(one->group) == 0) return no_member(id);
+  auto changed = for_each_assignment(options.added, [&](const std::string& id, const std::string& folder) -> Result<void> {
+    const auto msp = read_msp_folder(id, folder);
+    if (msp && group_of(root, config, id)) return fail(Code::in_use, "{} is an organisation of the channel already", id);
+    if (msp) groups[id] = organisation_group({*msp});
+    return msp ? Result<void>() : pass(msp);
+  });
+  std::map<std::string, AnchorPeers> anchors;
+  if (changed)
+    changed = for_each_assignment(options.anchors, [&](const std::string& id, const std::string& text) -> Result<void> {
+      const auto address = net::parse_host_port(text);
+      if (!address || !group_of(root, config, id)) return address ? no_member(id) : pass(address);
+      anchors[id].peers.push_back({address->host, address->port});
+      return set_value(*group_of(root, config, id), "AnchorPeers", encode(anchors[id])), Result<void>();
+    });
+  if (!changed) return changed;
+  return for_each_assignment(options.revocations, [&](const std::string& id, const std::string& file) -> Result<void> {
+    const auto list = read_pem_file(file);
+    ConfigGroup* group = group_of(root, config, id);
+    if (!list || !group) return list ? no_member(id) : pass(list);
+    auto msp = *decode<FabricMspConfig>(decode<MspConfig>(group->values.at("MSP").value)->config);
+    if (std::ranges::count(msp.revocation_lists, *list) == 0) msp.revocation_lists.push_back(*list);
+    return set_value(*group, "MSP", encode(MspConfig{0, encode(msp)})), Result<void>();
+  });
+}
+
+std::vector<BftConsenter> consenters_in(const ConfigGroup& orderer, ConsensusKind kind) {
+  if (kind != ConsensusKind::raft) return decode<BftConsenters>(orderer.values.at("Orderers").value)->consenters;
+  std::vector<BftConsenter> all;
+  const auto metadata = decode<RaftMetadata>(decode<ConsensusType>(orderer.values.at("ConsensusType").value)->metadata);
+  for (const RaftConsenter& one : metadata->consenters) all.push_back({0, one.host, one.port, "", "", one.client_tls_cert, one.server_tls_cert});
+  return all;
+}
+
+Result<void> change_consenters(ConfigGroup& root, const ChannelConfig& config, const UpdateOptions& options) {
+  if (options.added_consenter.empty() && options.removed_consenter.empty()) return {};
+  ConfigGroup& orderer = root.groups.at(kOrderer);
+  auto all = consenters_in(orderer, config.consensus);
+  const std::uint32_t next_id = std::ranges::max(all, {}, &BftConsenter::id).id + 1;
+  const auto address_of = [](const BftConsenter& one) { return net::to_text({one.host, static_cast<std::uint16_t>(one.port)}); };
+  if (!options.removed_consenter.empty() && std::erase_if(all, [&](const BftConsenter& one) { return address_of(one) == options.removed_consenter; }) == 0)
+    return fail(Code::not_found, "no consenter has the address {}", options.removed_consenter);
+  for (const Organisation& one : config.orderers)
+    if (Addresses left{one.addresses}; std::erase(left.addresses, options.removed_consenter) > 0) set_value(orderer.groups.at(one.group), "Endpoints", encode(left));
+  if (!options.added_consenter.empty()) {
+    const auto settings = load_settings(options.added_consenter);
+    if (settings && !settings->orderer) return fail(Code::bad_config, "{} has no [orderer]", settings_file_in(options.added_consenter));
+    const auto added = settings ? consenter_of({options.added_consenter, *settings}, next_id) : pass(settings);
+    if (!added) return pass(added);
+    const auto own = std::ranges::find(config.orderers, added->msp_id, &Organisation::msp_id);
+    if (own == config.orderers.end()) return fail(Code::not_found, "{} is no organisation of the channel's orderers", added->msp_id);
+    ConfigGroup& group = orderer.groups.at(own->group);
+    Addresses endpoints = decode<Addresses>(group.values.contains("Endpoints") ? group.values.at("Endpoints").value : "").value_or(Addresses());
+    endpoints.addresses.push_back(address_of(all.emplace_back(*added)));
+    set_value(group, "Endpoints", encode(endpoints));
+  }
+  set_consenters(orderer, config.consensus, all);
+  return {};
+}
+
+Result<ConfigUpdateEnvelope> update_of(const ChannelConfig& config, const UpdateOptions& options) {
+  if (!options.from_file.empty()) {
+    const auto bytes = read_small_file(options.from_file);
+    const auto envelope = bytes ? decode<Envelope>(*bytes) : pass(bytes);
+    const auto payload = envelope ? open_payload(envelope->payload) : pass(envelope);
+    if (bytes && (!payload || payload->channel.type != HeaderType::config_update))
+      return fail(Code::bad_encoding, "{} is no envelope with an update of a configuration", options.from_file);
+    return payload ? decode<ConfigUpdateEnvelope>(payload->data) : pass(payload);
+  }
+  ConfigGroup root = config.tree.channel_group;
+  auto changed = change_organisations(root, config, options);
+  if (changed) changed = change_consenters(root, config, options);
+  if (!changed) return pass(changed);
+  if (BatchSize batch = config.batch; options.block_size)
+    batch.max_message_count = *options.block_size, set_value(root.groups.at(kOrderer), "BatchSize", encode(batch));
+  if (const auto sound = ChannelConfig::from(config.id, {0, root}); !sound) return pass(sound);
+  const auto update = compute_update(config.id, config.tree.channel_group, root);
+  if (!update) return fail(Code::bad_request, "nothing would change");
+  return ConfigUpdateEnvelope{encode(*update)};
+}
+
+// Those that are named, and the administrators of the folder's nodes.
+Result<std::vector<Signer>> administrators(const LocalNetwork& network, const UpdateOptions& options) {
+  std::vector<Signer> all;
+  const auto named = for_each_assignment(options.signers, [&](const std::string& id, const std::string& folder) {
+    const auto signer = read_signer(id, folder);
+    return signer ? all.push_back(*signer), Result<void>() : pass(signer);
+  });
+  if (!named) return pass(named);
+  for (const LocalNode& node : network.nodes())
+    for (const auto& role : {node.settings.peer, node.settings.orderer})
+      if (const auto admin = role ? user_beside(*role, "Admin") : fail(Code::not_found, "none")) all.push_back(*admin);
+  return all;
+}
+
+Result<cli::Answer> channel_update(const UpdateOptions& options) {
+  const auto network = LocalNetwork::open(options.folder);
+  const auto peer = network ? (*network)->peer_of("") : pass(network);
+  const auto config = peer ? (*network)->config(**peer, options.channel_id) : pass(peer);
+  auto update = config ? update_of(**config, options) : pass(config);
+  const auto signers = update ? administrators(**network, options) : pass(update);
+  if (!signers) return pass(signers);
+  std::set<std::string> have_signed;
+  for (const ConfigSignature& one : update->signatures) have_signed.insert(decode<SignatureHeader>(one.signature_header).value_or(SignatureHeader()).creator);
+  for (const Signer& signer : *signers)
+    if (const std::string header = encode(signer.new_header()); have_signed.insert(signer.identity().serialized).second)
+      update->signatures.push_back({header, signer.sign({header, update->config_update})});
+  const Envelope envelope = user_beside(*(*peer)->settings.peer, "Admin")->envelope({HeaderType::config_update, 0, timestamp_at(wall_ms()), options.channel_id}, encode(*update));
+  SignatureCache cache;
+  const auto next = apply_update(**config, envelope, cache);
+  if (!options.out_file.empty()) {
+    if (const auto written = write_small_file(options.out_file, encode(envelope), kPublicMode); !written) return pass(written);
+    return cli::Answer{fmt::format("{} has {} signature(s): {}\nnext, at each further organisation: hanse channel update {} --dir DIR --from {}", options.out_file,
+                                   have_signed.size(), next ? "they are enough" : next.error().text, options.channel_id, options.out_file),
+                       Json{{"file", options.out_file}, {"is_complete", next.has_value()}}.dump()};
+  }
+  if (!next) return fail(Code::refused, "{}; --out FILE keeps it for other organisations to sign", next.error().text);
+  if (const auto sent = (*network)->broadcast(**peer, **config, envelope); !sent) return pass(sent);
+  for (auto waited = 0ms; waited < kTakesEffectWithin; waited += kAskEvery, std::this_thread::sleep_for(kAskEvery)) {
+    const auto now = (*network)->config(**peer, options.channel_id);
+    if (now && (*now)->tree.sequence == (*config)->tree.sequence) continue;
+    if (now && (*now)->tree != (*next)->tree) return fail(Code::refused, "another update came at the same time: look whether this one is still needed");
+    return cli::Answer{fmt::format("the channel {} is at sequence {}, and is ordered by {}", options.channel_id, (*next)->tree.sequence, (*next)->consensus_in_words()),
+                       Json{{"sequence", (*next)->tree.sequence}}.dump()};
+  }
+  return fail(Code::timeout, "an orderer has taken the update, and no block has brought it within 30 s");
+}
+
+}  // namespace
+
+void add_channel_update(cli::Commands& commands, CLI::App& channel) {
+  const auto options = std::make_shared<UpdateOptions>();
+  CLI::App& app = commands.add(channel, "update", "change a channel's configuration, signed by the administrators of the folder's nodes",
+                               "hanse channel update mychannel --dir /tmp/chain --add-org Org5MSP=org5/msp --anchor Org5MSP=peer0.org5.example.com:7051\n"
+                               "  hanse channel update mychannel --dir /tmp/chain/node0 --block-size 1000 --out update.pb",
+                               [options](cli::Format) { return channel_update(*options); });
+  app.add_option("NAME", options->channel_id, "of the channel")->required();
+  app.add_option("--dir", options->folder, "a chain's folder, or a node's")->required();
+  CLI::Option* from = app.add_option("--from", options->from_file, "an update that others have begun to sign, also with `peer channel signconfigtx`");
+  const auto several = [&](const char* name, std::vector<std::string>& into, const char* help) { return app.add_option(name, into, help)->allow_extra_args(false); };
+  several("--add-org", options->added, "MSPID=FOLDER: an organisation of peers, by its MSP folder")->excludes(from);
+  several("--remove-org", options->removed, "MSPID")->excludes(from);
+  several("--anchor", options->anchors, "MSPID=HOST:PORT: in place of its anchor peers; once for each")->excludes(from);
+  several("--revoke", options->revocations, "MSPID=FILE: adds a revocation list in PEM")->excludes(from);
+  app.add_option("--add-consenter", options->added_consenter, "the folder of a node with an orderer")->excludes(from);
+  app.add_option("--remove-consenter", options->removed_consenter, "HOST:PORT")->excludes(from);
+  app.add_option("--block-size", options->block_size, "the most transactions in a block")->check(CLI::Range(1, 100'000))->excludes(from);
+  several("--sign", options->signers, "MSPID=FOLDER: a further administrator, by its MSP folder");
+  app.add_option("--out", options->out_file, "write it to this file instead of sending it");
+}
+
+}  // namespace hanse::fabric

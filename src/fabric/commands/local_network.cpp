@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/commands/local_network.hpp"
+
+#include <filesystem>
+#include <fstream>
+#include <future>
+
+#include "base/text_encoding.hpp"
+#include "fabric/msp/msp_folder.hpp"
+#include "fabric/wire/envelopes.hpp"
+#include "management/cli/chain_files.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr auto kAnswerWithin = 60s, kInstallWithin = 900s;
+
+std::pair<SignedProposal, std::string> proposal_of(const Signer& signer, const Call& call) {
+  const SignatureHeader creator = signer.new_header();
+  const ChaincodeId id{.name = call.chaincode};
+  const ChannelHeader header{HeaderType::endorser_transaction, 0, timestamp_at(wall_ms()), call.channel_id, tx_id_of(creator), 0, encode(HeaderExtension{id})};
+  const std::string input = encode(InvocationSpec{ChaincodeSpec{0, id, ChaincodeInput{call.args}}});
+  const std::string proposal = encode(ChaincodeProposal{encode(Header{encode(header), encode(creator)}), encode(ProposalPayload{input})});
+  return {{proposal, signer.sign({proposal})}, header.tx_id};
+}
+
+std::string in_words(const GrpcStatus& status) {
+  std::string text = printable(status.message);
+  for (const AnyMessage& one : decode<RpcStatus>(status.details).value_or(RpcStatus()).details)
+    if (const auto detail = decode<ErrorDetail>(one.value))
+      text += "\n  " + printable(fmt::format("{} at {}: {}", detail->msp_id, detail->address, detail->message));
+  return text;
+}
+
+}  // namespace
+
+Result<Signer> user_beside(const RoleSettings& node, std::string_view name) {
+  const fs::path users = (fs::path(node.msp_folder) / "../../../users").lexically_normal();
+  std::error_code absent;
+  for (const auto& entry : fs::directory_iterator(users, absent))
+    if (entry.path().filename().string().starts_with(fmt::format("{}@", name))) return read_signer(node.msp_id, entry.path() / "msp");
+  return fail(Code::not_found, "the command acts as {} of {}, and there is no {}/{}@…/msp", name, node.msp_id, users.string(), name);
+}
+
+Result<std::string> read_whole_file(const std::string& path) {
+  std::error_code error;
+  const auto size = fs::file_size(path, error);
+  if (error) return fail(Code::io, "{} cannot be read: {}", path, error.message());
+  if (size > net::kGrpcMessageBytesMax) return fail(Code::too_large, "{} has more than 100 MiB", path);
+  std::string bytes(size, 0);
+  if (!std::ifstream(path, std::ios::binary).read(bytes.data(), static_cast<std::streamsize>(size))) return fail(Code::io, "{} cannot be read", path);
+  return bytes;
+}
+
+Result<std::unique_ptr<LocalNetwork>> LocalNetwork::open(const std::string& folder) {
+  const auto folders = cli::node_folders(folder);
+  if (!folders) return pass(folders);
+  auto network = std::make_unique<LocalNetwork>();
+  for (const std::string& one : *folders) {
+    if (!has_settings(one)) continue;
+    auto settings = load_settings(one);
+    if (!settings) return pass(settings);
+    network->nodes_.push_back({one, std::move(*settings)});
+  }
+  if (network->nodes_.empty()) return fail(Code::not_found, "no node in {} has a fabric.ini: `hanse channel new` makes them", folder);
+  return network;
+}
+
+std::vector<const LocalNode*> LocalNetwork::peers() const {
+  std::vector<const LocalNode*> all;
+  for (const LocalNode& node : nodes_)
+    if (node.settings.peer) all.push_back(&node);
+  return all;
+}
+
+Result<const LocalNode*> LocalNetwork::peer_of(const std::string& msp_id) const {
+  for (const LocalNode* node : peers())
+    if (msp_id.empty() || node->settings.peer->msp_id == msp_id) return node;
+  return fail(Code::not_found, "the folder has no peer{}", msp_id.empty() ? "" : " of " + msp_id);
+}
+
+Result<std::string> LocalNetwork::call(const LocalNode& from, const Target& to, const std::string& path, const std::string& request) {
+  const Settings& settings = from.settings;
+  const auto tls = read_tls(*settings.peer);
+  const auto msp = tls ? read_msp_folder(settings.peer->msp_id, settings.peer->msp_folder) : pass(tls);
+  const auto own = msp ? Msp::from(*msp) : pass(msp);
+  if (!own) return pass(own);
+  const Target target = to.address.empty() ? Target{settings.peer_address, own->tls_authorities()} : to;
+  auto reached_at = settings.reached_at;
+  reached_at[settings.peer_address] = net::to_text({net::reachable_host(settings.listen_host), settings.peer->port});
+  std::promise<Result<std::string>> answered;
+  loop_.post([&] {
+    const auto client = dialers_.try_emplace(&from, loop_, *tls, reached_at).first->second.client(target.address, target.authorities);
+    if (!client) return answered.set_value(pass(client));
+    (*client)->call(path, request, path == kProcessProposal ? kInstallWithin : kAnswerWithin, [&](net::GrpcAnswer answer) {
+      if (answer) return answered.set_value(std::move(*answer));
+      const bool is_away = answer.error().code == GrpcCode::unavailable && answer.error().details.empty();
+      answered.set_value(fail(is_away ? Code::unreachable : Code::refused, "{}{}", is_away ? target.address + ": " : "", in_words(answer.error())));
+    });
+  });
+  return answered.get_future().get();
+}
+
+Result<std::string> LocalNetwork::ask_at(const LocalNode& from, const std::string& address, const std::string& authorities, const Call& what) {
+  const auto admin = user_beside(*from.settings.peer, "Admin");
+  const auto answer = admin ? call(from, {address, authorities}, kProcessProposal, encode(proposal_of(*admin, what).first)) : pass(admin);
+  auto response = answer ? decode<ProposalResponse>(*answer) : pass(answer);
+  if (!response) return pass(response);
+  const auto& [status, message, payload] = response->response;
+  if (status < kRefused) return payload;
+  return fail(status == 404 ? Code::not_found : Code::refused, "{}: {}", address.empty() ? from.settings.peer->msp_id : address, printable(message));
+}
+
+Result<std::string> LocalNetwork::ask(const LocalNode& peer, const Call& what) { return ask_at(peer, "", "", what); }
+
+Result<std::string> LocalNetwork::evaluate(const LocalNode& peer, const Call& what) {
+  const auto admin = user_beside(*peer.settings.peer, "Admin");
+  const auto answer = admin ? call(peer, {}, kEvaluate, encode(ProposalRequest{"", what.channel_id, proposal_of(*admin, what).first})) : pass(admin);
+  const auto response = answer ? decode<EvaluateResponse>(*answer) : pass(answer);
+  if (!response) return pass(response);
+  return response->result.payload;
+}
+
+Result<Committed> LocalNetwork::submit(const LocalNode& peer, const Call& what, const std::vector<std::string>& endorsers) {
+  const auto admin = user_beside(*peer.settings.peer, "Admin");
+  if (!admin) return pass(admin);
+  const auto [proposal, id] = proposal_of(*admin, what);
+  const auto endorsed = call(peer, {}, kEndorse, encode(ProposalRequest{id, what.channel_id, proposal, endorsers}));
+  auto prepared = endorsed ? decode<EndorseResponse>(*endorsed) : pass(endorsed);
+  if (!prepared) return pass(prepared);
+  Envelope& envelope = prepared->transaction;
+  envelope.signature = admin->sign({envelope.payload});
+  const std::string question = encode(CommitStatusRequest{id, what.channel_id, admin->identity().serialized});
+  auto answer = call(peer, {}, kSubmit, encode(SubmitRequest{id, what.channel_id, envelope}));
+  if (answer) answer = call(peer, {}, kCommitStatus, encode(SignedRequest{question, admin->sign({question})}));
+  const auto status = answer ? decode<CommitStatusResponse>(*answer) : pass(answer);
+  if (!status) return pass(status);
+  if (status->code != ValidationCode::valid)
+    return fail(Code::refused, "the transaction {} in block {} is invalid: {}", id, status->block_number, name_of(status->code));
+  return Committed{id, action_in(encode(envelope)).response.value_or(Response()).payload, status->block_number};
+}
+
+Result<ConfigPtr> LocalNetwork::config(const LocalNode& peer, const std::string& channel_id) {
+  const auto bytes = ask(peer, {channel_id, "cscc", {"GetChannelConfig", channel_id}});
+  auto tree = bytes ? decode<Config>(*bytes) : pass(bytes);
+  return tree ? ChannelConfig::from(channel_id, std::move(*tree)) : pass(tree);
+}
+
+Result<void> LocalNetwork::broadcast(const LocalNode& from, const ChannelConfig& config, const Envelope& envelope) {
+  Result<void> taken = fail(Code::unreachable, "the configuration names no orderer's address");
+  for (const Organisation& one : config.orderers)
+    for (const std::string& address : one.addresses) {
+      const auto answer = call(from, {address, config.tls_authorities(config.orderers)}, kBroadcast, encode(envelope));
+      const auto response = answer ? decode<BroadcastResponse>(*answer) : pass(answer);
+      if (response && response->status == Status::success) return {};
+      taken = response ? fail(Code::refused, "the orderer at {} answers {}: {}", address, name_of(response->status), printable(response->info)) : pass(response);
+      if (response && response->status != Status::service_unavailable) return taken;
+    }
+  return taken;
+}
+
+}  // namespace hanse::fabric

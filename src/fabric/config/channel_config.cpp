@@ -1,0 +1,221 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/config/channel_config.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "base/text_encoding.hpp"
+#include "fabric/wire/envelopes.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+constexpr std::size_t kConsentersMax = 100;
+constexpr std::uint32_t kMessageCountMax = 100'000;
+
+// One that is absent reads as empty.
+template <class T>
+Result<T> value_in(const ConfigGroup& group, const std::string& key) {
+  const auto found = group.values.find(key);
+  if (found == group.values.end()) return T();
+  auto value = decode<T>(found->second.value);
+  if (!value) return fail(Code::bad_config, "the value {} cannot be read: {}", key, value.error().text);
+  return value;
+}
+
+Result<Capabilities> capabilities_in(const ConfigGroup& group, std::string_view kind, const std::set<std::string>& known) {
+  auto capabilities = value_in<Capabilities>(group, "Capabilities");
+  if (!capabilities) return capabilities;
+  for (const auto& [name, nothing] : capabilities->names)
+    if (!known.contains(name)) return fail(Code::not_supported, "{} capability {} is required but not supported", kind, printable(name));
+  return capabilities;
+}
+
+std::string address_of(const std::string& host, std::int64_t port) {
+  return host.contains(':') ? fmt::format("[{}]:{}", host, port) : fmt::format("{}:{}", host, port);
+}
+
+Result<void> read_policies(const ConfigGroup& group, const std::string& path, std::map<std::string, PolicyPtr>& all) {
+  for (const auto& [name, below] : group.groups)
+    if (auto read = read_policies(below, fmt::format("{}/{}", path, name), all); !read) return read;
+  for (const auto& [name, entry] : group.policies) {
+    const TypedPolicy typed = entry.policy.value_or(TypedPolicy());
+    Result<Policy> policy = fail(Code::bad_config, "has unknown policy type: {}", typed.type);
+    if (typed.type == kSignaturePolicy) {
+      const auto envelope = decode<SignaturePolicyEnvelope>(typed.value);
+      policy = envelope ? Policy::from(*envelope) : pass(envelope);
+    } else if (const auto meta = decode<ImplicitMetaPolicy>(typed.value); meta && typed.type == kImplicitMetaPolicy) {
+      std::vector<PolicyPtr> below;
+      for (const auto& child : group.groups) {
+        const auto found = all.find(fmt::format("{}/{}/{}", path, child.first, meta->sub_policy));
+        below.push_back(found == all.end() ? nullptr : found->second);
+      }
+      policy = Policy::from(*meta, std::move(below));
+    }
+    if (!policy) return fail(Code::bad_config, "policy {} at path {}: {}", printable(name), printable(path), policy.error().text);
+    all[fmt::format("{}/{}", path, name)] = std::make_shared<const Policy>(std::move(*policy));
+  }
+  return {};
+}
+
+Result<void> read_organisations(const ConfigGroup& parent, std::vector<Organisation>& all, std::map<std::string, Msp>& msps) {
+  for (const auto& [name, group] : parent.groups) {
+    const auto outer = value_in<MspConfig>(group, "MSP");
+    if (outer && outer->type != 0) return fail(Code::not_supported, "{} has an Idemix MSP, and only X.509 is known", printable(name));
+    auto inner = outer ? unmarshal<FabricMspConfig>(outer->config, "FabricMSPConfig") : pass(outer);
+    auto msp = inner ? Msp::from(std::move(*inner)) : pass(inner);
+    if (!msp) return within(printable(name), msp.error());
+    const auto anchors = value_in<AnchorPeers>(group, "AnchorPeers");
+    const auto endpoints = value_in<Addresses>(group, "Endpoints");
+    if (!anchors || !endpoints) return within(printable(name), anchors ? endpoints.error() : anchors.error());
+    Organisation& organisation = all.emplace_back(Organisation{name, msp->id(), endpoints->addresses});
+    for (const AnchorPeer& anchor : anchors->peers) organisation.addresses.push_back(address_of(anchor.host, anchor.port));
+    if (const auto known = msps.find(organisation.msp_id); known != msps.end() && encode(known->second.config()) != encode(msp->config()))
+      return fail(Code::bad_config, "attempted to define two different versions of MSP: {}", printable(msp->id()));
+    msps.emplace(organisation.msp_id, std::move(*msp));
+  }
+  return {};
+}
+
+Result<std::vector<ConsenterEntry>> consenters_in(const ConfigGroup& orderer, const ConsensusType& type) {
+  auto listed = value_in<BftConsenters>(orderer, "Orderers");
+  if (type.type == "etcdraft") {
+    const auto metadata = unmarshal<RaftMetadata>(type.metadata, "the metadata of etcdraft");
+    if (!metadata) return pass(metadata);
+    listed = BftConsenters();
+    for (const RaftConsenter& one : metadata->consenters)
+      listed->consenters.push_back({0, one.host, one.port, "", one.client_tls_cert, one.client_tls_cert});
+  } else if (type.type != "BFT") {
+    return fail(Code::not_supported, "the consensus type '{}' is not known: use etcdraft or BFT", printable(type.type));
+  }
+  if (!listed) return pass(listed);
+  if (listed->consenters.empty() || listed->consenters.size() > kConsentersMax)
+    return fail(Code::bad_config, "a channel has 1 to {} consenters", kConsentersMax);
+  std::vector<ConsenterEntry> all;
+  for (const BftConsenter& one : listed->consenters) {
+    const std::string address = address_of(one.host, one.port);
+    const auto tls = read_identity("", one.client_tls_cert), voter = read_identity("", one.identity);
+    if (!tls || !voter || !tls->p256_key || !voter->p256_key)
+      return fail(Code::bad_config, "the consenter {} needs certificates with keys of P-256", printable(address));
+    for (const ConsenterEntry& other : all)
+      if (other.tls_key == *tls->p256_key || other.vote_key == *voter->p256_key || (one.id != 0 && other.id == one.id))
+        return fail(Code::bad_config, "the consenters {} and {} have the same key or id", printable(other.address), printable(address));
+    all.push_back({one.id, address, encode(SerializedIdentity{one.msp_id, one.identity}), *tls->p256_key, *voter->p256_key});
+  }
+  return all;
+}
+
+Result<void> read_ordering(const ConfigGroup& orderer, ChannelConfig& config) {
+  if (const auto known = capabilities_in(orderer, "Orderer", {"V1_1", "V1_4_2", "V2_0"}); !known) return pass(known);
+  const auto batch = value_in<BatchSize>(orderer, "BatchSize");
+  if (!batch) return pass(batch);
+  if (batch->max_message_count == 0 || batch->max_message_count > kMessageCountMax || batch->preferred_max_bytes == 0 ||
+      batch->preferred_max_bytes > batch->absolute_max_bytes)
+    return fail(Code::bad_config, "BatchSize needs 1 to {} messages, and preferred bytes from 1 to the absolute ones", kMessageCountMax);
+  const auto type = value_in<ConsensusType>(orderer, "ConsensusType");
+  auto consenters = type ? consenters_in(orderer, *type) : pass(type);
+  if (!consenters) return pass(consenters);
+  config.batch = *batch;
+  config.consensus = type->type == "BFT" ? ConsensusKind::pbft : ConsensusKind::raft;
+  config.is_in_maintenance = type->state != 0;
+  config.consenters = std::move(*consenters);
+  return {};
+}
+
+Result<void> read_application(const ConfigGroup& application, ChannelConfig& config) {
+  const auto capabilities = capabilities_in(application, "Application", {"V1_1", "V1_2", "V1_3", "V1_4_2", "V2_0", "V2_5"});
+  const auto acls = capabilities ? value_in<Acls>(application, "ACLs") : pass(capabilities);
+  if (!acls) return pass(acls);
+  config.application_capabilities = *capabilities, config.acls = *acls;
+  if (config.has_capability("V2_0") || config.has_capability("V2_5")) return {};
+  return fail(Code::not_supported, "the channel needs the Application capability V2_0 or V2_5");
+}
+
+}  // namespace
+
+Result<ConfigPtr> ChannelConfig::from(std::string channel_id, Config tree) {
+  if (!is_channel_id(channel_id))
+    return fail(Code::bad_config, "bad channel ID: '{:.300}' must be a to z, then up to 248 of these, digits, . and -", printable(channel_id));
+  const auto config = std::make_shared<ChannelConfig>();
+  config->id = std::move(channel_id), config->tree = std::move(tree);
+  const ConfigGroup& root = config->tree.channel_group;
+  if (!root.groups.contains(kApplication) || !root.groups.contains(kOrderer))
+    return fail(Code::bad_config, "invalid config: must contain application config and orderer config");
+  const auto capabilities = capabilities_in(root, "Channel", {"V1_1", "V1_3", "V1_4_2", "V1_4_3", "V2_0", "V3_0"});
+  const auto addresses = capabilities ? value_in<Addresses>(root, "OrdererAddresses") : pass(capabilities);
+  if (!addresses) return pass(addresses);
+  std::map<std::string, Msp> msps;
+  auto read = read_application(root.groups.at(kApplication), *config);
+  if (read) read = read_ordering(root.groups.at(kOrderer), *config);
+  if (read) read = read_organisations(root.groups.at(kApplication), config->peers, msps);
+  if (read) read = read_organisations(root.groups.at(kOrderer), config->orderers, msps);
+  if (read) read = read_policies(root, "/Channel", config->policies);
+  if (!read) return pass(read);
+  if (config->orderers.empty() || !config->policy("/Channel/Orderer/BlockValidation"))
+    return fail(Code::bad_config, "the orderers need an organisation and the policy BlockValidation");
+  if (std::ranges::all_of(config->orderers, [](const Organisation& one) { return one.addresses.empty(); }))
+    config->orderers.front().addresses = addresses->addresses;
+  config->msps = std::make_unique<MspSet>(std::move(msps), capabilities->names.contains("V3_0"));
+  return config;
+}
+
+Result<ConfigPtr> ChannelConfig::from(const Block& block) {
+  const auto no_config = fail(Code::bad_config, "block is not a config block");
+  if (!block.data || block.data->envelopes.size() != 1) return no_config;
+  const auto envelope = decode<Envelope>(block.data->envelopes.front());
+  auto payload = envelope ? open_payload(envelope->payload) : pass(envelope);
+  if (!payload || payload->channel.type != HeaderType::config) return no_config;
+  if (hash_of(*block.data) != block.header.data_hash)
+    return fail(Code::bad_config, "invalid block: Header.DataHash is different from Hash(block.Data)");
+  auto inner = unmarshal<ConfigEnvelope>(payload->data, "ConfigEnvelope");
+  return inner ? from(std::move(payload->channel.channel_id), std::move(inner->config)) : pass(inner);
+}
+
+PolicyPtr ChannelConfig::policy(const std::string& path) const {
+  const auto found = policies.find(path.starts_with('/') ? path : "/Channel/" + path);
+  return found == policies.end() ? nullptr : found->second;
+}
+
+Result<void> ChannelConfig::check(const std::string& path, const IdentityPtr& signer) const {
+  const PolicyPtr found = policy(path);
+  if (!found) return fail(Code::refused, "no such policy: '{}'", path);
+  return found->check(signer ? Signers(signer) : Signers());
+}
+
+Result<void> ChannelConfig::check_access(const std::string& resource, const std::string& otherwise, const IdentityPtr& signer) const {
+  const auto replaced = acls.policies.find(resource);
+  std::string path = replaced == acls.policies.end() ? otherwise : replaced->second.text;
+  if (!path.starts_with('/')) path = "/Channel/Application/" + path;
+  const auto allowed = check(path, signer);
+  if (allowed) return {};
+  if (replaced == acls.policies.end())
+    return fail(Code::refused, "Failed evaluating policy on signed data during check policy on channel [{}] with policy [{}]: [{}]",
+                id, path, allowed.error().text);
+  return fail(Code::refused, "failed evaluating policy on signed data during check policy [{}]: [{}]", path, allowed.error().text);
+}
+
+const Organisation* ChannelConfig::organisation(const std::string& msp_id) const {
+  const auto found = std::ranges::find(peers, msp_id, &Organisation::msp_id);
+  return found == peers.end() ? nullptr : &*found;
+}
+
+std::string ChannelConfig::tls_authorities(const std::vector<Organisation>& of) const {
+  std::string all;
+  for (const Organisation& one : of) all += msps->find(one.msp_id)->tls_authorities();
+  return all;
+}
+
+std::string ChannelConfig::consensus_in_words() const {
+  const bool is_raft = consensus == ConsensusKind::raft;
+  return fmt::format("{} among {} consenter(s), of which {} may {}", is_raft ? "Raft" : "PBFT", consenters.size(),
+                     faulty_weight_max(consensus, consenters.size()), is_raft ? "stop, and none may lie" : "stop or lie");
+}
+
+IdentityPtr signer_of(const ChannelConfig& config, SignatureCache& cache, const std::string& serialized,
+                      MessageParts message, std::string_view signature) {
+  const auto identity = config.msps->identify(serialized);
+  return identity && cache.holds({**identity, message, signature}) ? *identity : nullptr;
+}
+
+}  // namespace hanse::fabric

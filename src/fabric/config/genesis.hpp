@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The first block of a channel, with the policies of Fabric's test network.
+#pragma once
+#include "fabric/wire/configuration.hpp"
+#include "protocol/consensus_kind.hpp"
+
+namespace hanse::fabric {
+
+struct PeerOrganisationPlan {
+  FabricMspConfig msp;
+  std::vector<AnchorPeer> anchors;
+};
+
+struct ChannelPlan {
+  std::string id;
+  std::vector<PeerOrganisationPlan> peers;
+  FabricMspConfig orderer_msp;
+  std::vector<BftConsenter> consenters;
+  ConsensusKind consensus = ConsensusKind::raft;
+  BatchSize batch{500, 10u << 20, 2u << 20};
+  std::int64_t time_ms = 0;
+};
+
+Block genesis_block(const ChannelPlan& plan);
+
+// Parts of a tree, also for who changes one.
+ConfigGroup organisation_group(const PeerOrganisationPlan& plan);
+void set_consenters(ConfigGroup& orderer, ConsensusKind kind, const std::vector<BftConsenter>& consenters);
+void set_value(ConfigGroup& group, const std::string& key, std::string value);
+
+}  // namespace hanse::fabric

@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/consenter/consenter.hpp"
+
+#include <algorithm>
+
+#include "fabric/wire/envelopes.hpp"
+#include "scheduling/group/payload.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+constexpr BlockNumber kFetchedAheadMax = 256, kUnsyncedBlocksMax = 4;
+
+}  // namespace
+
+Result<std::unique_ptr<Consenter>> Consenter::open(kv::KvStore& store, const OrdererKeys& keys, SignatureCache& cache,
+                                                   group::GroupLimits limits, ConsenterRoutes routes, Log log) {
+  std::unique_ptr<Consenter> self(new Consenter(store, keys, cache, std::move(routes), std::move(log)));
+  auto loaded = self->blocks_.load();
+  if (!loaded) return pass(loaded);
+  const auto key = keys.voter(*loaded->config).identity().p256_key;
+  if (!key) return fail(Code::bad_key, "an orderer needs keys of P-256");
+  group::Restored& restored = loaded->restored;
+  self->self_ = restored.self = *key;
+  self->name_ = {restored.config.suite, restored.config.chain_id, restored.config.group_id};
+  self->config_ = loaded->config, self->genesis_ = loaded->genesis;
+  self->head_ = loaded->head, self->head_proposal_ = restored.head.proposal;
+  self->asked_.number = restored.head.number;
+  self->listed_ = std::move(loaded->proposed);
+  for (const auto& [proposal, envelopes] : self->listed_)
+    for (const EnvelopeBytes& one : envelopes) self->bodies_[sha256_of({*one})] = one;
+  for (const BlockSeal& seal : loaded->voted_for) self->seals_[seal.hash()] = seal;
+  self->core_.emplace(std::move(restored), limits);
+  return self;
+}
+
+void Consenter::start() {
+  group::Effects effects;
+  core_->start(effects);
+  carry_out(effects);
+  run();
+}
+
+void Consenter::stop() {
+  group::Effects effects;
+  core_->stop(effects);
+  carry_out(effects);
+}
+
+void Consenter::step(group::Event event) {
+  events_.push_back(std::move(event));
+  run();
+}
+
+void Consenter::run() {
+  for (group::Effects effects; !events_.empty(); effects.clear()) {
+    if (!failure_) core_->step(events_.front(), effects);
+    events_.pop_front();
+    carry_out(effects);
+  }
+  if (held_.last_ticket() > asked_.ticket || static_cast<BlockNumber>(head_.number) >= asked_.number + kUnsyncedBlocksMax) ask_for_sync();
+}
+
+void Consenter::ask_for_sync() {
+  if (!failure_) routes_.sync(asked_ = {held_.last_ticket(), static_cast<BlockNumber>(head_.number)});
+}
+
+// A decided block is durable in the records of a quorum, so its own sync may wait for a tick.
+void Consenter::on_tick(TimeMs now_ms, TimeMs overshoot_ms) {
+  if (static_cast<BlockNumber>(head_.number) > asked_.number) ask_for_sync();
+  for (const auto& [hash, proposal] : std::exchange(lacking_bodies_, {})) on(group::Execute{proposal});
+  step(group::Tick{now_ms, overshoot_ms});
+}
+
+void Consenter::on_peer(const NodeId& peer, bool is_connected) { step(group::PeerChanged{peer, is_connected}); }
+
+void Consenter::on_synced(const SyncPoint& point) {
+  if (failure_) return;
+  held_.durable_up_to(point.ticket, [this](Outgoing one) { leave(std::move(one)); });
+  step(group::Appended{point.number});
+}
+
+void Consenter::on_message(const NodeId& from, BytesView bytes) {
+  auto message = decode_message(bytes);
+  if (!message || (config_->consensus != ConsensusKind::raft && !has_its_seals(*message)))
+    return log_.debug("a message of another consenter is dropped: {}", message ? "a Commit lacks its seal" : message.error().text);
+  if (auto* vote = std::get_if<SignedVote>(&*message)) return take(from, std::move(*vote));
+  auto& peer = std::get<group::PeerMessage>(*message);
+  if (auto* bodies = std::get_if<group::Bodies>(&peer)) take(from, std::move(*bodies));
+  else if (auto* reply = std::get_if<group::BlockReply>(&peer)) take(from, std::move(*reply));
+  else if (const auto* request = std::get_if<group::BodyRequest>(&peer)) take(from, *request);
+  else step(group::PeerReceived{from, std::move(peer)});
+}
+
+std::uint32_t Consenter::id_of(const NodeId& consenter) const {
+  const auto found = std::ranges::find(config_->consenters, consenter, &ConsenterEntry::vote_key);
+  return found == config_->consenters.end() ? 0 : found->id;
+}
+
+// A vote about the past only shows that its sender may be behind, which needs no signature.
+void Consenter::take(const NodeId& from, SignedVote vote) {
+  const group::GroupStatus now = core_->status();
+  const ordering::Settled settled{now.epoch, now.view, now.decided, now.prepared};
+  if (ordering::is_too_late(settled, vote.message)) return;
+  if (ordering::is_signed(vote.message) && !ordering::is_of_the_past(settled, vote.message) &&
+      !cache_.holds(vote_check(from, id_of(from), ordering::digest_of(name_, vote.message), vote.signature)))
+    return;
+  step(group::VoteReceived{from, std::move(vote.message), std::move(vote.signature)});
+}
+
+void Consenter::take(const NodeId& from, group::Bodies bodies) {
+  group::TransactionsAdmitted event{.from = from, .asked = bodies.asked};
+  std::vector<std::string> envelopes;
+  for (const EncodedTransaction& one : bodies.transactions) {
+    if (one.bytes.size() > kEnvelopeBytesMax) continue;
+    const TxSummary summary = summary_of(as_text(one.bytes), *config_);
+    if (bodies.asked && core_->still_missing({&summary.hash, 1}).empty()) continue;
+    event.transactions.push_back(summary);
+    envelopes.emplace_back(as_text(one.bytes));
+  }
+  admit(std::move(event), std::move(envelopes));
+}
+
+void Consenter::submit(std::vector<Submission> submissions) {
+  group::TransactionsAdmitted event;
+  std::vector<std::string> envelopes;
+  for (Submission& one : submissions) {
+    replies_.emplace(event.transactions.emplace_back(summary_of(one.envelope, *config_)).hash, std::move(one.reply));
+    envelopes.push_back(std::move(one.envelope));
+  }
+  admit(std::move(event), std::move(envelopes));
+  for (auto& [hash, reply] : std::exchange(replies_, {})) reply(fail(Code::unreachable, "the orderer's disk refuses writes"));
+}
+
+// The pool holds what a proposal asked for even if it may not wait there.
+void Consenter::admit(group::TransactionsAdmitted event, std::vector<std::string> envelopes) {
+  for (std::size_t i = 0; i < envelopes.size(); ++i) {
+    const Hash& hash = event.transactions[i].hash;
+    if (bodies_.try_emplace(hash, std::make_shared<const std::string>(std::move(envelopes[i]))).second && !event.asked) newcomers_.insert(hash);
+  }
+  step(std::move(event));
+  for (const Hash& refused : std::exchange(newcomers_, {})) bodies_.erase(refused);
+}
+
+// Only envelopes that are those of the payload are kept, so nobody can spoil another's answer.
+void Consenter::take(const NodeId& from, group::BlockReply reply) {
+  if (asked_for_blocks_[from] == 0) return;
+  --asked_for_blocks_[from];
+  const auto decided = static_cast<BlockNumber>(head_.number);
+  for (CertifiedBlock& block : reply.blocks) {
+    EnvelopeList envelopes;
+    Bytes payload;
+    for (const EncodedTransaction& one : std::exchange(block.transactions, {})) {
+      append(payload, sha256_of({*envelopes.emplace_back(std::make_shared<const std::string>(as_text(one.bytes)))}));
+      reply.bytes_kept += one.bytes.size();
+    }
+    const ProposalHead& head = block.proposal.head;
+    if (payload != block.proposal.payload || payload_hash_of(name_.suite, payload) != head.payload_hash) return;
+    if (head.number > decided && head.number <= decided + kFetchedAheadMax) listed_.try_emplace(key_of(block.proposal), std::move(envelopes));
+  }
+  step(group::PeerReceived{from, std::move(reply)});
+}
+
+void Consenter::take(const NodeId& from, const group::BodyRequest& request) {
+  if (request.hashes.size() <= group::kBodiesAskedMax) send_bodies(from, request.hashes, true);
+}
+
+}  // namespace hanse::fabric

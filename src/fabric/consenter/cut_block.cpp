@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/consenter/cut_block.hpp"
+
+#include <algorithm>
+
+#include "base/hex.hpp"
+#include "fabric/config/config_update.hpp"
+#include "fabric/wire/envelopes.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+constexpr std::uint64_t kBlockWeight = 1u << 30;
+
+struct BorrowedPair {
+  std::string_view first, second;
+  static void fields(auto& self, auto&& field) { field(1, self.first), field(2, self.second); }
+};
+
+// Only as much of an envelope as ordering looks at.
+struct Glance {
+  std::string_view payload, signature, data;
+  ChannelHeader channel;
+  SignatureHeader signer;
+};
+
+std::optional<Glance> glance_at(std::string_view bytes) {
+  const auto envelope = decode<BorrowedPair>(bytes);
+  const auto payload = envelope ? decode<BorrowedPair>(envelope->first) : envelope;
+  const auto header = payload ? decode<BorrowedPair>(payload->first) : payload;
+  if (!header) return std::nullopt;
+  auto channel = decode<ChannelHeader>(header->first);
+  auto signer = decode<SignatureHeader>(header->second);
+  if (!channel || !signer) return std::nullopt;
+  return Glance{envelope->first, envelope->second, payload->second, std::move(*channel), std::move(*signer)};
+}
+
+// Peers stop at a configuration that they find invalid, so all that they check of one is checked here.
+ConfigPtr config_in(const std::string& envelope, const ChannelConfig& config, SignatureCache& cache) {
+  const auto outer = decode<Envelope>(envelope);
+  const auto payload = open_payload(outer->payload);
+  if (!payload || payload->channel.type != HeaderType::config || payload->channel.channel_id != config.id ||
+      payload->channel.epoch != 0 || payload->signer.nonce.empty())
+    return nullptr;
+  const IdentityPtr signer = signer_of(config, cache, payload->signer.creator, {outer->payload}, outer->signature);
+  return signer && signer->is_valid() ? next_config(config, payload->data, cache).value_or(nullptr) : nullptr;
+}
+
+// Protocol Buffers merge a header that stands twice, and a glance sees only the second.
+bool has_one_header(const Glance& glance) { return encode(*decode<BorrowedPair>(glance.payload)).size() == glance.payload.size(); }
+
+}  // namespace
+
+GroupConfig group_config_of(const ChannelConfig& config, const Hash& genesis) {
+  GroupConfig group{.chain_id = to_hex(genesis), .group_id = config.id, .epoch = config.tree.sequence,
+                    .tx_count_limit = config.batch.max_message_count, .tx_gas_limit = kBlockWeight, .block_gas_limit = kBlockWeight};
+  for (const ConsenterEntry& one : config.consenters) group.sealers.push_back({one.vote_key});
+  choose_consensus(group.features, config.consensus);
+  return group;
+}
+
+// Each envelope is its own sender, so none waits for another.
+TxSummary summary_of(std::string_view envelope, const ChannelConfig& config) {
+  const Hash hash = sha256_of({envelope});
+  const auto glance = glance_at(envelope);
+  const std::uint64_t share = envelope.size() * kBlockWeight / config.batch.preferred_max_bytes + 1;
+  const bool is_config = glance && glance->channel.type == HeaderType::config;
+  return {.hash = hash, .sender = Address::of(hash), .gas_limit = is_config ? kBlockWeight : std::min(share, kBlockWeight),
+          .size = static_cast<std::uint32_t>(envelope.size())};
+}
+
+BlockHeader BlockSeal::header() const {
+  return {number, std::string(number == 0 ? "" : as_text(previous_hash)), std::string(as_text(data_hash))};
+}
+
+Hash BlockSeal::hash() const { return sha256_of({der_of(header()), std::to_string(last_config)}); }
+
+const char* writers_of(const ChannelConfig& config) { return config.is_in_maintenance ? "/Channel/Orderer/Writers" : "/Channel/Writers"; }
+
+CutBlock cut_block(const ChannelConfig& config, const BlockSeal& parent, std::span<const EnvelopeBytes> envelopes, SignatureCache& cache) {
+  CutBlock cut{{parent.number + 1, sha256_of({der_of(parent.header())}), {}, parent.last_config}};
+  std::vector<std::uint32_t> signed_places;
+  std::vector<SignatureCheck> checks;
+  for (std::uint32_t i = 0; i < envelopes.size(); ++i) {
+    const auto glance = is_canonical_envelope(*envelopes[i]) ? glance_at(*envelopes[i]) : std::nullopt;
+    const IdentityPtr writer = glance ? config.msps->identify(glance->signer.creator).value_or(nullptr) : nullptr;
+    bool is_taken = writer && has_one_header(*glance) && glance->channel.channel_id == config.id && config.check(writers_of(config), writer);
+    if (is_taken && glance->channel.type == HeaderType::config)
+      is_taken = envelopes.size() == 1 && (cut.next_config = config_in(*envelopes[i], config, cache)) != nullptr;
+    else is_taken = is_taken && !config.is_in_maintenance;
+    if (!is_taken) cut.left_out.push_back(i);
+    else if (config.consensus != ConsensusKind::raft)
+      checks.emplace_back(*writer, MessageParts{glance->payload}, glance->signature), signed_places.push_back(i);
+  }
+  cache.check(checks);
+  for (std::size_t i = 0; i < checks.size(); ++i)
+    if (!*checks[i].holds) cut.left_out.push_back(signed_places[i]);
+  std::ranges::sort(cut.left_out);
+  std::vector<std::string_view> taken;
+  for (std::uint32_t i = 0; i < envelopes.size(); ++i)
+    if (!std::ranges::binary_search(cut.left_out, i)) taken.emplace_back(*envelopes[i]);
+  cut.seal.data_hash = sha256_of_all(taken);
+  if (cut.next_config) cut.seal.last_config = cut.seal.number;
+  return cut;
+}
+
+}  // namespace hanse::fabric

@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/consenter/ordered_blocks.hpp"
+
+#include <algorithm>
+
+#include "codec/tars.hpp"
+#include "fabric/wire/envelopes.hpp"
+#include "scheduling/group/payload.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+// Beside the tag of the consensus log.
+constexpr std::uint8_t kEnvelopesTag = 0x85, kOrderedTag = 0x86, kBeginningTag = 0xa0, kHeadTag = 0xa1;
+
+struct Beginning {
+  std::string genesis;
+  TimeMs time_ms = 0;
+  static void fields(auto& self, auto&& field) { field(1, self.genesis), field(2, self.time_ms); }
+};
+
+// With the seal a Commit can be repeated before its proposal has been cut again.
+struct KeptRecord {
+  group::Record record;
+  BlockSeal seal;
+  static void fields(auto& self, auto&& field) { field(1, self.record), field(2, self.seal); }
+};
+
+Bytes numbered(std::uint8_t tag, BlockNumber number, BytesView rest = {}) {
+  Bytes key{tag};
+  append_be(key, number);
+  append(key, rest);
+  return key;
+}
+
+template <class T>
+Result<T> read_row(const kv::KvStore& store, const Bytes& key) {
+  const auto row = store.get(key);
+  if (!row) return pass(row);
+  auto value = *row ? tars::decode<T>(**row) : fail(Code::corrupt, "it is missing");
+  if (!value) return fail(Code::corrupt, "a row of the orderer's store cannot be read: {}", value.error().text);
+  return value;
+}
+
+}  // namespace
+
+Result<void> OrderedBlocks::begin(kv::KvStore& store, const Block& genesis, TimeMs now_ms) {
+  kv::WriteBatch batch;
+  batch.put(Bytes{kBeginningTag}, tars::encode(Beginning{encode(genesis), now_ms}));
+  batch.put(Bytes{kHeadTag}, tars::encode(BlockSeal{.data_hash = Hash::of(as_bytes(genesis.header.data_hash))}));
+  return store.write(batch, true);
+}
+
+Result<bool> OrderedBlocks::has_begun(const kv::KvStore& store) {
+  const auto row = store.get(Bytes{kHeadTag});
+  return row ? Result<bool>(row->has_value()) : pass(row);
+}
+
+Result<OrderedBlocks::Loaded> OrderedBlocks::load() {
+  const auto beginning = read_row<Beginning>(store_, {kBeginningTag});
+  const auto head = beginning ? read_row<BlockSeal>(store_, {kHeadTag}) : pass(beginning);
+  const auto bytes = head ? block(head->last_config) : pass(head);
+  const auto config_block = bytes ? decode<Block>(*bytes) : pass(bytes);
+  const auto config = config_block ? ChannelConfig::from(*config_block) : pass(config_block);
+  const auto genesis = config ? decode<Block>(beginning->genesis) : pass(config);
+  if (!genesis) return pass(genesis);
+  Loaded loaded{.config = *config, .head = *head, .genesis = sha256_of({der_of(genesis->header)})};
+  group::Restored& restored = loaded.restored;
+  restored.config = group_config_of(**config, loaded.genesis);
+  restored.head = {0, head->hash(), head->hash()};
+  restored.begun_ms = beginning->time_ms;
+  const auto last = static_cast<BlockNumber>(head->number), span = static_cast<BlockNumber>(restored.config.block_limit_span);
+  const BlockNumber back = std::max(span, ordering::history_needed((*config)->consensus));
+  for (BlockNumber number = std::max<BlockNumber>(1, last - back + 1); number <= last; ++number) {
+    const auto one = ordered(number);
+    if (!one) return pass(one);
+    const ProposalHead& of = one->proposal.head;
+    restored.recent.push_back({number, of.epoch, of.first_view, group::hashes_of(number > last - span ? one->proposal.payload : Bytes())});
+    if (number == last) restored.head = {number, one->certificate.proposal, one->certificate.header, of.time_ms, one->certificate};
+  }
+  if (const auto read = load_records(loaded); !read) return pass(read);
+  return loaded;
+}
+
+Result<void> OrderedBlocks::load_records(Loaded& loaded) {
+  auto log = ledger::ConsensusLog::load(*store_.snapshot());
+  if (!log) return pass(log);
+  log_ = std::move(*log);
+  for (const ledger::LogRecord& stored : log_.loaded()) {
+    auto kept = tars::decode<KeptRecord>(stored.record);
+    if (!kept) return fail(Code::corrupt, "consensus log: record {} cannot be read", stored.position);
+    if (const Proposal* proposal = ordering::proposal_in(kept->record)) {
+      auto listed = envelopes(key_of(*proposal));
+      if (!listed) return pass(listed);
+      EnvelopeList& list = loaded.proposed[key_of(*proposal)] = {};
+      for (std::string& one : *listed) list.push_back(std::make_shared<const std::string>(std::move(one)));
+      undecided_.insert(key_of(*proposal));
+      loaded.voted_for.push_back(kept->seal);
+    }
+    loaded.restored.records.push_back(std::move(kept->record));
+  }
+  loaded.restored.next_position = log_.next_position();
+  log_.forget_loaded();
+  return {};
+}
+
+void OrderedBlocks::add_envelopes(kv::WriteBatch& batch, const ProposalKey& key, const EnvelopeList& envelopes) {
+  if (!undecided_.insert(key).second) return;
+  std::vector<std::string_view> all;
+  all.reserve(envelopes.size());
+  for (const EnvelopeBytes& one : envelopes) all.emplace_back(*one);
+  batch.put(numbered(kEnvelopesTag, key.first, key.second), tars::encode(all));
+}
+
+Result<void> OrderedBlocks::add_record(const group::Persist& persist, const BlockSeal& seal, const EnvelopeList& envelopes) {
+  kv::WriteBatch batch;
+  if (const Proposal* proposal = ordering::proposal_in(persist.record)) add_envelopes(batch, key_of(*proposal), envelopes);
+  log_.add(batch, {persist.position, ordering::number_of(persist.record), tars::encode(KeptRecord{persist.record, seal})});
+  return store_.write(batch, false);
+}
+
+Result<void> OrderedBlocks::add_block(const OrderedBlock& block, const EnvelopeList& envelopes) {
+  kv::WriteBatch batch;
+  const ProposalKey decided = key_of(block.proposal);
+  add_envelopes(batch, decided, envelopes);
+  std::erase_if(undecided_, [&](const ProposalKey& key) {
+    if (key.first <= decided.first && key != decided) batch.erase(numbered(kEnvelopesTag, key.first, key.second));
+    return key.first <= decided.first;
+  });
+  log_.erase_up_to(batch, decided.first);
+  batch.put(numbered(kOrderedTag, decided.first), tars::encode(block));
+  batch.put(Bytes{kHeadTag}, tars::encode(block.seal));
+  return store_.write(batch, false);
+}
+
+Result<OrderedBlock> OrderedBlocks::ordered(BlockNumber number) const { return read_row<OrderedBlock>(store_, numbered(kOrderedTag, number)); }
+
+Result<std::vector<std::string>> OrderedBlocks::envelopes(const ProposalKey& key) const {
+  return read_row<std::vector<std::string>>(store_, numbered(kEnvelopesTag, key.first, key.second));
+}
+
+Result<std::string> OrderedBlocks::block(std::uint64_t number) const {
+  if (number == 0) {
+    auto beginning = read_row<Beginning>(store_, {kBeginningTag});
+    return beginning ? Result<std::string>(std::move(beginning->genesis)) : pass(beginning);
+  }
+  auto stored = ordered(static_cast<BlockNumber>(number));
+  auto listed = stored ? envelopes(key_of(stored->proposal)) : pass(stored);
+  if (!listed) return pass(listed);
+  Block block{stored->seal.header(), BlockData(), {std::vector<std::string>(kSlotCount)}};
+  for (std::uint32_t i = 0; i < listed->size(); ++i)
+    if (!std::ranges::binary_search(stored->left_out, i)) block.data->envelopes.push_back(std::move((*listed)[i]));
+  block.metadata.slots[kSignaturesSlot] = std::move(stored->signatures);
+  return encode(block);
+}
+
+Result<CertifiedBlock> OrderedBlocks::certified(BlockNumber number) const {
+  auto stored = ordered(number);
+  const auto listed = stored ? envelopes(key_of(stored->proposal)) : pass(stored);
+  if (!listed) return pass(listed);
+  CertifiedBlock block{std::move(stored->proposal), std::move(stored->certificate)};
+  for (const std::string& one : *listed) block.transactions.push_back({.bytes = to_bytes(one)});
+  return block;
+}
+
+}  // namespace hanse::fabric

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// An orderer's store for one channel: decided blocks, and the records of its core (docs/FABRIC.md, "On the disk"). The
+// envelopes of a proposal are written once, when it is first voted for, and become the block's if it is decided.
+// One thread; any other may sync the store. Errors: io, corrupt.
+#pragma once
+#include <set>
+
+#include "fabric/consenter/cut_block.hpp"
+#include "scheduling/group/events.hpp"
+#include "storage/ledger/consensus_log.hpp"
+
+namespace hanse::fabric {
+
+struct OrderedBlock {
+  Proposal proposal;
+  Certificate certificate;
+  BlockSeal seal;
+  std::vector<std::uint32_t> left_out;
+  std::string signatures;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.proposal), field(2, self.certificate), field(3, self.seal), field(4, self.left_out), field(5, self.signatures);
+  }
+};
+
+using ProposalKey = std::pair<BlockNumber, Hash>;  // with the hash of its payload
+using EnvelopeList = std::vector<EnvelopeBytes>;
+
+inline ProposalKey key_of(const Proposal& proposal) { return {proposal.head.number, proposal.head.payload_hash}; }
+
+class OrderedBlocks {
+ public:
+  // What a consenter begins with.
+  struct Loaded {
+    group::Restored restored;
+    ConfigPtr config;
+    BlockSeal head;
+    Hash genesis;
+    std::map<ProposalKey, EnvelopeList> proposed;
+    std::vector<BlockSeal> voted_for;
+  };
+
+  static Result<void> begin(kv::KvStore& store, const Block& genesis, TimeMs now_ms);
+  static Result<bool> has_begun(const kv::KvStore& store);
+
+  explicit OrderedBlocks(kv::KvStore& store) : store_(store) {}
+  Result<Loaded> load();  // once, first
+
+  Result<void> add_record(const group::Persist& persist, const BlockSeal& seal, const EnvelopeList& envelopes);
+  Result<void> add_block(const OrderedBlock& block, const EnvelopeList& envelopes);
+
+  Result<std::string> block(std::uint64_t number) const;  // a Block
+  Result<CertifiedBlock> certified(BlockNumber number) const;
+
+ private:
+  Result<OrderedBlock> ordered(BlockNumber number) const;
+  Result<std::vector<std::string>> envelopes(const ProposalKey& key) const;
+  void add_envelopes(kv::WriteBatch& batch, const ProposalKey& key, const EnvelopeList& envelopes);
+  Result<void> load_records(Loaded& loaded);
+
+  kv::KvStore& store_;
+  ledger::ConsensusLog log_;
+  std::set<ProposalKey> undecided_;  // whose envelopes are written
+};
+
+}  // namespace hanse::fabric

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/consenter/votes.hpp"
+
+#include <algorithm>
+
+#include "codec/tars.hpp"
+#include "fabric/wire/envelopes.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+struct CommitSignature {
+  BlockSeal seal;
+  RawSignature signature;
+  static void fields(auto& self, auto&& field) { field(1, self.seal), field(2, self.signature); }
+};
+
+std::optional<CommitSignature> commit_signature_of(BytesView bytes) {
+  const auto decoded = bytes.size() > RawSignature::kSize ? tars::decode_canonical<CommitSignature>(bytes) : fail(Code::bad_signature, "short");
+  return decoded ? std::optional(*decoded) : std::nullopt;
+}
+
+std::string signed_value(const BlockSeal& seal, std::string_view commit_digest) {
+  return encode(OrdererBlockMetadata{{seal.last_config}, std::string(commit_digest)});
+}
+
+std::string identifier_header(std::uint32_t consenter_id, const Hash& commit_digest) {
+  return encode(IdentifierHeader{consenter_id, std::string(as_text(commit_digest).substr(0, 24))});
+}
+
+Hash block_digest(std::uint32_t consenter_id, const Hash& commit_digest, const BlockSeal& seal) {
+  return sha256_of({signed_value(seal, as_text(commit_digest)), identifier_header(consenter_id, commit_digest), der_of(seal.header())});
+}
+
+bool has_low_s(const RawSignature& signature) { return raw_signature_of(der_of(signature)).has_value(); }
+
+bool has_seal(BytesView signature, const Hash& header) {
+  const auto commit = commit_signature_of(signature);
+  return commit && commit->seal.hash() == header;
+}
+
+bool has_seals(const Certificate& certificate) {
+  return std::ranges::all_of(certificate.signatures, [&](const IndexedSignature& one) { return has_seal(one.signature, certificate.header); });
+}
+
+}  // namespace
+
+Bytes encode_message(const ConsenterMessage& message) { return tars::encode(message); }
+
+Result<ConsenterMessage> decode_message(BytesView bytes) {
+  if (bytes.size() > kConsenterMessageBytesMax) return fail(Code::too_large, "a message of {} bytes", bytes.size());
+  return tars::decode<ConsenterMessage>(bytes, kConsenterMessageBytesMax);
+}
+
+Bytes sign_vote(const Signer& signer, const Hash& digest) { return to_bytes(signer.sign_digest(digest)); }
+
+Bytes sign_commit(const Signer& signer, std::uint32_t consenter_id, const Hash& digest, const BlockSeal& seal) {
+  return tars::encode(CommitSignature{seal, signer.sign_digest(block_digest(consenter_id, digest, seal))});
+}
+
+SignatureCheck vote_check(const NodeId& signer, std::uint32_t consenter_id, const Hash& digest, BytesView signature) {
+  const auto commit = commit_signature_of(signature);
+  SignatureCheck check(signer, commit ? block_digest(consenter_id, digest, commit->seal) : digest,
+                       commit ? commit->signature : RawSignature::of(signature));
+  if ((!commit && signature.size() != RawSignature::kSize) || !has_low_s(check.signature)) check.holds = false;
+  return check;
+}
+
+bool has_its_seals(const ConsenterMessage& message) {
+  if (const auto* peer = std::get_if<group::PeerMessage>(&message)) {
+    const auto* reply = std::get_if<group::BlockReply>(peer);
+    return !reply || std::ranges::all_of(reply->blocks, has_seals, &CertifiedBlock::certificate);
+  }
+  const auto& vote = std::get<SignedVote>(message);
+  return std::visit(
+      [&]<class Kind>(const Kind& one) {
+        if constexpr (std::is_same_v<Kind, ordering::Commit>) return has_seal(vote.signature, one.header);
+        else if constexpr (requires { one.decided_proof; }) return !one.decided_proof || has_seals(*one.decided_proof);
+        else return true;
+      },
+      vote.message);
+}
+
+std::string signatures_by_quorum(const BlockSeal& seal, const Hash& commit_digest, const Certificate& certificate, const ChannelConfig& config) {
+  Metadata metadata{signed_value(seal, as_text(commit_digest))};
+  for (const IndexedSignature& one : certificate.signatures)
+    if (const auto commit = commit_signature_of(one.signature))
+      metadata.signatures.push_back({"", der_of(commit->signature), identifier_header(config.consenters[one.node].id, commit_digest)});
+  return encode(metadata);
+}
+
+std::string signature_by(const Signer& orderer, const BlockSeal& seal) {
+  const std::string value = signed_value(seal, ""), header = encode(orderer.new_header());
+  return encode(Metadata{value, {{header, orderer.sign({value, header, der_of(seal.header())})}}});
+}
+
+}  // namespace hanse::fabric

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What consenters send each other, and how they sign: the messages of a group's core, under P-256.
+//
+// Under PBFT the signature of a Commit is also Fabric's signature of the block, so a certificate satisfies
+// BlockValidation without a further round. It covers the digest of the Commit, so all signatures of a block are of one
+// view, as a decision needs. It carries the seal, because the core asks for checks by digest alone.
+#pragma once
+#include "fabric/consenter/cut_block.hpp"
+#include "scheduling/group/events.hpp"
+
+namespace hanse::fabric {
+
+struct SignedVote {
+  ordering::Message message;
+  Bytes signature;
+  static void fields(auto& self, auto&& field) { field(1, self.message), field(2, self.signature); }
+};
+
+using ConsenterMessage = std::variant<SignedVote, group::PeerMessage>;
+
+inline constexpr std::size_t kConsenterMessageBytesMax = 32u << 20;
+
+Bytes encode_message(const ConsenterMessage& message);
+Result<ConsenterMessage> decode_message(BytesView bytes);  // Errors: bad_encoding, too_large
+
+Bytes sign_vote(const Signer& signer, const Hash& digest);
+Bytes sign_commit(const Signer& signer, std::uint32_t consenter_id, const Hash& digest, const BlockSeal& seal);
+SignatureCheck vote_check(const NodeId& signer, std::uint32_t consenter_id, const Hash& digest, BytesView signature);
+
+// Under PBFT: whether each Commit in the message, also in its certificates, is signed with the seal that it votes for.
+bool has_its_seals(const ConsenterMessage& message);
+
+// The first slot of a block's metadata.
+std::string signatures_by_quorum(const BlockSeal& seal, const Hash& commit_digest, const Certificate& certificate, const ChannelConfig& config);
+std::string signature_by(const Signer& orderer, const BlockSeal& seal);
+
+}  // namespace hanse::fabric

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The chaincodes that every peer has: `_lifecycle`, `qscc` for blocks, `cscc` for channels, and `_proofs`, by which a
+// channel and a group prove results to each other.
+#pragma once
+#include "fabric/peer/peer.hpp"
+
+namespace hanse::fabric {
+
+bool is_system_chaincode(std::string_view name);
+void invoke_system_chaincode(Peer& peer, const Invocation& invocation, Completed completed);
+
+// For the sources of this room. An error is a response with the status 500, or 404 for not_found of `_lifecycle`.
+void call_lifecycle(Peer& peer, const Invocation& invocation, std::move_only_function<void(Result<std::string>)> then);
+Result<std::string> call_proofs(const Peer& peer, const Invocation& invocation);
+Result<void> check_local(const Peer& peer, const Invocation& invocation, Role role);  // by the peer's own MSP
+Result<void> check_in(const Peer& peer, const std::string& channel_id, const std::string& resource, const char* otherwise, const Invocation& invocation);
+
+}  // namespace hanse::fabric

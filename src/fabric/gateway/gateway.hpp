@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// `gateway.Gateway`: the one service that Fabric's SDKs call. It gathers endorsements from this peer and others, hands
+// transactions to an orderer, and tells of commits and events.
+#pragma once
+#include "fabric/endorser/endorser.hpp"
+
+namespace hanse::fabric {
+
+class Gateway {
+ public:
+  using Broadcast = std::function<void(Envelope, std::move_only_function<void(BroadcastResponse)>)>;
+
+  // `to_own_orderer` is used for channels that the orderer of this node orders.
+  Gateway(Peer& peer, Endorser& endorser, Broadcast to_own_orderer)
+      : peer_(peer), endorser_(endorser), to_own_orderer_(std::move(to_own_orderer)) {}
+
+  net::GrpcMethods methods();
+
+ private:
+  struct Submission;
+
+  // endorsing.cpp
+  void endorse(const GrpcStreamPtr& stream, ProposalRequest request, bool only_evaluates);
+
+  // gateway.cpp
+  void submit(const GrpcStreamPtr& stream, SubmitRequest request);
+  void submit_to_next(const std::shared_ptr<Submission>& submission);
+  void commit_status(const GrpcStreamPtr& stream, const SignedRequest& request);
+  void chaincode_events(const GrpcStreamPtr& stream, const SignedRequest& request);
+  void authorise(const GrpcStreamPtr& stream, const SignedRequest& request, const std::string& channel_id, const std::string& identity,
+                 const char* resource, std::move_only_function<void(PeerChannel&)> then);
+
+  Peer& peer_;
+  Endorser& endorser_;
+  const Broadcast to_own_orderer_;
+  std::size_t turn_ = 0;  // spreads the work over peers and orderers
+};
+
+GrpcStatus with_details(GrpcCode code, const std::string& message, std::span<const ErrorDetail> details);
+
+}  // namespace hanse::fabric

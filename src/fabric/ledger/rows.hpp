@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The rows of a peer's store for one channel (docs/FABRIC.md, "On the disk"). Values are Protocol Buffers.
+#pragma once
+#include <compare>
+
+#include "fabric/wire/transaction.hpp"
+
+namespace hanse::fabric {
+
+enum class RowTag : std::uint8_t {
+  tx_place = 0x84,       // id → TxPlace
+  block = 0x85,          // number → Block
+  outcome = 0x86,        // number → BlockOutcome
+  state = 0xa0,          // scope, key or its hash → StateRow
+  private_state = 0xa1,  // scope, key → StateRow, only while its hash is the one in `state`
+  history = 0xa2,        // scope, key, inverted version → KeyModification
+  transient = 0xa3,      // scope, hash of the key, transaction, hash of the value → TransientRow
+  private_write = 0xa4,  // scope, hash of the key, version → KeyWrite
+  missing = 0xa5,        // likewise → PrivateRef
+  expiry = 0xa6,         // block, then likewise → PrivateRef
+  index = 0xa7,          // its id → Index
+  index_entry = 0xa8,    // its id, collation keys, key → key
+  block_number = 0xa9,   // hash → number
+  head = 0xaa,           // → LedgerHead
+};
+
+struct Scope {
+  std::string chaincode, collection;  // without a collection: the public state
+  bool is_private() const { return !collection.empty(); }
+  auto operator<=>(const Scope&) const = default;
+  static void fields(auto& self, auto&& field) { field(1, self.chaincode), field(2, self.collection); }
+};
+
+struct StateKey {
+  Scope scope;
+  std::string key;
+  auto operator<=>(const StateKey&) const = default;
+};
+
+// Of a collection `value` is a hash, and `private_key` is set where this peer has the private value.
+struct StateRow {
+  Version version;
+  std::string value;
+  std::vector<MetadataEntry> metadata;
+  std::string private_key;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.version), field(2, self.value), field(3, self.metadata), field(4, self.private_key);
+  }
+};
+
+struct TxPlace {
+  Version version;
+  ValidationCode code{};
+  static void fields(auto& self, auto&& field) { field(1, self.version), field(2, self.code); }
+};
+
+// What events, filtered blocks and people need of a transaction.
+struct TxOutcome {
+  std::string tx_id;
+  HeaderType type{};
+  ValidationCode code{};
+  std::string reason, chaincode, function, creator;
+  std::vector<std::string> endorsers;
+  std::optional<ChaincodeEvent> event;
+  std::int64_t time_s = 0;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.tx_id), field(2, self.type), field(3, self.code), field(4, self.reason), field(5, self.chaincode);
+    field(6, self.function), field(7, self.creator), field(8, self.endorsers), field(9, self.event);
+    field(10, self.time_s);
+  }
+};
+
+struct BlockOutcome {
+  std::uint64_t number = 0;
+  std::vector<TxOutcome> transactions;
+  std::string commit_hash;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.number), field(2, self.transactions), field(3, self.commit_hash);
+  }
+};
+
+struct LedgerHead {
+  std::uint64_t height = 0;
+  std::string hash, previous_hash, commit_hash;
+  std::uint64_t last_config = 0;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.height), field(2, self.hash), field(3, self.previous_hash), field(4, self.commit_hash);
+    field(5, self.last_config);
+  }
+};
+
+// One private write, as its transaction shows it.
+struct PrivateRef {
+  std::string tx_id;
+  Version version;
+  Scope scope;
+  std::string key_hash, value_hash;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.tx_id), field(2, self.version), field(3, self.scope), field(4, self.key_hash);
+    field(5, self.value_hash);
+  }
+};
+
+struct PrivateValue {
+  std::string tx_id;
+  Scope scope;
+  KeyWrite write;
+  static void fields(auto& self, auto&& field) { field(1, self.tx_id), field(2, self.scope), field(3, self.write); }
+};
+
+struct TransientRow {
+  KeyWrite write;
+  std::int64_t time_ms = 0;
+  static void fields(auto& self, auto&& field) { field(1, self.write), field(2, self.time_ms); }
+};
+
+struct Index {
+  Scope scope;
+  std::vector<std::string> field_names;
+  bool is_ready = false;
+  std::string built_up_to;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.scope), field(2, self.field_names), field(3, self.is_ready), field(4, self.built_up_to);
+  }
+};
+
+std::string row_key(RowTag tag, std::string_view rest = {});
+std::string row_key(RowTag tag, std::uint64_t number);
+std::string row_key(RowTag tag, const Scope& scope, std::string_view key = {});
+std::string versions_key(RowTag tag, const Scope& scope, std::string_view key);  // what all versions of a key begin with
+std::string row_key(RowTag tag, const PrivateRef& ref);                          // transient, private_write, missing
+std::string history_key(const StateKey& key, const Version& version);
+std::string index_id(const Index& index);
+std::string end_of(std::string prefix);  // the first key that does not begin with it
+
+PrivateRef ref_of(const PrivateValue& value);  // without a version
+
+inline constexpr const char* kKeyPolicy = "VALIDATION_PARAMETER";
+std::string_view key_policy_of(const std::optional<StateRow>& row);  // empty: it has none
+
+}  // namespace hanse::fabric

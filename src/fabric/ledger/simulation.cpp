@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/ledger/simulation.hpp"
+
+#include <algorithm>
+
+#include "fabric/wire/envelopes.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+constexpr std::size_t kRowsAtOnce = 128;
+
+StateKey as_stored(const StateKey& key) { return {key.scope, key.scope.is_private() ? digest_of(key.key) : key.key}; }
+
+std::string values_of(const Scope& scope) { return row_key(scope.is_private() ? RowTag::private_state : RowTag::state, scope); }
+
+}  // namespace
+
+std::optional<StateRow> Simulation::read(const StateKey& key) {
+  auto row = reader_.state(as_stored(key));
+  touched_[key.scope].reads[key.key] = row ? std::optional(row->version) : std::nullopt;
+  return row;
+}
+
+Result<std::string> Simulation::value(const StateKey& key) {
+  auto row = read(key);
+  if (key.scope.is_private()) touched_[key.scope].has_private_reads = true;
+  if (!row || !key.scope.is_private()) return row ? std::move(row->value) : std::string();
+  if (auto held = reader_.row<StateRow>(values_of(key.scope) + key.key)) return std::move(held->value);
+  return fail(Code::not_found,
+              "private data matching public hash version is not available. Public hash version = {{BlockNum: {}, TxNum: {}}}, "
+              "Private data version = <nil>",
+              row->version.block, row->version.tx);
+}
+
+std::string Simulation::value_hash(const StateKey& key) { return read(key).value_or(StateRow()).value; }
+
+std::vector<MetadataEntry> Simulation::metadata(const StateKey& key) { return read(key).value_or(StateRow()).metadata; }
+
+Result<void> Simulation::note_write(std::size_t bytes) {
+  if (forbids_writes_)
+    return fail(Code::bad_request, "txid [{}]: unsuppored transaction. Transaction has already performed {}. Writes are not allowed",
+                tx_id_, forbids_writes_);
+  if ((written_bytes_ += bytes + sizeof(KeyWrite)) > kWrittenBytesMax) return fail(Code::too_large, "a transaction writes 100 MiB at most");
+  has_written_ = true;
+  return {};
+}
+
+Result<void> Simulation::note_query(const Scope& scope, bool is_paginated) {
+  if (!scope.is_private() && !is_paginated) return {};
+  if (has_written_)
+    return fail(Code::bad_request, "txid [{}]: unsuppored transaction. {} supported only in a read-only transaction", tx_id_,
+                scope.is_private() ? "Queries on pvt data is" : "Paginated queries are");
+  forbids_writes_ = scope.is_private() ? "queries on pvt data" : "a paginated query";
+  return {};
+}
+
+Result<void> Simulation::put(const StateKey& key, std::string value, bool is_purge) {
+  if (key.key.empty()) return fail(Code::bad_request, "invalid key. Empty string is not supported as a key");
+  auto allowed = note_write(key.key.size() + value.size());
+  if (allowed) touched_[key.scope].writes[key.key] = {key.key, value.empty(), std::move(value), is_purge};
+  return allowed;
+}
+
+Result<void> Simulation::put_metadata(const StateKey& key, MetadataEntry entry) {
+  auto allowed = note_write(key.key.size() + entry.name.size() + entry.value.size());
+  if (allowed) touched_[key.scope].metadata[key.key] = std::move(entry);
+  return allowed;
+}
+
+std::function<std::optional<Simulation::Row>()> Simulation::rows_between(std::string first, std::string last) {
+  return [this, first = std::move(first), last = std::move(last), rows = std::deque<Row>()]() mutable -> std::optional<Row> {
+    if (rows.empty()) {
+      reader_.scan(first, last, [&](std::string_view key, std::string_view value) {
+        return rows.emplace_back(key, value), rows.size() < kRowsAtOnce;
+      });
+      first = rows.size() < kRowsAtOnce ? last : rows.back().first + '\0';
+    }
+    if (rows.empty()) return std::nullopt;
+    Row row = std::move(rows.front());
+    rows.pop_front();
+    return row;
+  };
+}
+
+Cursor Simulation::range(const Scope& scope, const std::string& start, const std::string& end) {
+  const std::string prefix = values_of(scope);
+  Range* const noted = scope.is_private() ? nullptr : &touched_[scope].ranges.emplace_back(Range{{start}, RangeDigest()});
+  return [this, scope, end, noted, size = prefix.size(),
+          next = rows_between(prefix + start, end.empty() ? end_of(prefix) : prefix + end)]() -> std::optional<std::string> {
+    const auto found = next();
+    if (!found) {
+      if (noted) noted->query.end_key = end, noted->query.is_exhausted = true;
+      return std::nullopt;
+    }
+    auto row = reader_.decoded<StateRow>(found->second);
+    std::string key = found->first.substr(size);
+    if (noted) noted->digest.add({noted->query.end_key = key, row.version});
+    return encode(KeyValue{scope.chaincode, std::move(key), std::move(row.value)});
+  };
+}
+
+std::string Simulation::key_after(const Scope& scope, const std::string& key, const std::string& end) {
+  const std::string prefix = values_of(scope);
+  std::string next;
+  reader_.scan(prefix + key + '\0', end.empty() ? end_of(prefix) : prefix + end, [&](std::string_view place, std::string_view) {
+    return next = place.substr(prefix.size()), false;
+  });
+  return next;
+}
+
+Cursor Simulation::history(const StateKey& key) {
+  const std::string prefix = versions_key(RowTag::history, key.scope, key.key);
+  return [next = rows_between(prefix, end_of(prefix))] {
+    auto found = next();
+    return found ? std::optional(std::move(found->second)) : std::nullopt;
+  };
+}
+
+CollectionSet Simulation::hashed_set(const Scope& scope, const Touched& touched, Simulated& out) const {
+  HashedSet hashed;
+  KeySet plain;
+  for (const auto& [key, version] : touched.reads) hashed.reads.push_back({digest_of(key), version});
+  for (const auto& [key, write] : touched.writes) {
+    const PrivateRef ref = ref_of(out.private_values.emplace_back(PrivateValue{tx_id_, scope, {key, write.is_delete, write.value}}));
+    hashed.writes.push_back({ref.key_hash, write.is_delete, ref.value_hash, write.is_purge});
+    plain.writes.push_back(out.private_values.back().write);
+  }
+  for (const auto& [key, entry] : touched.metadata) {
+    hashed.metadata_writes.push_back({digest_of(key), {entry}});
+    plain.metadata_writes.push_back({key});
+  }
+  const std::string private_set = encode(plain);
+  return {scope.collection, encode(hashed), private_set.empty() ? "" : digest_of(private_set)};
+}
+
+// Which policies the transaction will be held to: that of a key where it has one, else of its collection or chaincode.
+ChaincodeInterest Simulation::interest() {
+  std::map<std::string, ChaincodeCall> of_chaincode;  // those that write
+  std::vector<ChaincodeCall> of_collections;
+  for (const auto& [scope, touched] : touched_) {
+    if (scope.chaincode == "_lifecycle") continue;
+    std::set<std::string> written;
+    for (const auto& one : touched.writes) written.insert(one.first);
+    for (const auto& one : touched.metadata) written.insert(one.first);
+    bool has_plain_key = false;
+    for (const std::string& key : written) {
+      ChaincodeCall& call = of_chaincode.try_emplace(scope.chaincode, ChaincodeCall{.name = scope.chaincode, .disregard_namespace_policy = true}).first->second;
+      const auto row = reader_.state(as_stored({scope, key}));
+      if (key_policy_of(row).empty()) has_plain_key = true;
+      else call.key_policies.push_back(decode<SignaturePolicyEnvelope>(key_policy_of(row)).value_or(SignaturePolicyEnvelope()));
+      if (has_plain_key && !scope.is_private()) call.disregard_namespace_policy = false;
+    }
+    if (scope.is_private() && (has_plain_key || touched.has_private_reads))
+      of_collections.push_back({scope.chaincode, {scope.collection}, !touched.has_private_reads});
+  }
+  for (const auto& [scope, touched] : touched_)
+    if (scope.chaincode != "_lifecycle") of_chaincode.try_emplace(scope.chaincode, ChaincodeCall{scope.chaincode});
+  ChaincodeInterest interest;
+  for (auto& [name, call] : of_chaincode)
+    if (!call.disregard_namespace_policy || !call.key_policies.empty()) interest.calls.push_back(std::move(call));
+  std::ranges::move(of_collections, std::back_inserter(interest.calls));
+  return interest;
+}
+
+Result<Simulated> Simulation::finish() {
+  Simulated out{.interest = interest()};
+  ReadWriteSet all;
+  for (auto& [scope, touched] : touched_) {
+    if (all.namespaces.empty() || all.namespaces.back().name != scope.chaincode) all.namespaces.push_back({scope.chaincode});
+    if (scope.is_private()) {
+      all.namespaces.back().collections.push_back(hashed_set(scope, touched, out));
+      continue;
+    }
+    KeySet set;
+    std::set<std::tuple<std::string, std::string, bool>> ranges;
+    for (const auto& [key, version] : touched.reads) set.reads.push_back({key, version});
+    for (auto& [query, digest] : touched.ranges)
+      if (ranges.emplace(query.start_key, query.end_key, query.is_exhausted).second)
+        std::move(digest).finish(set.ranges.emplace_back(query));
+    for (auto& [key, write] : touched.writes) set.writes.push_back(std::move(write));
+    for (const auto& [key, entry] : touched.metadata) set.metadata_writes.push_back({key, {entry}});
+    all.namespaces.back().set = encode(set);
+  }
+  if (!reader_.status()) return pass(reader_.status());
+  out.results = encode(all);
+  return out;
+}
+
+}  // namespace hanse::fabric

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// A channel's ledger as of one block. A view never changes; any thread may read it, each through a reader of its own.
+#pragma once
+#include <functional>
+#include <memory>
+
+#include "fabric/ledger/rows.hpp"
+#include "storage/kv/kv_store.hpp"
+
+namespace hanse::fabric {
+
+struct LedgerView {
+  // Errors: io, corrupt.
+  static Result<std::shared_ptr<const LedgerView>> of(std::shared_ptr<kv::KvStore> store, const LedgerView* same_indexes = nullptr);
+
+  std::shared_ptr<kv::KvStore> store;  // shared with the committer, which a view may outlive
+  std::unique_ptr<kv::Snapshot> rows;
+  LedgerHead head;
+  std::vector<Index> indexes;
+};
+
+using ViewPtr = std::shared_ptr<const LedgerView>;  // shared by all who read at that block
+
+// After a failure of the store rows read as absent. Nothing that was read may be used before status() has been asked.
+class RowReader {
+ public:
+  using Visit = std::function<bool(std::string_view key, std::string_view value)>;
+
+  explicit RowReader(const kv::Snapshot& rows) : rows_(rows) {}
+  explicit RowReader(const LedgerView& view) : rows_(*view.rows) {}
+
+  std::optional<std::string> bytes(std::string_view key);
+  void scan(std::string_view first, std::string_view last, const Visit& visit);  // until `visit` answers false
+  void scan(const std::string& prefix, const Visit& visit) { scan(prefix, end_of(prefix), visit); }
+
+  template <class T>
+  T decoded(std::string_view value) {
+    auto row = decode<T>(value);
+    if (!row && status_) status_ = fail(Code::corrupt, "a row of the channel's store cannot be read");
+    return row ? std::move(*row) : T();
+  }
+
+  template <class T>
+  std::optional<T> row(std::string_view key) {
+    const auto value = bytes(key);
+    return value ? std::optional(decoded<T>(*value)) : std::nullopt;
+  }
+
+  std::optional<StateRow> state(const StateKey& key) { return row<StateRow>(row_key(RowTag::state, key.scope, key.key)); }
+  std::optional<TxPlace> place(std::string_view tx_id) { return row<TxPlace>(row_key(RowTag::tx_place, tx_id)); }
+  std::optional<std::string> block(std::uint64_t number) { return bytes(row_key(RowTag::block, number)); }
+  std::optional<BlockOutcome> outcome(std::uint64_t number) { return row<BlockOutcome>(row_key(RowTag::outcome, number)); }
+  std::optional<KeyWrite> private_write(const PrivateRef& ref);  // committed, or still transient
+
+  const Result<void>& status() const { return status_; }
+
+ private:
+  const kv::Snapshot& rows_;
+  Result<void> status_;
+};
+
+}  // namespace hanse::fabric

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/ledger/writer.hpp"
+
+#include "fabric/query/rich_query.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+std::optional<std::string> entry_key(const Index& index, std::string_view key, const std::optional<StateRow>& row) {
+  const auto entry = row ? index_entry(index.field_names, key, row->value) : std::nullopt;
+  if (!entry) return std::nullopt;
+  return row_key(RowTag::index_entry, index_id(index)).append(*entry).append(1, '\0').append(key);
+}
+
+}  // namespace
+
+template <class T>
+std::optional<T> LedgerWriter::row(const std::string& key) {
+  const auto found = changed_.find(key);
+  if (found == changed_.end()) return reader_.row<T>(key);
+  return found->second ? std::optional(reader_.decoded<T>(*found->second)) : std::nullopt;
+}
+
+void LedgerWriter::erase_all(const std::string& prefix) {
+  for (auto at = changed_.lower_bound(prefix); at != changed_.end() && at->first.starts_with(prefix); ++at) at->second.reset();
+  reader_.scan(prefix, [this](std::string_view key, std::string_view) { return erase(std::string(key)), true; });
+}
+
+void LedgerWriter::set_value(RowTag tag, const StateKey& key, const std::optional<StateRow>& next) {
+  std::string place = row_key(tag, key.scope, key.key);
+  for (const Index& index : view_.indexes) {
+    if (index.scope != key.scope) continue;
+    if (auto old = entry_key(index, key.key, row<StateRow>(place))) erase(std::move(*old));
+    if (auto entry = entry_key(index, key.key, next)) put(std::move(*entry), key.key);
+  }
+  changed_[std::move(place)] = next ? std::optional(encode(*next)) : std::nullopt;
+}
+
+void LedgerWriter::set_public(const StateKey& key, const std::optional<StateRow>& row) { set_value(RowTag::state, key, row); }
+
+void LedgerWriter::set_hashed(const PrivateRef& ref, std::optional<StateRow> next, bool writes_value, bool is_purge) {
+  const std::string place = row_key(RowTag::state, ref.scope, ref.key_hash);
+  std::string private_key = row<StateRow>(place).value_or(StateRow()).private_key;
+  if (writes_value && !private_key.empty()) set_value(RowTag::private_state, {ref.scope, std::exchange(private_key, {})}, {});
+  if (is_purge) {
+    for (const RowTag tag : {RowTag::transient, RowTag::private_write, RowTag::missing})
+      erase_all(versions_key(tag, ref.scope, ref.key_hash));
+  } else if (const auto held = writes_value ? row<TransientRow>(row_key(RowTag::transient, ref)) : std::nullopt) {
+    erase(row_key(RowTag::transient, ref));
+    put(row_key(RowTag::private_write, ref), encode(held->write));
+    if (next) set_value(RowTag::private_state, {ref.scope, private_key = held->write.key}, StateRow{.value = held->write.value});
+  } else if (writes_value && next) {
+    put(row_key(RowTag::missing, ref), encode(ref));
+  }
+  if (!next) return erase(place);
+  next->private_key = std::move(private_key);
+  put(place, encode(*next));
+}
+
+void LedgerWriter::expire_at(std::uint64_t block, const PrivateRef& ref) {
+  add(row_key(RowTag::expiry, block) + row_key(RowTag::missing, ref), encode(ref));
+}
+
+void LedgerWriter::expire(std::uint64_t block) {
+  reader_.scan(row_key(RowTag::expiry, block), [this](std::string_view key, std::string_view value) {
+    const auto ref = reader_.decoded<PrivateRef>(value);
+    erase(std::string(key)), erase(row_key(RowTag::private_write, ref)), erase(row_key(RowTag::missing, ref));
+    const auto hashed = row<StateRow>(row_key(RowTag::state, ref.scope, ref.key_hash));
+    if (!hashed || hashed->version != ref.version) return true;
+    if (!hashed->private_key.empty()) set_value(RowTag::private_state, {ref.scope, hashed->private_key}, {});
+    return erase(row_key(RowTag::state, ref.scope, ref.key_hash)), true;
+  });
+}
+
+void LedgerWriter::add_missing(const PrivateRef& ref, const KeyWrite& write) {
+  if (!row<PrivateRef>(row_key(RowTag::missing, ref))) return;
+  erase(row_key(RowTag::missing, ref));
+  put(row_key(RowTag::private_write, ref), encode(write));
+  const std::string place = row_key(RowTag::state, ref.scope, ref.key_hash);
+  auto hashed = row<StateRow>(place);
+  if (!hashed || hashed->value != ref.value_hash) return;
+  set_value(RowTag::private_state, {ref.scope, hashed->private_key = write.key}, StateRow{.value = write.value});
+  put(place, encode(*hashed));
+}
+
+void LedgerWriter::drop_transient(std::int64_t before_ms) {
+  reader_.scan(row_key(RowTag::transient), [&](std::string_view key, std::string_view value) {
+    if (reader_.decoded<TransientRow>(value).time_ms < before_ms) erase(std::string(key));
+    return true;
+  });
+}
+
+bool LedgerWriter::build_more(Index index, std::size_t row_count) {
+  const std::string prefix = row_key(index.scope.is_private() ? RowTag::private_state : RowTag::state, index.scope);
+  index.is_ready = true;
+  reader_.scan(prefix + std::exchange(index.built_up_to, {}), end_of(prefix), [&](std::string_view key, std::string_view value) {
+    key.remove_prefix(prefix.size());
+    if (row_count-- == 0) return index.built_up_to = key, index.is_ready = false;
+    if (const auto entry = entry_key(index, key, reader_.decoded<StateRow>(value))) add(*entry, key);
+    return true;
+  });
+  put(row_key(RowTag::index, index_id(index)), encode(index));
+  return index.is_ready;
+}
+
+Result<kv::WriteBatch> LedgerWriter::finish() && {
+  if (!reader_.status()) return pass(reader_.status());
+  for (const auto& [key, value] : changed_) value ? add(key, *value) : batch_.erase(as_bytes(key));
+  return std::move(batch_);
+}
+
+}  // namespace hanse::fabric

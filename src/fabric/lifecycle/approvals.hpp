@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The functions of `_lifecycle` that concern a channel: each organisation approves a definition, and it is committed
+// once enough have. Errors have Fabric's words; not_found is its status 404.
+#pragma once
+#include "fabric/lifecycle/definitions.hpp"
+
+namespace hanse::fabric {
+
+struct LifecycleCall {
+  const ChannelState& channel;
+  LifecycleRecords& records;
+  const std::string& own_msp_id;
+  std::string_view argument;
+};
+
+using LifecycleFunction = Result<std::string>(const LifecycleCall& call);
+
+LifecycleFunction approve_definition, check_readiness, commit_definition;
+LifecycleFunction query_approved, query_all_approved, query_committed, query_all_committed;
+
+}  // namespace hanse::fabric

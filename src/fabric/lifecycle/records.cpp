@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/lifecycle/records.hpp"
+
+#include "fabric/wire/envelopes.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+constexpr const char *kNamespaces = "namespaces", *kSources = "chaincode-sources", *kParameters = "ChaincodeParameters";
+
+std::string private_name(const std::string& name, std::int64_t sequence) { return fmt::format("{}#{}", name, sequence); }
+
+}  // namespace
+
+Scope implicit_scope(const std::string& msp_id) { return {kLifecycle, std::string(kImplicitCollection) + msp_id}; }
+
+StateKey sequence_key(const std::string& chaincode) { return {{kLifecycle}, "namespaces/fields/" + chaincode + "/Sequence"}; }
+
+std::string package_id_of(const DefinitionArgs& approval) {
+  return approval.source && approval.source->package_id ? approval.source->package_id->text : "";
+}
+
+LifecycleRecords::Fields LifecycleRecords::parameters_of(const DefinitionArgs& of) {
+  return {{"EndorsementInfo", {.bytes = encode(EndorsementInfo{of.version, of.init_required, of.endorsement_plugin})}},
+          {"ValidationInfo", {.bytes = encode(ValidationInfo{of.validation_plugin, of.validation_parameter})}},
+          {"Collections", {.bytes = encode(of.collections.value_or(CollectionConfigs()))}}};
+}
+
+std::string LifecycleRecords::metadata_of(const std::string& datatype, const Fields& fields) {
+  StateMetadata metadata{datatype};
+  for (const auto& one : fields) metadata.field_names.push_back(one.first);
+  return encode(metadata);
+}
+
+std::string LifecycleRecords::value(const StateKey& key) {
+  auto found = simulation_.value(key);
+  if (!found && status_) status_ = pass(found);
+  return found ? std::move(*found) : "";
+}
+
+StateData LifecycleRecords::data(const Place& place, const std::string& field) {
+  return decode<StateData>(value(place.field(field))).value_or(StateData());
+}
+
+std::optional<DefinitionArgs> LifecycleRecords::parameters(const Place& place) {
+  if (value(place.metadata()).empty()) return std::nullopt;
+  const auto endorsement = decode<EndorsementInfo>(data(place, "EndorsementInfo").bytes.value_or(""));
+  const auto validation = decode<ValidationInfo>(data(place, "ValidationInfo").bytes.value_or(""));
+  const auto collections = decode<CollectionConfigs>(data(place, "Collections").bytes.value_or(""));
+  if (!endorsement || !validation || !collections) return std::nullopt;
+  return DefinitionArgs{0, place.name, endorsement->version, endorsement->plugin, validation->plugin, validation->parameter,
+                        *collections, endorsement->init_required};
+}
+
+std::int64_t LifecycleRecords::sequence(const std::string& name) {
+  return decode<StateData>(value(sequence_key(name))).value_or(StateData()).number.value_or(0);
+}
+
+std::optional<DefinitionArgs> LifecycleRecords::committed(const std::string& name) {
+  auto definition = parameters({{kLifecycle}, kNamespaces, name});
+  if (definition) definition->sequence = sequence(name);
+  return definition;
+}
+
+std::optional<DefinitionArgs> LifecycleRecords::approved(const std::string& msp_id, const std::string& name, std::int64_t sequence) {
+  auto approval = parameters({implicit_scope(msp_id), kNamespaces, private_name(name, sequence)});
+  if (!approval) return std::nullopt;
+  const Place source{implicit_scope(msp_id), kSources, approval->name};
+  const std::string package_id = value(source.metadata()).empty() ? "" : data(source, "PackageID").text.value_or("");
+  approval->name = name, approval->sequence = sequence;
+  approval->source = package_id.empty() ? ChaincodeSource{Empty()} : ChaincodeSource{{}, TextValue{package_id}};
+  return approval;
+}
+
+std::vector<std::string> LifecycleRecords::names(const Scope& scope) {
+  const std::string prefix = Place{scope, kNamespaces}.metadata().key;
+  std::vector<std::string> all;
+  const Cursor next = simulation_.range(scope, prefix, prefix + '\x7f');
+  while (const auto row = next()) all.push_back(decode<KeyValue>(*row)->key.substr(prefix.size()));
+  return all;
+}
+
+std::vector<std::string> LifecycleRecords::mismatches(const std::string& msp_id, const DefinitionArgs& definition) {
+  const Place place{implicit_scope(msp_id), kNamespaces, private_name(definition.name, definition.sequence)};
+  const Fields fields = parameters_of(definition);
+  std::vector<std::string> differing;
+  for (const auto& [name, wanted] : fields)
+    if (simulation_.value_hash(place.field(name)) != digest_of(encode(wanted))) differing.push_back(name);
+  if (simulation_.value_hash(place.metadata()) != digest_of(metadata_of(kParameters, fields))) return {kParameters};
+  return differing;
+}
+
+// Only what differs is written, so that all peers endorse the same bytes as Fabric's would.
+void LifecycleRecords::write(const Place& place, const std::string& datatype, const Fields& fields) {
+  const std::string old_metadata = value(place.metadata());
+  const auto put = [&](const StateKey& key, const std::string& old, std::string next) {
+    if (old != next && status_) status_ = simulation_.put(key, std::move(next));
+  };
+  for (const auto& [name, next] : fields) put(place.field(name), old_metadata.empty() ? "" : value(place.field(name)), encode(next));
+  put(place.metadata(), old_metadata, metadata_of(datatype, fields));
+}
+
+void LifecycleRecords::commit(const DefinitionArgs& definition) {
+  Fields fields = parameters_of(definition);
+  fields.insert(fields.begin(), {"Sequence", {.number = definition.sequence}});
+  write({{kLifecycle}, kNamespaces, definition.name}, "ChaincodeDefinition", fields);
+}
+
+void LifecycleRecords::approve(const std::string& msp_id, const DefinitionArgs& definition) {
+  const std::string name = private_name(definition.name, definition.sequence);
+  write({implicit_scope(msp_id), kNamespaces, name}, kParameters, parameters_of(definition));
+  write({implicit_scope(msp_id), kSources, name}, "ChaincodeLocalPackage", {{"PackageID", {.text = package_id_of(definition)}}});
+}
+
+}  // namespace hanse::fabric

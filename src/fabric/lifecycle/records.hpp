@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// How `_lifecycle` keeps a record in the state: a key that names its type and fields, and a key for each field. A
+// definition is public; an approval is in its organisation's implicit collection, where others compare its hashes.
+#pragma once
+#include "fabric/ledger/simulation.hpp"
+#include "fabric/wire/lifecycle.hpp"
+
+namespace hanse::fabric {
+
+inline constexpr const char* kLifecycle = "_lifecycle";
+inline constexpr std::string_view kImplicitCollection = "_implicit_org_";
+
+Scope implicit_scope(const std::string& msp_id);  // of `_lifecycle`
+StateKey sequence_key(const std::string& chaincode);
+
+// The first error is kept, and what could not be read counts as absent.
+class LifecycleRecords {
+ public:
+  explicit LifecycleRecords(Simulation& simulation) : simulation_(simulation) {}
+
+  std::int64_t sequence(const std::string& name);  // 0: it is not defined
+  std::optional<DefinitionArgs> committed(const std::string& name);
+  std::optional<DefinitionArgs> approved(const std::string& msp_id, const std::string& name, std::int64_t sequence);
+  std::vector<std::string> names(const Scope& scope);  // in a collection "name#sequence"
+  // The fields in which that organisation's approval differs; none: it has approved.
+  std::vector<std::string> mismatches(const std::string& msp_id, const DefinitionArgs& definition);
+
+  void commit(const DefinitionArgs& definition);
+  void approve(const std::string& msp_id, const DefinitionArgs& definition);
+
+  const Result<void>& status() const { return status_; }
+
+ private:
+  using Fields = std::vector<std::pair<std::string, StateData>>;
+  struct Place {
+    Scope scope;
+    std::string kind, name;
+    StateKey metadata() const { return {scope, kind + "/metadata/" + name}; }
+    StateKey field(const std::string& field) const { return {scope, kind + "/fields/" + name + "/" + field}; }
+  };
+
+  static Fields parameters_of(const DefinitionArgs& definition);
+  static std::string metadata_of(const std::string& datatype, const Fields& fields);
+  std::string value(const StateKey& key);
+  StateData data(const Place& place, const std::string& field);
+  std::optional<DefinitionArgs> parameters(const Place& place);
+  void write(const Place& place, const std::string& datatype, const Fields& fields);
+
+  Simulation& simulation_;
+  Result<void> status_;
+};
+
+std::string package_id_of(const DefinitionArgs& approval);  // empty: it names none
+
+}  // namespace hanse::fabric

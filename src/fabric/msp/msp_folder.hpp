@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// An MSP as cryptogen and Fabric CA leave it in a folder: cacerts/, signcerts/, keystore/, config.yaml and the rest.
+#pragma once
+#include "fabric/msp/signatures.hpp"
+
+namespace hanse::fabric {
+
+// Errors name the file: io, bad_encoding, bad_config, bad_key.
+Result<FabricMspConfig> read_msp_folder(const std::string& msp_id, const std::string& folder);
+Result<Signer> read_signer(const std::string& msp_id, const std::string& folder);
+
+}  // namespace hanse::fabric

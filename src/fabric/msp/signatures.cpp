@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/msp/signatures.hpp"
+
+#include <openssl/core_names.h>
+#include <openssl/ec.h>
+#include <openssl/rand.h>
+
+#include "base/check.hpp"
+#include "crypto/p256.hpp"
+#include "fabric/wire/envelopes.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+using EcdsaSignature = OpensslHandle<ECDSA_SIG, ECDSA_SIG_free>;
+using KeyContext = OpensslHandle<EVP_PKEY_CTX, EVP_PKEY_CTX_free>;
+using Number = OpensslHandle<BIGNUM, BN_free>;
+
+// n - s, where n is the order of P-256; none: s is above n.
+std::optional<Hash> negated(BytesView s) {
+  Hash rest{{0xff, 0xff, 0xff, 0xff, 0,    0,    0,    0,    0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff,
+             0xbc, 0xe6, 0xfa, 0xad, 0xa7, 0x17, 0x9e, 0x84, 0xf3, 0xb9, 0xca, 0xc2, 0xfc, 0x63, 0x25, 0x51}};
+  int borrow = 0;
+  for (std::size_t i = Hash::kSize; i-- > 0;) {
+    const int difference = rest.bytes[i] - s[i] - borrow;
+    rest.bytes[i] = static_cast<std::uint8_t>(difference), borrow = difference < 0 ? 1 : 0;
+  }
+  return borrow == 0 ? std::optional(rest) : std::nullopt;
+}
+
+bool is_ed25519(const EVP_PKEY* key) { return EVP_PKEY_get_base_id(key) == EVP_PKEY_ED25519; }
+
+std::string joined(MessageParts message) {
+  std::string all;
+  for (const std::string_view part : message) all += part;
+  return all;
+}
+
+// The signature with the lower of s and n - s, in its one encoding; empty: it is malformed.
+std::string with_low_s(const EVP_PKEY* key, std::string_view der) {
+  const unsigned char* in = as_bytes(der).data();
+  const EcdsaSignature signature(d2i_ECDSA_SIG(nullptr, &in, static_cast<long>(der.size())));
+  BIGNUM* order = nullptr;
+  if (!signature || EVP_PKEY_get_bn_param(key, OSSL_PKEY_PARAM_EC_ORDER, &order) != 1) return {};
+  Number other(order);
+  CHECK(BN_sub(other.get(), other.get(), ECDSA_SIG_get0_s(signature.get())) == 1);
+  if (BN_cmp(other.get(), ECDSA_SIG_get0_s(signature.get())) < 0)
+    CHECK(ECDSA_SIG_set0(signature.get(), BN_dup(ECDSA_SIG_get0_r(signature.get())), other.release()) == 1);
+  Bytes out(static_cast<std::size_t>(std::max(i2d_ECDSA_SIG(signature.get(), nullptr), 0)));
+  unsigned char* at = out.data();
+  if (!out.empty()) i2d_ECDSA_SIG(signature.get(), &at);
+  return std::string(as_text(out));
+}
+
+bool holds_by_openssl(EVP_PKEY* key, MessageParts message, std::string_view signature) {
+  const bool is_edwards = is_ed25519(key);
+  const x509::DigestContext context(EVP_MD_CTX_new());
+  const std::string all = joined(message);
+  const bool holds =
+      (is_edwards || (!signature.empty() && with_low_s(key, signature) == signature)) &&
+      EVP_DigestVerifyInit(context.get(), nullptr, is_edwards ? nullptr : EVP_sha256(), nullptr, key) == 1 &&
+      EVP_DigestVerify(context.get(), as_bytes(signature).data(), signature.size(), as_bytes(all).data(), all.size()) == 1;
+  ERR_clear_error();
+  return holds;
+}
+
+// r and s, whichever half s is in.
+std::optional<RawSignature> numbers_of(std::string_view der) {
+  RawSignature raw;
+  std::string_view rest = der.substr(std::min<std::size_t>(2, der.size()));
+  for (const std::size_t end : {32, 64}) {
+    if (rest.size() < 2) return std::nullopt;
+    std::string_view number = rest.substr(2, static_cast<std::uint8_t>(rest[1]));
+    rest.remove_prefix(2 + number.size());
+    if (number.starts_with('\0')) number.remove_prefix(1);
+    if (number.size() > 32) return std::nullopt;
+    std::ranges::copy(as_bytes(number), raw.bytes.begin() + (end - number.size()));
+  }
+  return der_of(raw) == der ? std::optional(raw) : std::nullopt;
+}
+
+Hash name_of(const SignatureCheck& check) {
+  return sha256_of({as_text(check.key), as_text(check.digest), as_text(check.signature)});
+}
+
+}  // namespace
+
+std::string der_of(const RawSignature& signature) {
+  std::string out(2, 0x30);
+  for (const std::size_t begin : {0, 32}) {
+    std::string_view number = as_text(signature).substr(begin, 32);
+    while (number.size() > 1 && number.front() == 0) number.remove_prefix(1);
+    const std::size_t padding = static_cast<std::uint8_t>(number.front()) >> 7;
+    out.append({2, static_cast<char>(number.size() + padding)}).append(padding, 0).append(number);
+  }
+  out[1] = static_cast<char>(out.size() - 2);
+  return out;
+}
+
+std::optional<RawSignature> raw_signature_of(std::string_view der) {
+  const auto raw = numbers_of(der);
+  if (!raw) return std::nullopt;
+  const Hash s = Hash::of(BytesView(*raw).last(32));
+  return s < negated(s) ? raw : std::nullopt;
+}
+
+SignatureCheck::SignatureCheck(const Identity& signer, MessageParts message, std::string_view der) {
+  if (!signer.p256_key) {
+    holds = holds_by_openssl(signer.key.get(), message, der);
+  } else if (const auto raw = raw_signature_of(der)) {
+    key = *signer.p256_key, digest = sha256_of(message), signature = *raw;
+  } else {
+    holds = false;
+  }
+}
+
+void SignatureCache::check(std::span<SignatureCheck> checks) {
+  std::vector<std::pair<SignatureCheck*, Hash>> open;
+  for (SignatureCheck& one : checks)
+    if (!one.holds) open.emplace_back(&one, name_of(one));
+  const auto place = [this](const Hash& name) -> Hash& { return good_[std::hash<Hash>()(name) % good_.size()]; };
+  std::unique_lock lock(mutex_);
+  std::erase_if(open, [&](const auto& one) { return *(one.first->holds = place(one.second) == one.second); });
+  lock.unlock();
+  if (open.empty()) return;
+  std::vector<p256::Signature> signatures;
+  signatures.reserve(open.size());
+  for (const auto& [one, name] : open) signatures.push_back({one->key, one->digest, one->signature});
+  const std::vector<bool> good = p256::verify_each(signatures);
+  lock.lock();
+  for (std::size_t i = 0; i < open.size(); ++i)
+    if (*(open[i].first->holds = good[i])) place(open[i].second) = open[i].second;
+}
+
+bool SignatureCache::holds(SignatureCheck one) {
+  check({&one, 1});
+  return *one.holds;
+}
+
+void SignatureCache::add(const SignatureCheck& good) {
+  if (good.holds) return;
+  const Hash name = name_of(good);
+  const std::lock_guard lock(mutex_);
+  good_[std::hash<Hash>()(name) % good_.size()] = name;
+}
+
+Result<Signer> Signer::from(const std::string& msp_id, std::string_view certificate, std::string_view key) {
+  auto identity = read_identity(msp_id, certificate);
+  if (!identity) return pass(identity);
+  auto keys = x509::read_keys(key);
+  if (!keys) return pass(keys);
+  EVP_PKEY* const own = keys->front().get();
+  if (EVP_PKEY_eq(own, identity->key.get()) != 1) return fail(Code::bad_key, "the key is not that of the certificate");
+  if (!is_ed25519(own) && EVP_PKEY_get_base_id(own) != EVP_PKEY_EC) return fail(Code::bad_key, "the key is neither ECDSA nor Ed25519");
+  Signer signer;
+  signer.identity_ = std::make_shared<const Identity>(std::move(*identity));
+  signer.key_ = std::move(keys->front());
+  return signer;
+}
+
+std::string Signer::sign_by_ecdsa(const Hash& digest) const {
+  const KeyContext context(EVP_PKEY_CTX_new(key_.get(), nullptr));
+  std::array<std::uint8_t, 160> der{};
+  std::size_t size = der.size();
+  CHECK(context && EVP_PKEY_sign_init(context.get()) == 1);
+  CHECK(EVP_PKEY_sign(context.get(), der.data(), &size, digest.bytes.data(), Hash::kSize) == 1);
+  return std::string(as_text(BytesView(der).first(size)));
+}
+
+RawSignature Signer::sign_digest(const Hash& digest) const {
+  auto raw = numbers_of(sign_by_ecdsa(digest));
+  CHECK(raw && identity_->p256_key);
+  const Hash s = Hash::of(BytesView(*raw).last(32));
+  std::ranges::copy(std::min(s, *negated(s)).bytes, raw->bytes.begin() + 32);
+  return *raw;
+}
+
+std::string Signer::sign(MessageParts message) const {
+  if (identity_->p256_key) return der_of(sign_digest(sha256_of(message)));
+  if (!is_ed25519(key_.get())) return with_low_s(key_.get(), sign_by_ecdsa(sha256_of(message)));
+  const x509::DigestContext context(EVP_MD_CTX_new());
+  const std::string all = joined(message);
+  RawSignature out;
+  std::size_t size = RawSignature::kSize;
+  CHECK(EVP_DigestSignInit(context.get(), nullptr, nullptr, nullptr, key_.get()) == 1);
+  CHECK(EVP_DigestSign(context.get(), out.bytes.data(), &size, as_bytes(all).data(), all.size()) == 1);
+  return std::string(as_text(out));
+}
+
+SignatureHeader Signer::new_header() const {
+  FixedBytes<24> nonce;
+  CHECK(RAND_bytes(nonce.bytes.data(), static_cast<int>(nonce.bytes.size())) == 1);
+  return {identity_->serialized, std::string(as_text(nonce))};
+}
+
+Envelope Signer::envelope(const ChannelHeader& channel, std::string data) const {
+  std::string payload = encode(Payload{Header{encode(channel), encode(new_header())}, std::move(data)});
+  std::string signature = sign({payload});
+  return {std::move(payload), std::move(signature)};
+}
+
+}  // namespace hanse::fabric

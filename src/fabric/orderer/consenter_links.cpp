@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/orderer/consenter_links.hpp"
+
+#include <algorithm>
+
+namespace hanse::fabric {
+namespace {
+
+constexpr TimeMs kDialEveryMs = 500;
+constexpr std::size_t kQueuedBytesMax = 64u << 20;  // beyond, messages are dropped: the core repeats what matters
+
+}  // namespace
+
+ConsenterLinks::~ConsenterLinks() {
+  for (auto& [id, link] : links_) hang_up(link);
+}
+
+void ConsenterLinks::hang_up(Link& link) {
+  if (!link.stream) return;
+  link.stream->on_message = {}, link.stream->on_end = {};
+  link.stream->finish();
+}
+
+void ConsenterLinks::keep(const std::vector<ConfigPtr>& configs, const NodeId& self, TimeMs now_ms) {
+  if (configs != configs_) {
+    configs_ = configs;
+    std::map<NodeId, Link> wanted;
+    for (const ConfigPtr& config : configs)
+      for (const ConsenterEntry& one : config->consenters)
+        if (one.vote_key != self) wanted[one.vote_key] = {one, config->id, config->tls_authorities(config->orderers)};
+    std::vector<NodeId> gone;
+    for (auto& [id, link] : links_) {
+      const auto next = wanted.find(id);
+      if (next != wanted.end() && next->second.entry == link.entry) link.authorities = next->second.authorities;
+      else hang_up(link), gone.push_back(id);
+    }
+    for (const NodeId& id : gone) links_.erase(id);
+    links_.merge(wanted);
+    for (const NodeId& id : gone) on_peer_(id, false);
+  }
+  for (auto& [id, link] : links_)
+    if (!link.stream && now_ms >= link.due_ms) link.due_ms = now_ms + kDialEveryMs, dial(link);
+}
+
+void ConsenterLinks::dial(Link& link) {
+  const auto client = dialer_.client(link.entry.address, link.authorities);
+  if (!client) return note_problem(link, client.error().text);
+  link.client = *client;
+  link.stream = link.client->open(kStep);
+  link.stream->send(link.channel_id);
+  link.stream->on_message = [this, &link](const std::string&) {
+    if (std::exchange(link.is_connected, true)) return;
+    log_.info("the consenter {} is connected", link.entry.address);
+    link.problem.clear();
+    on_peer_(link.entry.vote_key, true);
+  };
+  link.stream->on_end = [this, &link](const GrpcStatus& status) {
+    link.stream.reset();
+    note_problem(link, status.message);
+    if (std::exchange(link.is_connected, false)) on_peer_(link.entry.vote_key, false);
+  };
+}
+
+void ConsenterLinks::note_problem(Link& link, const std::string& problem) {
+  if (std::exchange(link.problem, problem) != problem) log_.warn("the consenter {} is not reached: {}", link.entry.address, problem);
+}
+
+void ConsenterLinks::send(const std::optional<NodeId>& to, BytesView message) {
+  for (const auto& [id, link] : links_)
+    if ((!to || *to == id) && link.is_connected && link.stream->queued_bytes() < kQueuedBytesMax) link.stream->send(as_text(message));
+}
+
+// The SubjectPublicKeyInfo of P-256 has 91 bytes, and ends with the point.
+std::optional<NodeId> ConsenterLinks::consenter_with(const net::TlsPeer& peer) const {
+  constexpr std::string_view kCurve = "\x06\x08\x2a\x86\x48\xce\x3d\x03\x01\x07";
+  if (peer.public_key.size() != 91 || as_text(peer.public_key).substr(13, kCurve.size()) != kCurve) return std::nullopt;
+  const auto key = PublicKey::of(BytesView(peer.public_key).last(PublicKey::kSize));
+  for (const auto& [id, link] : links_)
+    if (link.entry.tls_key == key) return id;
+  return std::nullopt;
+}
+
+void ConsenterLinks::dial_soon(const NodeId& consenter) { links_.at(consenter).due_ms = 0; }
+
+std::size_t ConsenterLinks::connected_count() const {
+  return static_cast<std::size_t>(std::ranges::count_if(links_, [](const auto& one) { return one.second.is_connected; }));
+}
+
+}  // namespace hanse::fabric

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// How the consenters of a channel reach each other: each keeps a stream to every other one, on the port that the
+// configuration names, and only sends on it. A sender is known by the key of its TLS client certificate.
+#pragma once
+#include "fabric/transport/transport.hpp"
+#include "protocol/types.hpp"
+
+namespace hanse::fabric {
+
+inline constexpr const char* kStep = "/hanse.Orderer/Step";  // the channel's id, then messages; one empty answer
+
+class ConsenterLinks {
+ public:
+  ConsenterLinks(Dialer& dialer, Log log, std::function<void(const NodeId&, bool is_connected)> on_peer)
+      : dialer_(dialer), log_(std::move(log)), on_peer_(std::move(on_peer)) {}
+  ConsenterLinks(const ConsenterLinks&) = delete;
+  ~ConsenterLinks();
+
+  // Makes the links those to the consenters of these configurations, and dials the ones that are down and due.
+  void keep(const std::vector<ConfigPtr>& configs, const NodeId& self, TimeMs now_ms);
+  void send(const std::optional<NodeId>& to, BytesView message);
+
+  std::optional<NodeId> consenter_with(const net::TlsPeer& peer) const;
+  void dial_soon(const NodeId& consenter);  // it has just dialled this one
+  std::size_t connected_count() const;
+
+ private:
+  struct Link {
+    ConsenterEntry entry;
+    std::string channel_id, authorities;
+    ClientPtr client;
+    GrpcStreamPtr stream;
+    bool is_connected = false;
+    TimeMs due_ms = 0;
+    std::string problem;  // the last one that was logged
+  };
+
+  void dial(Link& link);
+  void note_problem(Link& link, const std::string& problem);
+  static void hang_up(Link& link);
+
+  Dialer& dialer_;
+  const Log log_;
+  const std::function<void(const NodeId&, bool)> on_peer_;
+  std::vector<ConfigPtr> configs_;
+  std::map<NodeId, Link> links_;
+};
+
+}  // namespace hanse::fabric

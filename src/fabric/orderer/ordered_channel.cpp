@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/orderer/ordered_channel.hpp"
+
+#include <algorithm>
+
+#include "fabric/transport/stores.hpp"
+#include "fabric/wire/envelopes.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+constexpr std::array<std::uint8_t, 1> kJoinedWithKey{0xa2};
+constexpr TimeMs kOpenAgainMs = 5'000, kAskAgainMs = 1'000, kNoQuorumPatienceMs = 3'000;
+
+}  // namespace
+
+OrderedChannel::OrderedChannel(OrdererParts& parts, std::string id)
+    : parts_(parts), id_(std::move(id)), log_(parts.around.log.with("orderer", id_)), clock_(parts.runtime.steady_ms(), parts.runtime.wall_ms()) {}
+
+Result<void> OrderedChannel::open(const Block* joined_with) {
+  auto store = open_channel_store(parts_.folder, id_);
+  if (!store) return pass(store);
+  store_ = std::move(*store);
+  kv::WriteBatch batch;
+  if (joined_with) batch.put(kJoinedWithKey, as_bytes(encode(*joined_with)));
+  if (auto written = store_->write(batch, true); !written) return written;
+  const auto row = store_->get(kJoinedWithKey);
+  if (row && !*row) return fail(Code::not_found, "its joining was cut short");
+  const auto block = row ? decode<Block>(as_text(**row)) : pass(row);
+  const auto config = block ? ChannelConfig::from(*block) : pass(block);
+  const auto has_begun = config ? OrderedBlocks::has_begun(*store_) : pass(config);
+  if (!has_begun) return pass(has_begun);
+  joined_with_ = *block, joined_config_ = *config;
+  if (!*has_begun && block->header.number > 0) return {};
+  const auto begun = *has_begun ? Result<void>() : OrderedBlocks::begin(*store_, *block, parts_.runtime.wall_ms());
+  return begun ? start_consenter() : begun;
+}
+
+Result<void> OrderedChannel::start_consenter() {
+  const ConsenterRoutes routes{[this](const std::optional<NodeId>& to, BytesView message) { links_->send(to, message); },
+                               [this](SyncPoint point) { syncs_->push_answer(SyncPoint(point)); }, [this] { wake_followers(); }};
+  auto opened = Consenter::open(*store_, parts_.keys, parts_.around.signatures.cache(), {}, routes, log_);
+  if (!opened) return pass(opened);
+  consenter_ = std::move(*opened);
+  links_.emplace(parts_.dialer, log_, [this](const NodeId& peer, bool is_connected) { consenter_->on_peer(peer, is_connected); });
+  syncs_.emplace(0).start(parts_.runtime, node::StrandKind::sync, [this] { return sync_turn(); });
+  had_quorum_ms_ = parts_.runtime.steady_ms();
+  log_.info("the channel has {} block(s), and is ordered by {}", height(), config()->consensus_in_words());
+  consenter_->start();
+  tick();
+  return {};
+}
+
+void OrderedChannel::close() {
+  if (!store_) return;
+  if (consenter_ && !consenter_->failure()) consenter_->stop();
+  if (syncs_) syncs_->stop();
+  if (consenter_ && store_->write({}, true)) store_->settle();
+  ++life_;
+  links_.reset(), syncs_.reset(), consenter_.reset(), store_.reset();
+  for (const auto& known : std::exchange(incoming_, {}))
+    if (const GrpcStreamPtr stream = known.lock()) stream->finish({GrpcCode::unavailable, "it has stopped the channel"});
+  wake_followers();
+}
+
+void OrderedChannel::fail_with(const Error& error) {
+  if (std::exchange(failure_, error.text) != error.text) log_.error("the channel stops, and is tried again: {}", error.text);
+  close();
+  due_ms_ = parts_.runtime.steady_ms() + kOpenAgainMs;
+}
+
+std::chrono::milliseconds OrderedChannel::sync_turn() {
+  std::vector<SyncPoint> points;
+  syncs_->take_all(points);
+  if (points.empty()) return node::kUntilWoken;
+  parts_.around.loop.post([weak = weak_from_this(), life = life_, point = points.back(), synced = store_->write({}, true)] {
+    const auto self = weak.lock();
+    if (self && self->life_ == life) synced ? self->consenter_->on_synced(point) : self->fail_with(synced.error());
+  });
+  return node::kAtOnce;
+}
+
+void OrderedChannel::tick() {
+  const TimeMs steady_ms = parts_.runtime.steady_ms();
+  if (!consenter_) {
+    if (steady_ms < due_ms_) return;
+    due_ms_ = steady_ms + kAskAgainMs;
+    if (store_) return ask_for_genesis();
+    if (const auto opened = open(nullptr); !opened) fail_with(opened.error());
+    return;
+  }
+  if (consenter_->failure()) return fail_with(Error(*consenter_->failure()));
+  if (joined_config_ && height() > joined_with_->header.number) {
+    const auto own = block(joined_with_->header.number);
+    const auto header = own ? decode<Block>(*own) : pass(own);
+    if (!header) return fail_with(header.error());
+    if (hash_of(header->header) != hash_of(joined_with_->header))
+      return fail_with({Code::wrong_genesis, "its blocks are not those of the block that it joined with: remove it, and join again"});
+    joined_config_.reset();
+  }
+  failure_.clear();
+  std::vector configs{config()};
+  if (joined_config_) configs.push_back(joined_config_);
+  links_->keep(configs, consenter_->self(), steady_ms);
+  if (links_->connected_count() + 1 >= quorum_weight(config()->consensus, config()->consenters.size())) had_quorum_ms_ = steady_ms;
+  const TimeMs now_ms = clock_.now(steady_ms, parts_.runtime.wall_ms());
+  consenter_->on_tick(now_ms, clock_.overshoot());
+}
+
+void OrderedChannel::ask_for_genesis() {
+  const auto& consenters = joined_config_->consenters;
+  const std::string& address = consenters[genesis_tries_++ % consenters.size()].address;
+  const auto client = parts_.dialer.client(address, joined_config_->tls_authorities(joined_config_->orderers));
+  if (!client) return void(failure_ = client.error().text);
+  const Envelope seek = seek_envelope(parts_.keys.identity, id_, parts_.dialer.certificate_hash(), 0, 0);
+  (*client)->call(kOrdererDeliver, encode(seek), 10s, [weak = weak_from_this(), life = life_, address](const net::GrpcAnswer& answer) {
+    const auto self = weak.lock();
+    if (!self || self->life_ != life || self->consenter_) return;
+    const auto response = answer ? decode<DeliverResponse>(*answer) : fail(Code::unreachable, "{}", answer.error().message);
+    const auto genesis = response ? decode<Block>(response->block.value_or("")) : pass(response);
+    const auto config = genesis ? ChannelConfig::from(*genesis) : pass(genesis);
+    if (!config || (*config)->id != self->id_ || genesis->header.number != 0)
+      return void(self->failure_ = fmt::format("{} does not give block 0: {}", address,
+                                               response ? name_of(response->status.value_or(Status())) : response.error().text));
+    auto begun = OrderedBlocks::begin(*self->store_, *genesis, self->parts_.runtime.wall_ms());
+    if (begun) begun = self->start_consenter();
+    if (!begun) self->fail_with(begun.error());
+  });
+}
+
+Result<std::string> OrderedChannel::block(std::uint64_t number) const {
+  if (number >= height()) return fail(Code::not_found, "there is no block {}", number);
+  return consenter_->blocks().block(number);
+}
+
+bool OrderedChannel::is_ordering() const {
+  return consenter_ && !joined_config_ && parts_.runtime.steady_ms() - had_quorum_ms_ < kNoQuorumPatienceMs && parts_.keys.votes_in(*config());
+}
+
+OrderingStatus OrderedChannel::status() const {
+  const ConfigPtr known = joined_config_ ? joined_config_ : config();
+  if (!known) return {"other", "failed", failure_};
+  const bool is_consenter = parts_.keys.votes_in(*known);
+  const std::string relation = is_consenter ? "consenter" : "follower";
+  if (!store_) return {relation, "failed", failure_};
+  if (!is_consenter) return {relation, "inactive", "the configuration does not name this orderer's certificate as a consenter's"};
+  if (joined_config_) return {relation, "onboarding", failure_};
+  if (const std::string halted = consenter_->status().halt_reason; !halted.empty()) return {relation, "failed", halted};
+  return {relation, "active", is_ordering() ? "" : fmt::format("only {} of its {} consenters are connected, which is no quorum",
+                                                               links_->connected_count() + 1, known->consenters.size())};
+}
+
+// Those of one turn of the loop are passed on together.
+void OrderedChannel::submit(Consenter::Submission submission) {
+  submissions_.push_back(std::move(submission));
+  if (submissions_.size() > 1) return;
+  parts_.around.loop.post([self = shared_from_this()] {
+    auto all = std::exchange(self->submissions_, {});
+    if (self->is_ordering()) return self->consenter_->submit(std::move(all));
+    const OrderingStatus status = self->status();
+    for (auto& one : all) one.reply(fail(Code::unreachable, "the channel is {} at this orderer: {}", status.status, status.problem));
+  });
+}
+
+void OrderedChannel::take_link(const GrpcStreamPtr& stream) {
+  const auto from = links_ ? links_->consenter_with(stream->peer()) : std::nullopt;
+  if (!from) return stream->finish({GrpcCode::permission_denied, "it does not know this orderer's TLS certificate as a consenter's"});
+  links_->dial_soon(*from);
+  std::erase_if(incoming_, [](const auto& one) { return one.expired(); });
+  incoming_.push_back(stream);
+  stream->send("");
+  parts_.around.loop.post([weak = weak_from_this(), stream] {
+    if (!stream->is_open()) return;
+    stream->on_message = [weak, stream](const std::string& message) {
+      const auto self = weak.lock();
+      const auto sender = self && self->links_ ? self->links_->consenter_with(stream->peer()) : std::nullopt;
+      if (sender) self->consenter_->on_message(*sender, as_bytes(message));
+      else stream->finish({GrpcCode::permission_denied, "it knows this orderer as a consenter no more"});
+    };
+  });
+}
+
+}  // namespace hanse::fabric

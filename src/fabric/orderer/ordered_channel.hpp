@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// A channel at an orderer: its consenter with a store, a clock and links. A strand syncs the store. After a failed write
+// the consenter begins again from what is durable.
+//
+// An orderer that joins with a later configuration than the first asks the consenters named there for block 0, and
+// fetches all blocks with their certificates. It orders nothing before they have led to the block that it was given.
+#pragma once
+#include "fabric/consenter/consenter.hpp"
+#include "fabric/orderer/consenter_links.hpp"
+#include "fabric/transport/deliver.hpp"
+#include "node/runtime/node_clock.hpp"
+#include "node/runtime/strand_queue.hpp"
+
+namespace hanse::fabric {
+
+struct OrdererParts {
+  const Surroundings& around;
+  node::Runtime& runtime;
+  Dialer& dialer;
+  OrdererKeys keys;
+  std::string folder;
+};
+
+struct OrderingStatus {
+  std::string relation, status;  // as osnadmin shows them: consenter or follower; active, onboarding, inactive or failed
+  std::string problem;           // for people; empty: there is none
+};
+
+class OrderedChannel final : public BlockSource, public std::enable_shared_from_this<OrderedChannel> {
+ public:
+  OrderedChannel(OrdererParts& parts, std::string id);
+  ~OrderedChannel() override { close(); }
+
+  Result<void> open(const Block* joined_with);  // null: it has joined before
+  void close();
+  void tick();
+
+  ConfigPtr config() const override { return consenter_ ? consenter_->config() : nullptr; }
+  std::uint64_t height() const override { return consenter_ ? consenter_->height() : 0; }
+  Result<std::string> block(std::uint64_t number) const override;
+  OrderingStatus status() const;
+  bool is_ordering() const;
+
+  void submit(Consenter::Submission submission);
+  void take_link(const GrpcStreamPtr& stream);  // which has named this channel
+
+ private:
+  Result<void> start_consenter();
+  void ask_for_genesis();
+  void fail_with(const Error& error);
+  std::chrono::milliseconds sync_turn();
+
+  OrdererParts& parts_;
+  const std::string id_;
+  const Log log_;
+  node::NodeClock clock_;
+  std::shared_ptr<kv::KvStore> store_;
+  std::unique_ptr<Consenter> consenter_;
+  std::optional<ConsenterLinks> links_;
+  std::optional<node::StrandQueue<SyncPoint>> syncs_;
+  std::uint64_t life_ = 0;  // counts consenters, so that none hears an answer to the one before
+  std::optional<Block> joined_with_;
+  ConfigPtr joined_config_;  // until the blocks have led there
+  std::vector<Consenter::Submission> submissions_;
+  std::vector<std::weak_ptr<net::GrpcStream>> incoming_;
+  std::string failure_;
+  TimeMs due_ms_ = 0, had_quorum_ms_ = 0;
+  std::size_t genesis_tries_ = 0;
+};
+
+}  // namespace hanse::fabric

@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/orderer/orderer.hpp"
+
+#include "fabric/config/config_update.hpp"
+#include "fabric/transport/stores.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+constexpr auto kTickEvery = 10ms;
+constexpr std::size_t kUnansweredMax = 10'000, kUnreadBytesMax = 1u << 20;  // of one stream
+
+BroadcastResponse response_to(const Result<void>& taken) {
+  if (taken) return {Status::success};
+  const auto& [code, text] = taken.error();
+  if (code == Code::pool_full || code == Code::unreachable) return {Status::service_unavailable, text};
+  return {code == Code::refused ? Status::forbidden : Status::bad_request, text};
+}
+
+Result<void> check_writer(const ChannelConfig& config, const Envelope& envelope, const IdentityPtr& writer) {
+  const std::size_t size = envelope.payload.size() + envelope.signature.size();
+  const std::size_t size_max = std::min<std::size_t>(config.batch.absolute_max_bytes, kEnvelopeBytesMax - 16);
+  if (size > size_max) return fail(Code::too_large, "message payload is {} bytes and exceeds maximum allowed {} bytes", size, size_max);
+  if (writer && writer->has_expired(wall_ms())) return fail(Code::bad_request, "broadcast client identity expired");
+  if (const auto may = config.check(writers_of(config), writer); !may) return fail(Code::refused, "{}: permission denied", may.error().text);
+  return {};
+}
+
+}  // namespace
+
+Orderer::~Orderer() {
+  for (const auto& [id, channel] : channels_) channel->close();
+}
+
+void Orderer::start() {
+  for (const std::string& id : channels_in(parts_.folder)) channels_[id] = std::make_shared<OrderedChannel>(parts_, id);
+  tick();
+}
+
+void Orderer::tick() {
+  for (const auto& [id, channel] : channels_) channel->tick();
+  is_ticking_ = !channels_.empty();
+  if (is_ticking_) parts_.around.loop.after(kTickEvery, [this] { tick(); });
+}
+
+Result<void> Orderer::join(const Block& config_block) {
+  const auto config = ChannelConfig::from(config_block);
+  if (!config) return pass(config);
+  const std::string& id = (*config)->id;
+  if (channels_.contains(id)) return fail(Code::in_use, "channel already exists");
+  if (config_block.metadata.slots.empty()) return fail(Code::bad_config, "invalid block: does not have metadata");
+  const auto channel = std::make_shared<OrderedChannel>(parts_, id);
+  if (auto opened = channel->open(&config_block); !opened) {
+    channel->close();
+    static_cast<void>(remove_channel_store(parts_.folder, id));
+    return opened;
+  }
+  channels_[id] = channel;
+  if (!is_ticking_) tick();
+  return {};
+}
+
+Result<void> Orderer::remove(const std::string& channel_id) {
+  const auto channel = channels_.extract(channel_id);
+  if (!channel) return fail(Code::not_found, "channel does not exist");
+  channel.mapped()->close();
+  parts_.around.log.with("orderer", channel_id).info("the channel is removed");
+  return remove_channel_store(parts_.folder, channel_id);
+}
+
+std::shared_ptr<OrderedChannel> Orderer::find(const std::string& channel_id) const {
+  const auto found = channels_.find(channel_id);
+  return found == channels_.end() ? nullptr : found->second;
+}
+
+// An update is ordered as the configuration that it leads to, which this orderer signs.
+Result<std::string> Orderer::admit(const ChannelConfig& config, const Envelope& envelope, const OpenedPayload& payload, const IdentityPtr& writer) {
+  const HeaderType type = payload.channel.type;
+  const auto may = check_writer(config, envelope, writer);
+  if (type != HeaderType::config_update && type != HeaderType::config) {
+    if (config.is_in_maintenance) return fail(Code::unreachable, "normal transactions are rejected: maintenance mode");
+    if (may && encode(Payload{payload.header, payload.data}) != envelope.payload)
+      return fail(Code::bad_request, "the payload has fields beside its header and data");
+    return may ? Result<std::string>(encode(envelope)) : pass(may);
+  }
+  if (!may) return within("config update for existing channel did not pass initial checks", may.error());
+  const Envelope update = type == HeaderType::config_update
+                              ? envelope
+                              : decode<ConfigEnvelope>(payload.data).value_or(ConfigEnvelope()).last_update.value_or(Envelope());
+  const auto next = apply_update(config, update, parts_.around.signatures.cache());
+  if (!next) return fail(Code::bad_request, "error applying config update to existing channel '{}': {}", config.id, next.error().text);
+  const Signer& own = parts_.keys.identity;
+  const Envelope made = own.envelope({HeaderType::config, 0, timestamp_at(wall_ms()), config.id}, encode(ConfigEnvelope{(*next)->tree, update}));
+  if (const auto fits = check_writer(config, made, config.msps->identify(own.identity().serialized).value_or(nullptr)); !fits)
+    return within("config update for existing channel did not pass final checks", fits.error());
+  return encode(made);
+}
+
+void Orderer::broadcast(Envelope envelope, std::move_only_function<void(BroadcastResponse)> reply) {
+  auto payload = open_payload(envelope.payload);
+  if (!payload) return reply({Status::bad_request, "could not determine channel ID: " + payload.error().text});
+  const auto channel = find(payload->channel.channel_id);
+  if (!channel) return reply({Status::bad_request, "channel does not exist"});
+  const ConfigPtr config = channel->config();
+  if (!config) return reply({Status::service_unavailable, "the channel does not run at this orderer: " + channel->status().problem});
+  const auto opened = std::make_shared<std::pair<Envelope, OpenedPayload>>(std::move(envelope), std::move(*payload));
+  parts_.around.signatures.check(
+      *config->msps, opened->second.signer.creator, {opened->first.payload}, opened->first.signature,
+      [this, channel, config, opened, reply = std::move(reply)](const IdentityPtr& writer) mutable {
+        auto admitted = admit(*config, opened->first, opened->second, writer);
+        if (!admitted) return reply(response_to(pass(admitted)));
+        channel->submit({std::move(*admitted), [reply = std::move(reply)](const Result<void>& taken) mutable { reply(response_to(taken)); }});
+      });
+}
+
+// Answers leave in the order of the envelopes, and the first refusal ends the stream.
+void Orderer::serve_broadcast(const GrpcStreamPtr& stream) {
+  struct Answers {
+    std::deque<std::optional<BroadcastResponse>> due;
+    bool has_all = false;
+  };
+  const auto answers = std::make_shared<Answers>();
+  const auto send_ready = [stream, answers] {
+    for (auto& due = answers->due; !due.empty() && due.front(); due.pop_front()) {
+      stream->send(encode(*due.front()));
+      if (due.front()->status != Status::success) stream->finish();
+    }
+    if (answers->has_all && answers->due.empty()) stream->finish();
+  };
+  stream->on_half_close = [answers, send_ready] { answers->has_all = true, send_ready(); };
+  stream->on_message = [this, stream, answers, send_ready](const std::string& message) {
+    if (answers->due.size() >= kUnansweredMax || stream->queued_bytes() > kUnreadBytesMax)
+      return stream->finish({GrpcCode::resource_exhausted, "too many answers of this stream are due or unread"});
+    auto envelope = decode<Envelope>(message);
+    if (!envelope) return stream->finish({GrpcCode::internal, envelope.error().text});
+    broadcast(std::move(*envelope), [&place = answers->due.emplace_back(), send_ready](BroadcastResponse response) {
+      place = std::move(response);
+      send_ready();
+    });
+  };
+}
+
+net::GrpcMethods Orderer::methods() {
+  const auto serve_step = [this](const GrpcStreamPtr& stream) {
+    stream->on_half_close = [stream] { stream->finish(); };
+    stream->on_message = [this, stream](const std::string& channel_id) {
+      if (const auto channel = find(channel_id)) channel->take_link(stream);
+      else stream->finish({GrpcCode::not_found, "it has not joined the channel"});
+    };
+  };
+  const auto admits = [](const ChannelConfig& config, const IdentityPtr& reader) {
+    return config.check(config.is_in_maintenance ? "/Channel/Orderer/Readers" : "/Channel/Readers", reader);
+  };
+  return {{kBroadcast, [this](const GrpcStreamPtr& stream) { serve_broadcast(stream); }},
+          {kOrdererDeliver, deliver_method(parts_.around, {[this](const std::string& id) { return find(id); }, admits})},
+          {kStep, serve_step}};
+}
+
+}  // namespace hanse::fabric

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The ordering service of a node: the channels that it has joined, and what it lets into them.
+#pragma once
+#include "access/net/http_message.hpp"
+#include "fabric/orderer/ordered_channel.hpp"
+#include "fabric/wire/envelopes.hpp"
+
+namespace hanse::fabric {
+
+class Orderer {
+ public:
+  using Channels = std::map<std::string, std::shared_ptr<OrderedChannel>>;
+
+  explicit Orderer(OrdererParts parts) : parts_(std::move(parts)) {}
+  ~Orderer();
+
+  void start();  // a channel that does not open is tried again, and holds up no other
+  net::GrpcMethods methods();
+
+  Result<void> join(const Block& config_block);  // Errors: in_use (it has joined), bad_config, not_supported, io
+  Result<void> remove(const std::string& channel_id);
+  std::shared_ptr<OrderedChannel> find(const std::string& channel_id) const;
+  const Channels& channels() const { return channels_; }
+  const OrdererKeys& keys() const { return parts_.keys; }
+
+  void broadcast(Envelope envelope, std::move_only_function<void(BroadcastResponse)> reply);
+
+ private:
+  void tick();
+  Result<std::string> admit(const ChannelConfig& config, const Envelope& envelope, const OpenedPayload& payload, const IdentityPtr& writer);
+  void serve_broadcast(const GrpcStreamPtr& stream);
+
+  OrdererParts parts_;
+  Channels channels_;
+  bool is_ticking_ = false;
+};
+
+// The REST calls of osnadmin, below /participation/v1/.
+void answer_participation(Orderer& orderer, const net::HttpRequest& request, std::move_only_function<void(net::HttpResponse)> reply);
+
+std::optional<std::map<std::string, std::string>> parts_of_form(std::string_view content_type, std::string_view body);
+
+}  // namespace hanse::fabric

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/peer/block_puller.hpp"
+
+#include <algorithm>
+
+namespace hanse::fabric {
+namespace {
+
+constexpr std::uint64_t kAhead = 16;  // blocks that wait for the committer, and as many that are asked for
+constexpr TimeMs kWithheldAfterMs = 3'000, kSilentAfterMs = 60'000;
+
+}  // namespace
+
+void BlockPuller::tick() {
+  const TimeMs now_ms = parts_.runtime.steady_ms();
+  const SourcePtr own = parts_.own_orderer(state_.config->id);
+  const bool is_waiting = next_ < state_.view->head.height + kAhead;
+  const auto is_ahead = [this](const Neighbour& one) { return one.standing.height > next_; };
+  if (!is_waiting || (own_ && std::ranges::none_of(neighbours_.alive(), is_ahead))) heard_ms_ = now_ms;
+  if (own_ && own_ != own) give_up_source("it orders the channel no more");
+  else if (stream_ && own && own->height() >= next_ && now_ms - heard_ms_ < kWithheldAfterMs) give_up_source(""), turn_ = 0;
+  else if (now_ms - heard_ms_ > kWithheldAfterMs && std::ranges::any_of(neighbours_.alive(), is_ahead)) give_up_source("other peers have later blocks");
+  else if (now_ms - heard_ms_ > kSilentAfterMs) give_up_source("");
+  if (!own_ && !stream_) choose_source();
+  pull();
+}
+
+void BlockPuller::choose_source() {
+  const ChannelConfig& config = *state_.config;
+  heard_ms_ = parts_.runtime.steady_ms();
+  if (SourcePtr own = parts_.own_orderer(config.id); own && (turn_ == 0 || own->height() > next_)) {
+    own_ = std::move(own), source_ = "the orderer of this node";
+    if (std::exchange(followed_, own_) != own_) own_->follow([this, known = own_.get()] { return pull(), followed_.get() == known; });
+    return;
+  }
+  std::vector<std::pair<std::string, ClientPtr>> sources;
+  for (const Organisation& one : config.orderers)
+    for (const std::string& address : one.addresses) sources.emplace_back(address, nullptr);
+  for (const Neighbour& one : neighbours_.alive())
+    if (one.standing.height > next_) sources.emplace_back(one.standing.address, one.client);
+  if (sources.empty()) return void(problem_ = "the configuration names no orderer's address");
+  const auto& [address, peer] = sources[turn_ % sources.size()];
+  const auto client = peer ? peer : parts_.dialer.client(address, config.tls_authorities(config.orderers));
+  source_ = address;
+  if (!client) return give_up_source(client.error().text);
+  client_ = *client, asked_up_to_ = next_;
+  stream_ = client_->open(peer ? kPeerDeliver : kOrdererDeliver);
+  stream_->on_end = [this, stream = stream_.get()](const GrpcStatus& status) {
+    if (stream == stream_.get()) give_up_source(status.message);
+  };
+  stream_->on_message = [this](const std::string& message) {
+    const auto response = decode<DeliverResponse>(message).value_or(DeliverResponse());
+    if (response.block && next_ < asked_up_to_) take(*response.block, false);
+    else if (response.status != Status::success) give_up_source(fmt::format("it answers {}", name_of(response.status.value_or(Status()))));
+  };
+}
+
+void BlockPuller::give_up_source(const std::string& why) {
+  if (const std::string problem = fmt::format("no blocks come from {}: {}", source_, why); !why.empty() && problem_.empty())
+    log_.warn("{}", problem_ = problem);
+  if (stream_) std::exchange(stream_, nullptr)->cancel();
+  own_ = nullptr, ++turn_;
+}
+
+void BlockPuller::pull() {
+  const std::uint64_t room_up_to = state_.view->head.height + kAhead;
+  while (own_ && next_ < std::min(own_->height(), room_up_to)) {
+    const auto block = own_->block(next_);
+    if (block) take(*block, true);
+    else give_up_source(block.error().text);
+  }
+  if (!stream_ || asked_up_to_ > room_up_to) return;
+  stream_->send(encode(seek_envelope(parts_.signer, state_.config->id, parts_.dialer.certificate_hash(), asked_up_to_, asked_up_to_ + kAhead - 1)));
+  asked_up_to_ += kAhead;
+}
+
+void BlockPuller::take(std::string_view bytes, bool is_trusted) {
+  auto block = decode<Block>(bytes);
+  if (!block || !block->data || block->header.number != next_) return give_up_source(fmt::format("it sends something else than block {}", next_));
+  ++next_, heard_ms_ = parts_.runtime.steady_ms();
+  problem_.clear();
+  committer_.push(Committer::NextBlock{std::move(*block), is_trusted});
+}
+
+void BlockPuller::on_refused(const Error& why) {
+  give_up_source(why.text);
+  next_ = state_.view->head.height;
+}
+
+}  // namespace hanse::fabric

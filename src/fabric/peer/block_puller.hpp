@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Where a peer's blocks come from: the orderer in its own node, else the channel's orderers, else other peers. A source
+// that fails, sends a bad block, or keeps back blocks that other peers have, gives way to the next.
+#pragma once
+#include "fabric/peer/neighbours.hpp"
+#include "fabric/validator/committer.hpp"
+
+namespace hanse::fabric {
+
+class BlockPuller {
+ public:
+  // All of them outlive it; `state` is the channel's latest.
+  BlockPuller(PeerParts& parts, const ChannelState& state, Neighbours& neighbours, Committer& committer, Log log)
+      : parts_(parts), state_(state), neighbours_(neighbours), committer_(committer), log_(std::move(log)), next_(state.view->head.height) {}
+
+  void tick();
+  void pull();  // as much as the committer has room for
+  void on_refused(const Error& why);
+
+  std::uint64_t received_height() const { return next_; }
+  const std::string& problem() const { return problem_; }  // of the last source that failed, until a block comes
+
+ private:
+  void choose_source();
+  void give_up_source(const std::string& why);
+  void take(std::string_view block, bool is_trusted);
+
+  PeerParts& parts_;
+  const ChannelState& state_;
+  Neighbours& neighbours_;
+  Committer& committer_;
+  const Log log_;
+  SourcePtr own_, followed_;
+  ClientPtr client_;
+  GrpcStreamPtr stream_;
+  std::string source_, problem_;
+  std::uint64_t next_, asked_up_to_ = 0;
+  std::size_t turn_ = 0;  // 0: the own orderer's
+  TimeMs heard_ms_ = 0;
+};
+
+}  // namespace hanse::fabric

@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/peer/neighbours.hpp"
+
+#include <algorithm>
+
+namespace hanse::fabric {
+namespace {
+
+constexpr std::size_t kContactsMax = 1000, kOthersMax = 200, kAddressBytesMax = 300, kQuestionsMax = 64;
+constexpr auto kPeerMessage = static_cast<HeaderType>(100);  // none of Fabric's
+constexpr TimeMs kForgetAfterMs = 600'000;
+
+}  // namespace
+
+void Neighbours::set_config(ConfigPtr config) {
+  config_ = std::move(config);
+  authorities_ = config_->tls_authorities(config_->peers);
+  seeds_ = {parts_.bootstrap.begin(), parts_.bootstrap.end()};
+  for (const Organisation& one : config_->peers) seeds_.insert(one.addresses.begin(), one.addresses.end());
+  for (auto& [address, contact] : contacts_) {
+    IdentityPtr& known = contact.neighbour.identity;
+    if (known) known = config_->msps->identify(known->serialized).value_or(nullptr);
+    if (known && !known->is_valid()) known = nullptr;
+  }
+  for (const std::string& address : seeds_) learn(address);
+}
+
+void Neighbours::learn(const std::string& address) {
+  if (address == parts_.address || address.size() > kAddressBytesMax || (contacts_.size() >= kContactsMax && !contacts_.contains(address))) return;
+  const auto [contact, is_new] = contacts_.try_emplace(address);
+  contact->second.heard_of_ms = parts_.runtime.steady_ms();
+  if (is_new) meet(address, contact->second);
+}
+
+void Neighbours::meet_all(std::function<void()> then) {
+  const TimeMs now_ms = parts_.runtime.steady_ms();
+  std::erase_if(contacts_, [&](const auto& one) {
+    return one.second.question_count == 0 && !seeds_.contains(one.first) && now_ms - one.second.heard_of_ms > kForgetAfterMs;
+  });
+  const auto left = std::make_shared<std::size_t>(1);
+  const auto count_down = [left, then] {
+    if (--*left == 0 && then) then();
+  };
+  for (auto& [address, contact] : contacts_) {
+    if (then && contact.question_count < kQuestionsMax) ++*left, meet(address, contact, count_down);
+    else meet(address, contact);
+  }
+  count_down();
+}
+
+void Neighbours::meet(const std::string& address, Contact& contact, const std::function<void()>& then) {
+  if (contact.is_self || (!then && contact.question_count > 0)) return then ? then() : void();
+  const auto end = [this, address, then](const IdentityPtr& peer, const std::string& standing, const std::string& problem) {
+    note(address, peer, standing, problem);
+    if (then) then();
+  };
+  ++contact.question_count;
+  const auto client = parts_.dialer.client(address, authorities_);
+  if (!client) return end(nullptr, "", client.error().text);
+  contact.neighbour.client = *client;
+  Standing own = own_();
+  own.waits = then != nullptr;
+  (*client)->call(kMeet, signed_message(encode(own)), 3s, [this, end](const net::GrpcAnswer& answer) {
+    if (!answer) return end(nullptr, "", answer.error().message);
+    open(*answer, nullptr, [end](const IdentityPtr& peer, const std::string& standing) {
+      end(peer, standing, "it is no peer of the channel, or its clock is wrong");
+    });
+  });
+}
+
+void Neighbours::note(const std::string& address, const IdentityPtr& peer, std::string_view standing, const std::string& problem) {
+  Contact& contact = contacts_.at(address);
+  const Standing told = decode<Standing>(standing).value_or(Standing());
+  --contact.question_count;
+  contact.is_self = peer && peer->fingerprint == parts_.signer.identity().fingerprint && told.address == parts_.address;
+  const bool is_there = peer && !contact.is_self && told.address == address;
+  if (is_there && !contact.neighbour.identity) log_.info("the peer {} of {} is at {}", peer->name, peer->msp_id, address);
+  if (!peer && contact.problem != problem) log_.warn("the peer at {} is not reached: {}", address, problem);
+  contact.problem = peer ? "" : problem;
+  contact.neighbour.identity = is_there ? peer : nullptr, contact.neighbour.standing = told;
+  if (peer) learn(told.address);
+  for (const std::string& other : std::span(told.others).first(std::min(told.others.size(), kOthersMax))) learn(other);
+}
+
+std::string Neighbours::answer(const IdentityPtr& peer, const Standing& told) {
+  learn(told.address);
+  if (const auto known = contacts_.find(told.address); known != contacts_.end()) {
+    Neighbour& neighbour = known->second.neighbour;
+    if (!neighbour.identity) meet(known->first, known->second);
+    else if (neighbour.identity->fingerprint == peer->fingerprint) neighbour.standing = told;
+  }
+  Standing own = own_();
+  for (const Neighbour& one : alive()) own.others.push_back(one.standing.address);
+  return signed_message(encode(own));
+}
+
+std::vector<Neighbour> Neighbours::alive() const {
+  std::vector<Neighbour> all;
+  for (const auto& [address, contact] : contacts_)
+    if (contact.neighbour.identity) all.push_back(contact.neighbour);
+  return all;
+}
+
+std::string Neighbours::signed_message(std::string data) const {
+  return encode(parts_.signer.envelope({.type = kPeerMessage, .timestamp = timestamp_at(wall_ms()), .channel_id = config_->id,
+                                        .tls_cert_hash = parts_.dialer.certificate_hash()},
+                                       std::move(data)));
+}
+
+// Where an MSP has no NodeOUs, any of its members may be a peer.
+void Neighbours::open(std::string_view message, const Hash* shown, Opened then) const {
+  const auto envelope = decode<Envelope>(message);
+  auto payload = envelope ? open_payload(envelope->payload) : pass(envelope);
+  const bool needs_binding = shown && !parts_.dialer.certificate_hash().empty();
+  if (!payload || payload->channel.type != kPeerMessage || payload->channel.channel_id != config_->id ||
+      !parts_.around.is_timely(payload->channel) || (needs_binding && payload->channel.tls_cert_hash != as_text(*shown)) || (needs_binding && shown->is_zero()))
+    return then(nullptr, "");
+  parts_.around.signatures.check(
+      *config_->msps, payload->signer.creator, {envelope->payload}, envelope->signature,
+      [config = config_, data = std::move(payload->data), then = std::move(then)](const IdentityPtr& sender) mutable {
+        const auto& units = sender ? config->msps->find(sender->msp_id)->config().node_units : std::nullopt;
+        const bool is_peer = sender && config->organisation(sender->msp_id) && !sender->has_expired(wall_ms()) &&
+                             sender->has(units && units->enable ? Role::peer : Role::member);
+        if (is_peer) then(sender, std::move(data));
+        else then(nullptr, "");
+      });
+}
+
+}  // namespace hanse::fabric

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The other peers of a channel. Each second a peer tells every address that it knows how far it is and which chaincodes
+// it runs, and hears the same, with the addresses that the other knows. It begins with the anchor peers.
+//
+// All that peers send each other is an envelope that the sender's MSP identity signed, bound to its TLS certificate. A
+// peer's address is the one that it signed, so private data goes to nobody who only claims to be of an organisation.
+#pragma once
+#include <set>
+
+#include "fabric/peer/peer_parts.hpp"
+
+namespace hanse::fabric {
+
+inline constexpr const char* kMeet = "/hanse.Peer/Meet";
+
+struct Standing {
+  std::string address;
+  std::uint64_t height = 0;
+  std::vector<std::string> chaincodes, others;
+  bool waits = false;  // of a question: it is answered at its height
+  static void fields(auto& self, auto&& field) {
+    field(1, self.address), field(2, self.height), field(3, self.chaincodes), field(4, self.others);
+    field(5, self.waits);
+  }
+};
+
+struct Neighbour {
+  IdentityPtr identity;
+  Standing standing;
+  ClientPtr client;
+};
+
+class Neighbours {
+ public:
+  Neighbours(PeerParts& parts, Log log, std::function<Standing()> own) : parts_(parts), log_(std::move(log)), own_(std::move(own)) {}
+
+  void set_config(ConfigPtr config);
+  // `then` comes when all have answered or failed. They answer once they have as many blocks as this peer.
+  void meet_all(std::function<void()> then = {});
+  std::string answer(const IdentityPtr& peer, const Standing& told);
+
+  std::vector<Neighbour> alive() const;
+  std::string signed_message(std::string data) const;
+
+  // The sender and the data of another peer's message; no sender: it is refused. `shown` is the hash of the certificate
+  // of the connection that it came on, where it is a request.
+  using Opened = std::move_only_function<void(IdentityPtr, std::string data)>;
+  void open(std::string_view message, const Hash* shown, Opened then) const;
+
+ private:
+  struct Contact {
+    Neighbour neighbour;  // without an identity while it does not answer
+    unsigned question_count = 0;  // that are open
+    bool is_self = false;
+    TimeMs heard_of_ms = 0;
+    std::string problem;
+  };
+
+  void learn(const std::string& address);
+  void meet(const std::string& address, Contact& contact, const std::function<void()>& then = {});
+  void note(const std::string& address, const IdentityPtr& peer, std::string_view standing, const std::string& problem);
+
+  PeerParts& parts_;
+  const Log log_;
+  const std::function<Standing()> own_;
+  ConfigPtr config_;
+  std::string authorities_;
+  std::set<std::string> seeds_;
+  std::map<std::string, Contact> contacts_;  // by address
+};
+
+}  // namespace hanse::fabric

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/peer/peer.hpp"
+
+#include "fabric/transport/stores.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+std::map<std::string, Msp> alone(Msp msp) {
+  std::map<std::string, Msp> all;
+  const std::string id = msp.id();
+  all.emplace(id, std::move(msp));
+  return all;
+}
+
+Result<DeliverResponse> filtered_block(const BlockSource& source, std::uint64_t number, const IdentityPtr&) {
+  const auto outcome = static_cast<const PeerChannel&>(source).outcome(number);
+  if (!outcome) return pass(outcome);
+  FilteredBlock block{source.config()->id, number};
+  for (const TxOutcome& tx : (*outcome)->transactions) {
+    FilteredTransaction& shown = block.transactions.emplace_back(FilteredTransaction{tx.tx_id, tx.type, tx.code});
+    if (tx.type == HeaderType::endorser_transaction) shown.actions = FilteredActions();
+    if (tx.event) shown.actions->actions.push_back({ChaincodeEvent{tx.event->chaincode, tx.event->tx_id, tx.event->name}});
+  }
+  return DeliverResponse{.filtered = std::move(block)};
+}
+
+PrivateSet private_set(const ReadWriteSet& results, const Version& version, const ChannelState& state, const IdentityPtr& client, RowReader& reader) {
+  PrivateSet all;
+  for (const NamespaceSet& one : results.namespaces) {
+    PrivateNamespaceSet of_chaincode{one.name};
+    for (const CollectionSet& hashes : one.collections) {
+      const Scope scope{one.name, hashes.collection};
+      const Collection* collection = state.definitions->find(scope);
+      if (!collection || !collection->admits(client)) continue;
+      KeySet set;
+      for (const KeyWrite& hashed : decode<HashedSet>(hashes.set).value_or(HashedSet()).writes)
+        if (auto write = reader.private_write({"", version, scope, hashed.key})) set.writes.push_back(std::move(*write));
+      if (!set.writes.empty()) of_chaincode.collections.push_back({hashes.collection, encode(set)});
+    }
+    if (!of_chaincode.collections.empty()) all.namespaces.push_back(std::move(of_chaincode));
+  }
+  return all;
+}
+
+Result<DeliverResponse> block_with_private_data(const BlockSource& source, std::uint64_t number, const IdentityPtr& client) {
+  const auto& channel = static_cast<const PeerChannel&>(source);
+  auto bytes = channel.block(number);
+  const auto block = bytes ? decode<Block>(*bytes) : pass(bytes);
+  const auto outcome = block ? channel.outcome(number) : pass(block);
+  if (!outcome) return pass(outcome);
+  BlockAndPrivateData all{std::move(*bytes)};
+  RowReader reader(*channel.state().view);
+  for (std::size_t i = 0; i < (*outcome)->transactions.size(); ++i) {
+    const TxOutcome& tx = (*outcome)->transactions[i];
+    if (tx.code != ValidationCode::valid || tx.type != HeaderType::endorser_transaction) continue;
+    PrivateSet set = private_set(*decode<ReadWriteSet>(action_in(block->data->envelopes[i]).results), {number, i}, channel.state(), client, reader);
+    if (!set.namespaces.empty()) all.private_data[i] = std::move(set);
+  }
+  if (!reader.status()) return pass(reader.status());
+  return DeliverResponse{.with_private_data = std::move(all)};
+}
+
+}  // namespace
+
+Peer::Peer(PeerParts parts, Msp own_msp) : parts_(std::move(parts)), own_msp_(alone(std::move(own_msp)), true) {}
+
+Peer::~Peer() {
+  for (const auto& [id, channel] : channels_) channel->stop();
+}
+
+void Peer::start() {
+  for (const std::string& id : channels_in(parts_.folder))
+    if (const auto opened = open(id, nullptr); !opened)
+      parts_.around.log.with("peer", id).error("the channel does not open: {}", unopened_[id] = opened.error().text);
+  tick();
+}
+
+Result<void> Peer::open(const std::string& channel_id, const Block* genesis) {
+  const auto store = open_channel_store(parts_.folder, channel_id);
+  auto state = store ? Committer::open(*store, genesis, parts_.msp_id()) : pass(store);
+  if (!state) return pass(state);
+  channels_[channel_id] = std::make_shared<PeerChannel>(parts_, std::move(*state));
+  unopened_.erase(channel_id);
+  return {};
+}
+
+void Peer::tick() {
+  parts_.chaincodes.tick();
+  for (const auto& [id, channel] : channels_) channel->tick();
+  parts_.around.loop.after(250ms, [this] { tick(); });
+}
+
+Result<void> Peer::join(const Block& genesis) {
+  const auto config = ChannelConfig::from(genesis);
+  if (!config) return pass(config);
+  const std::string& id = (*config)->id;
+  if (channels_.contains(id)) return fail(Code::in_use, "cannot create ledger from genesis block: ledger [{}] already exists with state [ACTIVE]", id);
+  if (genesis.header.number != 0) return fail(Code::bad_config, "a peer joins with block 0, and this is block {}", genesis.header.number);
+  return open(id, &genesis);
+}
+
+PeerChannel* Peer::find(const std::string& channel_id) const {
+  const auto found = channels_.find(channel_id);
+  return found == channels_.end() ? nullptr : found->second.get();
+}
+
+net::GrpcHandler Peer::for_peers(FromPeer handle) {
+  return net::with_request([this, handle = std::move(handle)](const GrpcStreamPtr& stream, const std::string& request) {
+    const auto envelope = decode<Envelope>(request);
+    const auto payload = envelope ? open_payload(envelope->payload) : pass(envelope);
+    PeerChannel* channel = payload ? find(payload->channel.channel_id) : nullptr;
+    if (!channel) return stream->finish({GrpcCode::not_found, "it has not joined the channel"});
+    channel->neighbours().open(request, &stream->peer().certificate_hash, [&handle, channel, stream](const IdentityPtr& peer, const std::string& data) {
+      if (peer) handle(*channel, peer, data, stream);
+      else stream->finish({GrpcCode::permission_denied, "it does not take this one for a peer of the channel, or the clocks differ"});
+    });
+  });
+}
+
+net::GrpcMethods Peer::methods() {
+  const auto deliver = [this](const std::string& resource, decltype(DeliverRules::render) render) {
+    return deliver_method(parts_.around, {[this](const std::string& id) { return channels_.contains(id) ? channels_.at(id) : nullptr; },
+                                          [resource](const ChannelConfig& config, const IdentityPtr& reader) { return config.check_access(resource, kReaders, reader); },
+                                          std::move(render)});
+  };
+  return {{kPeerDeliver, deliver("event/Block", nullptr)},
+          {"/protos.Deliver/DeliverFiltered", deliver("event/FilteredBlock", filtered_block)},
+          {"/protos.Deliver/DeliverWithPrivateData", deliver("event/Block", block_with_private_data)},
+          {kMeet, for_peers([](PeerChannel& channel, const IdentityPtr& peer, const std::string& data, const GrpcStreamPtr& stream) {
+             const Standing told = decode<Standing>(data).value_or(Standing());
+             channel.when_current(told.waits ? told.height : 0, [&channel, peer, told, stream] { net::answer(*stream, channel.neighbours().answer(peer, told)); });
+           })},
+          {kFetchPrivate, for_peers([](PeerChannel& channel, const IdentityPtr& peer, const std::string& data, const GrpcStreamPtr& stream) {
+             net::answer(*stream, channel.private_data().give(*peer, data));
+           })},
+          {kKeepPrivate, for_peers([](PeerChannel& channel, const IdentityPtr&, const std::string& data, const GrpcStreamPtr& stream) {
+             channel.private_data().keep(data, [stream](const Result<void>& kept) {
+               net::answer(*stream, kept ? net::GrpcAnswer() : grpc_failure(GrpcCode::failed_precondition, kept.error().text));
+             });
+           })}};
+}
+
+}  // namespace hanse::fabric

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/peer/peer_channel.hpp"
+
+#include <algorithm>
+
+namespace hanse::fabric {
+namespace {
+
+constexpr std::size_t kRecentMax = 16, kTicksAMeeting = 4, kTicksAReconciliation = 20;
+constexpr std::uint64_t kWorthWaitingFor = 4;  // blocks; a peer that is further behind answers as it is
+constexpr TimeMs kWaitMsMax = 2'000;
+
+}  // namespace
+
+PeerChannel::PeerChannel(PeerParts& parts, ChannelState state)
+    : parts_(parts),
+      log_(parts.around.log.with("peer", state.config->id)),
+      state_(std::move(state)),
+      height_gauge_(parts.around.metrics.gauge("ledger_blockchain_height", "Blocks of a Fabric channel at this peer.", {{"channel", state_.config->id}})),
+      neighbours_(parts, log_, [this] { return standing(); }),
+      committer_(state_, parts.msp_id(), parts.around.signatures.cache(), parts.runtime, routes()),
+      private_data_(parts, state_, neighbours_, committer_),
+      puller_(parts, state_, neighbours_, committer_, log_) {
+  log_.info("the channel has {} block(s), and is ordered by {}", height(), state_.config->consensus_in_words());
+  height_gauge_.set(static_cast<double>(height()));
+  neighbours_.set_config(state_.config);
+  on_packages_changed();
+  puller_.tick();
+}
+
+CommitterRoutes PeerChannel::routes() {
+  net::IoLoop* const loop = &parts_.around.loop;
+  return {[this, loop](ChannelState state, std::vector<OutcomePtr> outcomes) {
+            loop->post([this, state = std::move(state), outcomes = std::move(outcomes)] { on_published(state, outcomes); });
+          },
+          [this, loop](std::vector<PrivateRef> refs) {
+            loop->post([this, refs = std::move(refs)]() mutable { private_data_.fetch_for_block(std::move(refs)); });
+          },
+          [this, loop](const Error& why) { loop->post([this, why] { puller_.on_refused(why); }); },
+          [this, loop](std::string problem) {
+            loop->post([this, problem = std::move(problem)] {
+              if (std::exchange(store_problem_, problem) != problem && !problem.empty()) log_.error("blocks cannot be committed: {}", problem);
+            });
+          }};
+}
+
+void PeerChannel::on_published(ChannelState state, const std::vector<OutcomePtr>& outcomes) {
+  const ChannelState before = std::exchange(state_, std::move(state));
+  height_gauge_.set(static_cast<double>(height()));
+  if (before.config != state_.config) neighbours_.set_config(state_.config), log_.info("the configuration is at sequence {}", state_.config->tree.sequence);
+  if (before.definitions != state_.definitions) on_packages_changed();
+  for (const OutcomePtr& outcome : outcomes) {
+    recent_.push_back(outcome);
+    if (recent_.size() > kRecentMax) recent_.pop_front();
+    for (const TxOutcome& tx : outcome->transactions) {
+      Counter*& counter = transaction_counters_[tx.code];
+      if (!counter)
+        counter = &parts_.around.metrics.counter("ledger_transaction_count", "Transactions of a Fabric channel that this peer has committed.",
+                                                 {{"channel", state_.config->id}, {"validation_code", std::string(name_of(tx.code))}});
+      counter->add();
+      if (tx.code != ValidationCode::valid) log_.debug("transaction {} is {}: {}", tx.tx_id, name_of(tx.code), tx.reason);
+      for (std::size_t count = status_streams_.count(tx.tx_id); count > 0; --count) {
+        const GrpcStreamPtr stream = status_streams_.extract(tx.tx_id).mapped();
+        if (tx.code == ValidationCode::valid) net::answer(*stream, encode(CommitStatusResponse{tx.code, outcome->number}));
+        else tell_status(tx.tx_id, stream);  // another one of the block may have its id
+      }
+    }
+  }
+  release_waiting();
+  wake_followers();
+  puller_.pull();
+}
+
+void PeerChannel::on_packages_changed() {
+  Committer::WantedIndexes wanted;
+  for (const auto& [name, definition] : state_.definitions->chaincodes) {
+    const auto package = parts_.chaincodes.packages().find(definition.package_id.value_or(""));
+    if (package == parts_.chaincodes.packages().end()) continue;
+    for (Index index : package->second.indexes) index.scope.chaincode = name, wanted.indexes.push_back(std::move(index));
+  }
+  if (!wanted.indexes.empty()) committer_.push(std::move(wanted));
+  neighbours_.meet_all();
+}
+
+void PeerChannel::tick() {
+  puller_.tick();
+  release_waiting();
+  if (++tick_count_ % kTicksAMeeting == 0) {
+    heights_ = {heights_[1], heights_[2], height()};
+    neighbours_.meet_all();
+    std::erase_if(status_streams_, [](const auto& one) { return !one.second->is_open(); });
+  }
+  if (tick_count_ % kTicksAReconciliation == 0) private_data_.reconcile();
+}
+
+void PeerChannel::when_current(std::uint64_t wanted, std::move_only_function<void()> then) {
+  if (puller_.received_height() <= height() + kWorthWaitingFor) wanted = std::max(wanted, puller_.received_height());
+  if (wanted <= height() || !store_problem_.empty()) return then();
+  waiting_.push_back({wanted, parts_.runtime.steady_ms() + kWaitMsMax, std::move(then)});
+}
+
+void PeerChannel::release_waiting() {
+  const TimeMs now_ms = parts_.runtime.steady_ms();
+  for (Waiting& one : std::exchange(waiting_, {})) {
+    if (one.height <= height() || one.until_ms < now_ms) one.then();
+    else waiting_.push_back(std::move(one));
+  }
+}
+
+void PeerChannel::tell_status(const std::string& tx_id, const GrpcStreamPtr& stream) {
+  RowReader reader(*state_.view);
+  const auto place = reader.place(tx_id);
+  if (!reader.status()) net::answer(*stream, grpc_failure(GrpcCode::aborted, reader.status().error().text));
+  else if (place) net::answer(*stream, encode(CommitStatusResponse{place->code, place->version.block}));
+  else status_streams_.emplace(tx_id, stream);
+}
+
+Result<std::string> PeerChannel::block(std::uint64_t number) const {
+  RowReader reader(*state_.view);
+  auto bytes = number < height() ? reader.block(number) : std::nullopt;
+  if (!reader.status()) return pass(reader.status());
+  if (!bytes) return fail(Code::not_found, "no such block number [{}] in index", number);
+  return std::move(*bytes);
+}
+
+Result<OutcomePtr> PeerChannel::outcome(std::uint64_t number) const {
+  if (!recent_.empty() && number >= recent_.front()->number && number <= recent_.back()->number) return recent_[number - recent_.front()->number];
+  RowReader reader(*state_.view);
+  auto found = number < height() ? reader.outcome(number) : std::nullopt;
+  if (!reader.status()) return pass(reader.status());
+  if (!found) return fail(Code::not_found, "no such block number [{}] in index", number);
+  return std::make_shared<const BlockOutcome>(std::move(*found));
+}
+
+Standing PeerChannel::standing() const {
+  Standing own{parts_.address, height()};
+  for (const auto& [name, definition] : state_.definitions->chaincodes)
+    if (definition.package_id && parts_.chaincodes.can_run(*definition.package_id)) own.chaincodes.push_back(name);
+  return own;
+}
+
+std::vector<std::string> PeerChannel::problems() const {
+  std::vector<std::string> all;
+  if (!store_problem_.empty()) all.push_back("blocks cannot be committed: " + store_problem_);
+  if (!puller_.problem().empty()) all.push_back(puller_.problem());
+  if (private_data_.missing_count() > 0)
+    all.push_back(fmt::format("{} or more private values are missing, which no connected peer has given yet", private_data_.missing_count()));
+  return all;
+}
+
+}  // namespace hanse::fabric

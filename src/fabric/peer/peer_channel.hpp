@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// A channel at a peer: its latest state, those who wait for its blocks, and the parts that keep it going. A peer leaves
+// no channel while it runs, so all of them may be referred to for as long as the loop turns.
+#pragma once
+#include "fabric/peer/block_puller.hpp"
+#include "fabric/peer/private_data.hpp"
+
+namespace hanse::fabric {
+
+class PeerChannel final : public BlockSource {
+ public:
+  PeerChannel(PeerParts& parts, ChannelState state);
+
+  void tick();  // four times a second
+  void stop() { committer_.stop(); }
+  void on_packages_changed();
+
+  ConfigPtr config() const override { return state_.config; }
+  std::uint64_t height() const override { return state_.view->head.height; }
+  Result<std::string> block(std::uint64_t number) const override;
+  Result<OutcomePtr> outcome(std::uint64_t number) const;
+  const ChannelState& state() const { return state_; }
+  Standing standing() const;
+  std::uint64_t earlier_height() const { return heights_.front(); }  // two meetings ago: a peer that has less is behind
+  std::vector<std::string> problems() const;
+
+  // Calls `then` once the blocks are committed that have arrived, and those up to `height`; or after two seconds.
+  void when_current(std::uint64_t height, std::move_only_function<void()> then);
+  // The stream is answered when the transaction is committed, unless it has ended by then.
+  void tell_status(const std::string& tx_id, const GrpcStreamPtr& stream);
+
+  Neighbours& neighbours() { return neighbours_; }
+  PrivateData& private_data() { return private_data_; }
+
+ private:
+  struct Waiting {
+    std::uint64_t height = 0;
+    TimeMs until_ms = 0;
+    std::move_only_function<void()> then;
+  };
+
+  CommitterRoutes routes();
+  void on_published(ChannelState state, const std::vector<OutcomePtr>& outcomes);
+  void release_waiting();
+
+  PeerParts& parts_;
+  const Log log_;
+  ChannelState state_;
+  std::deque<OutcomePtr> recent_;
+  std::vector<Waiting> waiting_;
+  std::unordered_multimap<std::string, GrpcStreamPtr> status_streams_;
+  std::string store_problem_;
+  std::size_t tick_count_ = 0;
+  std::array<std::uint64_t, 3> heights_{};
+  Gauge& height_gauge_;
+  std::map<ValidationCode, Counter*> transaction_counters_;
+  Neighbours neighbours_;
+  Committer committer_;
+  PrivateData private_data_;
+  BlockPuller puller_;
+};
+
+}  // namespace hanse::fabric

@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/peer/private_data.hpp"
+
+#include <algorithm>
+
+namespace hanse::fabric {
+namespace {
+
+constexpr std::size_t kRefsAtOnce = 1000, kAnswerBytesMax = 64u << 20;
+
+// Calls `done` once: with the first failure, or when all parts have succeeded.
+struct Joined {
+  void end_one(const Result<void>& result) {
+    if (done && (!result || --left == 0)) std::exchange(done, {})(result);
+  }
+  PrivateData::Done done;
+  std::size_t left = 1;
+};
+
+// One of each organisation before a second of any.
+std::vector<Neighbour> receivers(std::vector<Neighbour> all, const Collection& collection, std::size_t turn) {
+  std::erase_if(all, [&](const Neighbour& one) { return !collection.organisations.contains(one.identity->msp_id); });
+  if (!all.empty()) std::ranges::rotate(all, all.begin() + static_cast<std::ptrdiff_t>(turn % all.size()));
+  std::set<std::string> seen;
+  std::vector<Neighbour> first, later;
+  for (Neighbour& one : all) (seen.insert(one.identity->msp_id).second ? first : later).push_back(std::move(one));
+  std::ranges::move(later, std::back_inserter(first));
+  first.resize(std::min<std::size_t>(first.size(), std::max(collection.config.maximum_peer_count, 0)));
+  return first;
+}
+
+}  // namespace
+
+struct PrivateData::Search {
+  std::multimap<std::string, PrivateRef> open;  // by the key of their transient rows
+  Committer::Reconciled found;
+  std::function<void(Committer::Reconciled)> then;
+  std::size_t unanswered = 1;
+
+  void end_one() {
+    if (then && (--unanswered == 0 || open.empty())) std::exchange(then, {})(std::move(found));
+  }
+};
+
+bool PrivateData::is_member(const Scope& scope, const std::string& msp_id) const {
+  const Collection* collection = state_.definitions->find(scope);
+  return collection && collection->organisations.contains(msp_id);
+}
+
+void PrivateData::store(std::vector<PrivateValue> values, Done done) {
+  committer_.push(Committer::Transient{std::move(values), [&loop = parts_.around.loop, done = std::move(done)](const Result<void>& stored) mutable {
+                                         loop.post([stored, done = std::move(done)]() mutable { done(stored); });
+                                       }});
+}
+
+void PrivateData::spread(const std::vector<PrivateValue>& values, const Definitions& definitions, Done done) {
+  std::map<Scope, PrivateValues> by_scope;
+  for (const PrivateValue& value : values) by_scope[value.scope].values.push_back(value);
+  const auto all = std::make_shared<Joined>(Joined{std::move(done)});
+  for (const auto& [scope, part] : by_scope) {
+    const Collection* collection = definitions.find(scope);
+    if (!collection) return all->end_one(fail(Code::not_found, "the collection {} is not defined", scope.collection));
+    const std::vector<Neighbour> peers = receivers(neighbours_.alive(), *collection, turn_++);
+    const std::int64_t required = collection->config.required_peer_count;
+    if (std::ssize(peers) < required)
+      return all->end_one(fail(Code::unreachable,
+                               "could not build dissemination plan for chaincode {} and collection {}: required to disseminate to at "
+                               "least {} peers, but know of only {} eligible peers",
+                               scope.chaincode, scope.collection, required, peers.size()));
+    all->left += required > 0 ? 1 : 0;
+    const auto counts = std::make_shared<std::pair<std::int64_t, std::int64_t>>(required, std::ssize(peers) - required);  // lacking, spare
+    const std::string message = peers.empty() ? "" : neighbours_.signed_message(encode(part));
+    for (const Neighbour& peer : peers)
+      peer.client->call(kKeepPrivate, message, 3s, [all, counts, address = peer.standing.address](const net::GrpcAnswer& answer) {
+        if (answer && --counts->first == 0) all->end_one({});
+        if (!answer && --counts->second < 0)
+          all->end_one(fail(Code::unreachable, "Failed disseminating private data to {}: {}", address, answer.error().message));
+      });
+  }
+  store(values, [all](const Result<void>& stored) { all->end_one(stored); });
+}
+
+void PrivateData::keep(std::string_view values, Done done) {
+  auto told = decode<PrivateValues>(values);
+  if (!told) return done(pass(told));
+  if (!std::ranges::all_of(told->values, [this](const PrivateValue& one) { return is_member(one.scope, parts_.msp_id()); }))
+    return done(fail(Code::refused, "this peer's organisation is no member of the collection"));
+  store(std::move(told->values), std::move(done));
+}
+
+std::string PrivateData::give(const Identity& peer, std::string_view refs) const {
+  PrivateValues answer;
+  RowReader reader(*state_.view);
+  std::size_t bytes = 0;
+  for (const PrivateRef& ref : decode<PrivateRefs>(refs).value_or(PrivateRefs()).refs) {
+    auto write = is_member(ref.scope, peer.msp_id) && bytes < kAnswerBytesMax ? reader.private_write(ref) : std::nullopt;
+    if (write) bytes += answer.values.emplace_back(PrivateValue{ref.tx_id, ref.scope, std::move(*write)}).write.value.size();
+  }
+  return encode(answer);
+}
+
+void PrivateData::ask(const std::shared_ptr<Search>& search, const Neighbour& neighbour) {
+  PrivateRefs asked;
+  for (const auto& [key, ref] : search->open)
+    if (is_member(ref.scope, neighbour.identity->msp_id)) asked.refs.push_back(ref);
+  if (asked.refs.empty()) return;
+  ++search->unanswered;
+  neighbour.client->call(kFetchPrivate, neighbours_.signed_message(encode(asked)), 10s, [search](const net::GrpcAnswer& answer) {
+    for (const PrivateValue& value : decode<PrivateValues>(answer.value_or("")).value_or(PrivateValues()).values)
+      while (auto wanted = search->open.extract(row_key(RowTag::transient, ref_of(value))))
+        search->found.writes.emplace_back(std::move(wanted.mapped()), KeyWrite{value.write.key, false, value.write.value});
+    search->end_one();
+  });
+}
+
+void PrivateData::search(std::vector<PrivateRef> refs, std::function<void(Committer::Reconciled)> then) {
+  const auto search = std::make_shared<Search>(Search{.then = std::move(then)});
+  for (PrivateRef& ref : refs) {
+    std::string key = row_key(RowTag::transient, ref);
+    search->open.emplace(std::move(key), std::move(ref));
+  }
+  for (const Neighbour& neighbour : neighbours_.alive()) ask(search, neighbour);
+  search->end_one();
+}
+
+void PrivateData::fetch_for_block(std::vector<PrivateRef> refs) {
+  search(std::move(refs), [this](Committer::Reconciled found) {
+    Committer::Fetched fetched;
+    for (auto& [ref, write] : found.writes) fetched.values.push_back({ref.tx_id, ref.scope, std::move(write)});
+    committer_.push(std::move(fetched));
+  });
+}
+
+// Each look goes on where the last one ended, so that data which nobody has does not hide what others have.
+void PrivateData::reconcile() {
+  if (is_reconciling_) return;
+  std::vector<Scope> scopes{implicit_scope(parts_.msp_id())};
+  for (const auto& [name, definition] : state_.definitions->chaincodes) {
+    scopes.push_back({name, scopes.front().collection});
+    for (const auto& [collection, of] : definition.collections)
+      if (of.organisations.contains(parts_.msp_id())) scopes.push_back({name, collection});
+  }
+  RowReader reader(*state_.view);
+  std::vector<PrivateRef> refs;
+  for (const Scope& scope : scopes) {
+    const std::string prefix = row_key(RowTag::missing, scope);
+    std::string& up_to = reconciled_up_to_[scope];
+    std::size_t count = 0;
+    reader.scan(prefix + std::exchange(up_to, {}), end_of(prefix), [&](std::string_view key, std::string_view value) {
+      if (count++ == kRefsAtOnce) return up_to = key.substr(prefix.size()), false;
+      return refs.push_back(reader.decoded<PrivateRef>(value)), true;
+    });
+  }
+  missing_count_ = refs.size();
+  if (refs.empty()) return;
+  is_reconciling_ = true;
+  search(std::move(refs), [this](Committer::Reconciled found) {
+    is_reconciling_ = false;
+    if (!found.writes.empty()) committer_.push(std::move(found));
+  });
+}
+
+}  // namespace hanse::fabric

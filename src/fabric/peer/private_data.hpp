@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Private data between peers. An endorser hands it to some members of the collection before it answers. A peer that
+// lacks it at the block asks for it, and what nobody had then is asked for again from time to time. It goes only to
+// peers of the collection's organisations, and is believed only if it fits the hashes in the block.
+#pragma once
+#include "fabric/peer/neighbours.hpp"
+#include "fabric/validator/committer.hpp"
+
+namespace hanse::fabric {
+
+inline constexpr const char* kKeepPrivate = "/hanse.Peer/Keep";
+inline constexpr const char* kFetchPrivate = "/hanse.Peer/Fetch";
+
+struct PrivateValues {
+  std::vector<PrivateValue> values;
+  static void fields(auto& self, auto&& field) { field(1, self.values); }
+};
+
+struct PrivateRefs {
+  std::vector<PrivateRef> refs;
+  static void fields(auto& self, auto&& field) { field(1, self.refs); }
+};
+
+class PrivateData {
+ public:
+  using Done = std::move_only_function<void(Result<void>)>;
+
+  // All of them outlive it; `state` is the channel's latest.
+  PrivateData(PeerParts& parts, const ChannelState& state, Neighbours& neighbours, Committer& committer)
+      : parts_(parts), state_(state), neighbours_(neighbours), committer_(committer) {}
+
+  // Done when it is durable here and at as many other peers as its collections require.
+  void spread(const std::vector<PrivateValue>& values, const Definitions& definitions, Done done);
+  void fetch_for_block(std::vector<PrivateRef> refs);
+  void reconcile();
+  std::size_t missing_count() const { return missing_count_; }  // at the last look, up to a thousand a collection
+
+  // For another peer.
+  void keep(std::string_view values, Done done);
+  std::string give(const Identity& peer, std::string_view refs) const;
+
+ private:
+  struct Search;
+
+  void store(std::vector<PrivateValue> values, Done done);
+  void search(std::vector<PrivateRef> refs, std::function<void(Committer::Reconciled)> then);
+  void ask(const std::shared_ptr<Search>& search, const Neighbour& neighbour);
+  bool is_member(const Scope& scope, const std::string& msp_id) const;
+
+  PeerParts& parts_;
+  const ChannelState& state_;
+  Neighbours& neighbours_;
+  Committer& committer_;
+  std::map<Scope, std::string> reconciled_up_to_;
+  std::size_t turn_ = 0, missing_count_ = 0;
+  bool is_reconciling_ = false;
+};
+
+}  // namespace hanse::fabric

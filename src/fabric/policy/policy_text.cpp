@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/policy/policy_text.hpp"
+
+#include <algorithm>
+
+#include "base/config_file.hpp"
+#include "base/lower_case.hpp"
+#include "base/text_encoding.hpp"
+#include "fabric/policy/policy.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+constexpr unsigned kNestingMax = 100;
+
+struct PolicyReader {
+  bool take(char c) {
+    rest = trimmed(rest);
+    return rest.starts_with(c) && (rest.remove_prefix(1), true);
+  }
+
+  std::string word_before(char end) {
+    const std::string_view word = rest.substr(0, rest.find(end));
+    rest.remove_prefix(word.size());
+    return take(end) ? std::string(trimmed(word)) : "";
+  }
+
+  std::optional<SignaturePolicy> principal(const std::string& text) {
+    const std::size_t dot = text.rfind('.');
+    const auto* role = std::ranges::find(kRoleNames, in_lower_case(text.substr(dot + 1)));
+    if (dot == text.npos || dot == 0 || role == std::end(kRoleNames)) return std::nullopt;
+    principals.push_back(principal_of(text.substr(0, dot), static_cast<Role>(role - std::begin(kRoleNames))));
+    return SignaturePolicy{static_cast<std::int32_t>(principals.size() - 1)};
+  }
+
+  std::optional<SignaturePolicy> rule(unsigned depth) {
+    for (const char quote : {'\'', '"'})
+      if (take(quote)) return principal(word_before(quote));
+    const std::string gate = in_lower_case(word_before('('));
+    const auto count = gate == "outof" ? number_in(word_before(','), 0, kSignersMax) : gate == "or" || gate == "and" ? std::optional<std::uint64_t>(1) : std::nullopt;
+    if (!count || depth >= kNestingMax) return std::nullopt;
+    NOutOf all{static_cast<std::int32_t>(*count)};
+    do {
+      auto one = rule(depth + 1);
+      if (!one) return one;
+      all.rules.push_back(std::move(*one));
+    } while (take(','));
+    if (gate == "and") all.n = static_cast<std::int32_t>(all.rules.size());
+    if (!take(')')) return std::nullopt;
+    return SignaturePolicy{.n_out_of = std::move(all)};
+  }
+
+  std::string_view rest;
+  std::vector<MspPrincipal> principals;
+};
+
+}  // namespace
+
+Result<SignaturePolicyEnvelope> parse_policy(std::string_view text) {
+  PolicyReader reader{text};
+  auto rule = reader.rule(0);
+  if (rule && trimmed(reader.rest).empty()) return SignaturePolicyEnvelope{0, std::move(rule), std::move(reader.principals)};
+  return fail(Code::bad_config, "the policy cannot be read before \"{:.30}\": write AND, OR or OutOf(n, …) over such as 'Org1MSP.peer', {} deep at most",
+              printable(reader.rest), kNestingMax);
+}
+
+}  // namespace hanse::fabric

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// All of Fabric that a node runs, on a thread of its own and with its own ports and stores. It shares only the worker
+// pool, the log and the metrics with the node's groups.
+#pragma once
+#include <memory>
+#include <span>
+
+#include "base/log.hpp"
+#include "base/metrics.hpp"
+#include "node/runtime/runtime.hpp"
+#include "protocol/ports/health_port.hpp"
+
+namespace hanse::console {
+struct Method;
+}
+
+namespace hanse::fabric {
+
+class Service {
+ public:
+  // Null where the folder has no fabric.ini. Errors: bad_config, bad_certificate, bad_key, io (a port is taken).
+  static Result<std::unique_ptr<Service>> start(const std::string& node_folder, node::Runtime& runtime, Registry& metrics, const Log& log);
+  ~Service();
+
+  std::span<const console::Method> console_methods() const;  // for a console that stops before it
+  std::vector<port::Problem> problems() const;               // any thread
+
+ private:
+  struct Impl;
+  explicit Service(std::unique_ptr<Impl> impl);
+  std::unique_ptr<Impl> impl_;
+};
+
+}  // namespace hanse::fabric

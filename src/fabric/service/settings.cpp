@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/service/settings.hpp"
+
+#include <filesystem>
+#include <ranges>
+
+#include "base/config_file.hpp"
+#include "base/text_encoding.hpp"
+#include "crypto/pem_file.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+// Keeps the first error, so that the keys read as a list.
+struct Reading {
+  template <class T>
+  T take(const Result<T>& value) {
+    if (!value && status) status = pass(value);
+    return value.value_or(T());
+  }
+
+  void refuse(std::string_view section, std::string_view key, std::string_view why) {
+    if (status) status = std::unexpected(file.error_at(section, key, why));
+  }
+
+  std::string text(std::string_view section, std::string_view key) {
+    std::string value = file.text_or(section, key, "");
+    if (value.empty()) refuse(section, key, "it is needed");
+    return value;
+  }
+
+  std::string address(std::string_view section, std::string_view key, std::string_view value) {
+    if (const auto parsed = net::parse_host_port(value); !parsed) refuse(section, key, parsed.error().text);
+    return std::string(value);
+  }
+
+  std::uint16_t port(std::string_view section, std::string_view key, std::uint64_t otherwise) {
+    return static_cast<std::uint16_t>(take(file.number_or(section, key, otherwise, 1, 65535)));
+  }
+
+  std::string path(const std::string& text) const { return (std::filesystem::path(folder) / text).lexically_normal(); }
+
+  std::optional<RoleSettings> role(std::string_view section, std::uint16_t usual_port) {
+    if (file.keys(section).empty()) return std::nullopt;
+    return RoleSettings{port(section, "port", usual_port), text(section, "msp_id"), path(text(section, "msp")),
+                        path(text(section, "tls_cert")), path(text(section, "tls_key"))};
+  }
+
+  ConfigFile& file;
+  const std::string& folder;
+  Result<void> status;
+};
+
+void read_peer(Reading& in, Settings& out) {
+  out.peer_address = in.address("peer", "address", in.file.text_or("peer", "address", fmt::format("localhost:{}", out.peer->port)));
+  const std::string bootstrap = in.file.text_or("peer", "bootstrap", "");
+  for (const auto one : std::views::split(bootstrap, ','))
+    out.bootstrap.push_back(in.address("peer", "bootstrap", trimmed(std::string_view(one.begin(), one.end()))));
+  out.chaincode_port = in.port("chaincode", "port", out.peer->port + 1);
+  out.builds_chaincode = in.take(in.file.flag_or("chaincode", "build", false));
+  out.is_development = in.take(in.file.flag_or("chaincode", "development", false));
+  out.chaincode_timeout_ms = static_cast<std::int64_t>(in.take(in.file.number_or("chaincode", "timeout_ms", 30'000, 100, 30'000)));
+  for (const std::string& name : in.file.keys("variables")) out.variables[name] = in.text("variables", name);
+}
+
+}  // namespace
+
+std::string settings_file_in(const std::string& node_folder) { return node_folder + "/fabric.ini"; }
+
+bool has_settings(const std::string& node_folder) {
+  std::error_code absent;
+  return std::filesystem::exists(std::filesystem::symlink_status(settings_file_in(node_folder), absent));
+}
+
+Result<Settings> parse_settings(std::string_view saved, const std::string& node_folder) {
+  auto file = ConfigFile::parse(saved, settings_file_in(node_folder));
+  if (!file) return pass(file);
+  Reading in{*file, node_folder, {}};
+  Settings out{in.path("fabric"), file->text_or("fabric", "listen_host", "127.0.0.1"),
+               static_cast<std::int64_t>(in.take(file->number_or("fabric", "time_window_s", 900, 1, 1ull << 32)))};
+  for (const std::string& name : file->keys("addresses"))
+    out.reached_at[in.address("addresses", name, name)] = in.address("addresses", name, in.text("addresses", name));
+  out.peer = in.role("peer", 7051);
+  if (out.peer) read_peer(in, out);
+  out.orderer = in.role("orderer", 7050);
+  if (out.orderer) {
+    out.admin_port = in.port("orderer", "admin_port", out.orderer->port + 3);
+    if (const auto named = file->find("orderer", "admin_ca")) out.admin_ca_file = in.path(*named);
+  }
+  if (const auto all_read = file->check_all_read(); !all_read) return pass(all_read);
+  if (!in.status) return pass(in.status);
+  if (!out.peer && !out.orderer) return fail(Code::bad_config, "{} has neither [peer] nor [orderer]", settings_file_in(node_folder));
+  return out;
+}
+
+Result<Settings> load_settings(const std::string& node_folder) {
+  const auto saved = read_small_file(settings_file_in(node_folder));
+  return saved ? parse_settings(*saved, node_folder) : pass(saved);
+}
+
+Result<TlsIdentity> read_tls(const RoleSettings& role) {
+  const auto certificate = read_pem_file(role.tls_cert_file);
+  const auto key = certificate ? read_open_key_file(role.tls_key_file) : certificate;
+  if (!key) return pass(key);
+  return TlsIdentity{{role.tls_cert_file, *certificate}, {role.tls_key_file, *key}};
+}
+
+}  // namespace hanse::fabric

@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/transport/deliver.hpp"
+
+#include <deque>
+
+#include "fabric/wire/envelopes.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+constexpr std::size_t kQueuedBytesMax = 1u << 20, kBlocksAtOnce = 64, kSeeksMax = 16, kSeekBytesMax = 64u << 10;
+
+// The stream owns it; the source and the loop only know of it.
+struct Feed : std::enable_shared_from_this<Feed> {
+  Feed(net::IoLoop& loop, net::GrpcStream& stream, std::function<bool()> send_next)
+      : loop(loop), stream(stream), send_next(std::move(send_next)) {}
+
+  void run() {
+    for (std::size_t count = 0; stream.is_open() && stream.queued_bytes() < kQueuedBytesMax && send_next();)
+      if (++count == kBlocksAtOnce) return run_soon();
+  }
+
+  void run_soon() {
+    if (std::exchange(is_due, true)) return;
+    loop.post([weak = weak_from_this()] {
+      if (const auto self = weak.lock()) self->is_due = false, self->run();
+    });
+  }
+
+  net::IoLoop& loop;
+  net::GrpcStream& stream;
+  std::function<bool()> send_next;
+  bool is_due = false;
+};
+
+// One stream: its requests are served one after the other.
+class Delivery : public std::enable_shared_from_this<Delivery> {
+ public:
+  Delivery(const Surroundings& around, const DeliverRules& rules, GrpcStreamPtr stream)
+      : around_(around), rules_(rules), stream_(std::move(stream)) {}
+
+  void take(std::string request) {
+    if (requests_.size() >= kSeeksMax || request.size() > kSeekBytesMax) return end(Status::bad_request);
+    requests_.push_back(std::move(request));
+    begin_next();
+  }
+
+  void take_end() { has_all_ = true, begin_next(); }
+
+ private:
+  void end(Status status) {
+    stream_->send(encode(DeliverResponse{status}));
+    if (status != Status::success) return stream_->finish();
+    is_busy_ = is_admitted_ = false;
+    begin_next();
+  }
+
+  void begin_next() {
+    if (is_busy_) return;
+    if (requests_.empty()) return has_all_ ? stream_->finish() : void();
+    is_busy_ = true;
+    const auto envelope = decode<Envelope>(requests_.front());
+    requests_.pop_front();
+    auto payload = envelope ? open_payload(envelope->payload) : pass(envelope);
+    if (!payload || !around_.is_timely(payload->channel)) return end(Status::bad_request);
+    SourcePtr source = rules_.find(payload->channel.channel_id);
+    if (!source) return end(Status::not_found);
+    if (!source->config()) return end(Status::service_unavailable);
+    const auto seek = decode<SeekInfo>(payload->data);
+    if (!seek) return end(Status::bad_request);
+    seek_ = *seek;
+    around_.signatures.check(*source->config()->msps, payload->signer.creator, {envelope->payload}, envelope->signature,
+                             [self = shared_from_this(), source](IdentityPtr signer) { self->begin(source, std::move(signer)); });
+  }
+
+  void begin(const SourcePtr& source, IdentityPtr signer) {
+    if (!stream_->is_open()) return;
+    const bool is_new_source = std::exchange(source_, source) != source;
+    signer_ = std::move(signer), judged_by_ = nullptr;
+    if (!may_read()) return;
+    if (!seek_.start || !seek_.stop) return end(Status::bad_request);
+    const std::uint64_t height = source_->height();
+    const auto first = number_of(*seek_.start, 0, height), last = number_of(*seek_.stop, first.value_or(0), height);
+    if (!first || !last || *last < *first) return end(Status::bad_request);
+    next_ = *first, last_ = *last, is_admitted_ = true;
+    if (is_new_source) look_again_ = feed(around_.loop, stream_, *source_, [this] { return send_next(); });
+    look_again_();
+  }
+
+  static std::optional<std::uint64_t> number_of(const SeekPosition& position, std::uint64_t oldest, std::uint64_t height) {
+    if (position.specified) return position.specified->number;
+    if (position.newest || position.next_commit) return position.newest ? height - 1 : height;
+    return position.oldest ? std::optional(oldest) : std::nullopt;
+  }
+
+  bool may_read() {
+    const ConfigPtr config = source_->config();
+    if (!config) return end(Status::service_unavailable), false;
+    if (signer_ && config != judged_by_) signer_ = config->msps->identify(signer_->serialized).value_or(nullptr);
+    const bool may = signer_ && !signer_->has_expired(wall_ms()) && (config == judged_by_ || rules_.admits(*config, signer_));
+    judged_by_ = config;
+    if (!may) end(Status::forbidden);
+    return may;
+  }
+
+  Result<DeliverResponse> whole_block() const {
+    auto bytes = source_->block(next_);
+    if (!bytes) return pass(bytes);
+    if (!seek_.headers_only) return DeliverResponse{.block = std::move(*bytes)};
+    auto block = decode<Block>(*bytes);
+    if (!block) return pass(block);
+    if (last_config_of(*block) != next_) block->data.reset();
+    return DeliverResponse{.block = encode(*block)};
+  }
+
+  bool send_next() {
+    if (!is_admitted_ || !may_read()) return false;
+    if (next_ >= source_->height()) return seek_.fails_if_not_ready ? end(Status::not_found) : void(), false;
+    const auto response = rules_.render ? rules_.render(*source_, next_, signer_) : whole_block();
+    if (!response) {
+      around_.log.error("block {} of {} cannot be delivered: {}", next_, judged_by_->id, response.error().text);
+      return end(Status::internal_server_error), false;
+    }
+    stream_->send(encode(*response));
+    if (next_++ == last_) end(Status::success);
+    return true;
+  }
+
+  const Surroundings& around_;
+  const DeliverRules& rules_;
+  const GrpcStreamPtr stream_;
+  std::deque<std::string> requests_;
+  SourcePtr source_;
+  std::function<void()> look_again_;
+  SeekInfo seek_;
+  IdentityPtr signer_;
+  ConfigPtr judged_by_;
+  std::uint64_t next_ = 0, last_ = 0;
+  bool is_busy_ = false, is_admitted_ = false, has_all_ = false;
+};
+
+}  // namespace
+
+// Those who have left are found by asking all, which is done whenever there are twice as many.
+void BlockSource::follow(std::function<bool()> wake) {
+  if (followers_.size() > 2 * swept_at_count_) wake_followers(), swept_at_count_ = followers_.size();
+  followers_.push_back(std::move(wake));
+}
+
+void BlockSource::wake_followers() {
+  for (auto& wake : std::exchange(followers_, {}))
+    if (wake()) followers_.push_back(std::move(wake));
+}
+
+std::function<void()> feed(net::IoLoop& loop, const GrpcStreamPtr& stream, BlockSource& source, std::function<bool()> send_next) {
+  const auto owned = std::make_shared<Feed>(loop, *stream, std::move(send_next));
+  const auto wake = [weak = std::weak_ptr(owned)] {
+    const auto known = weak.lock();
+    if (known) known->run_soon();
+    return known != nullptr;
+  };
+  stream->on_drained = [owned] { owned->run_soon(); };
+  source.follow(wake);
+  wake();
+  return wake;
+}
+
+net::GrpcHandler deliver_method(const Surroundings& around, DeliverRules rules) {
+  return [&around, rules = std::move(rules)](const GrpcStreamPtr& stream) {
+    const auto delivery = std::make_shared<Delivery>(around, rules, stream);
+    stream->on_message = [delivery](std::string request) { delivery->take(std::move(request)); };
+    stream->on_half_close = [delivery] { delivery->take_end(); };
+  };
+}
+
+Envelope seek_envelope(const Signer& signer, const std::string& channel_id, const std::string& certificate_hash,
+                       std::uint64_t first, std::uint64_t last) {
+  const SeekInfo seek{SeekPosition{.specified = SeekNumber{first}}, SeekPosition{.specified = SeekNumber{last}}};
+  return signer.envelope({.type = HeaderType::deliver_seek_info, .timestamp = timestamp_at(wall_ms()), .channel_id = channel_id,
+                          .tls_cert_hash = certificate_hash},
+                         encode(seek));
+}
+
+}  // namespace hanse::fabric

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/transport/stores.hpp"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "fabric/wire/envelopes.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+constexpr kv::StoreMemory kStoreMemory{32u << 20, 48u << 20};
+
+}  // namespace
+
+std::vector<std::string> channels_in(const std::string& folder) {
+  std::vector<std::string> ids;
+  std::error_code absent;
+  for (const auto& entry : std::filesystem::directory_iterator(folder, absent))
+    if (const std::string name = entry.path().filename(); entry.is_directory(absent) && is_channel_id(name)) ids.push_back(name);
+  std::ranges::sort(ids);
+  return ids;
+}
+
+Result<std::shared_ptr<kv::KvStore>> open_channel_store(const std::string& folder, const std::string& channel_id) {
+  const std::string path = folder + "/" + channel_id;
+  std::error_code error;
+  std::filesystem::create_directories(path, error);
+  if (error) return fail(Code::io, "{} cannot be made: {}", path, error.message());
+  return kv::open_rocksdb(path, kStoreMemory);
+}
+
+// Renamed first, so that a crash leaves no half of a store.
+Result<void> remove_channel_store(const std::string& folder, const std::string& channel_id) {
+  const std::string path = folder + "/" + channel_id, removed = folder + "/_removed";
+  std::error_code error;
+  std::filesystem::remove_all(removed, error);
+  std::filesystem::rename(path, removed, error);
+  if (!error) std::filesystem::remove_all(removed, error);
+  if (error) return fail(Code::io, "{} cannot be removed: {}", path, error.message());
+  return {};
+}
+
+}  // namespace hanse::fabric

@@ -1,0 +1,234 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/validator/committer.hpp"
+
+#include <algorithm>
+
+#include "fabric/wire/envelopes.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+constexpr TimeMs kFetchPatienceMs = 2'000;  // then the block is committed, and its private data is fetched later
+constexpr TimeMs kTransientLifeMs = 3'600'000, kSweepEveryMs = 600'000;
+constexpr std::size_t kUnpublishedMax = 8, kIndexRowsAtOnce = 2'000;
+constexpr auto kTryAgain = std::chrono::milliseconds(1000);
+
+// An id stands for its first transaction, unless another one of the same block is valid.
+void add_places(const JudgedBlock& judged, LedgerWriter& writer) {
+  std::map<std::string_view, TxPlace> places;
+  for (std::size_t i = 0; i < judged.transactions.size(); ++i) {
+    const Examined& tx = judged.transactions[i];
+    if (!tx.is_in_ledger && !tx.outcome.tx_id.empty() && (tx.is_valid() || !places.contains(tx.outcome.tx_id)))
+      places[tx.outcome.tx_id] = {{judged.block.header.number, i}, tx.outcome.code};
+  }
+  for (const auto& [id, place] : places) writer.add(row_key(RowTag::tx_place, id), encode(place));
+}
+
+void add_changes(const JudgedBlock& judged, const Definitions& definitions, LedgerWriter& writer) {
+  const std::uint64_t number = judged.block.header.number;
+  for (const Change& change : judged.changes) {
+    if (change.key.scope.is_private()) {
+      const PrivateRef ref = judged.ref_of(change);
+      writer.set_hashed(ref, change.row, change.writes_value, change.is_purge);
+      const std::uint64_t life = definitions.find(ref.scope)->config.block_to_live;
+      if (life != 0 && life < ~number - 1) writer.expire_at(number + life + 1, ref);
+      continue;
+    }
+    writer.set_public(change.key, change.row);
+    const Examined& tx = judged.transactions[change.version.tx];
+    if (change.writes_value)
+      writer.add(history_key(change.key, change.version),
+                 encode(KeyModification{tx.outcome.tx_id, change.row ? change.row->value : "", tx.timestamp, !change.row}));
+  }
+  if (definitions.has_expiry) writer.expire(number);
+}
+
+OutcomePtr add_block(const JudgedBlock& judged, const LedgerHead& before, LedgerWriter& writer) {
+  const BlockHeader& header = judged.block.header;
+  const auto outcome = std::make_shared<BlockOutcome>(BlockOutcome{header.number, {}, judged.commit_hash});
+  for (const Examined& tx : judged.transactions) outcome->transactions.push_back(tx.outcome);
+  const LedgerHead head{header.number + 1, hash_of(header), header.previous_hash, judged.commit_hash,
+                        judged.next_config ? header.number : before.last_config};
+  add_places(judged, writer);
+  writer.add(row_key(RowTag::block, header.number), encode(judged.block));
+  writer.add(row_key(RowTag::outcome, header.number), encode(*outcome));
+  writer.add(row_key(RowTag::block_number, head.hash), encode(Version{header.number}));
+  writer.add(row_key(RowTag::head), encode(head));
+  return outcome;
+}
+
+Result<void> write_genesis(const LedgerView& empty, const Block& genesis) {
+  JudgedBlock judged{genesis, {Examined{}}};
+  const auto payload = open_payload(decode<Envelope>(genesis.data->envelopes.front())->payload);
+  judged.transactions.front().outcome = {.tx_id = payload->channel.tx_id, .type = HeaderType::config,
+                                         .time_s = payload->channel.timestamp.value_or(Timestamp()).seconds};
+  judged.block.metadata.slots.resize(kSlotCount);
+  judged.block.metadata.slots[kFilterSlot] = std::string(1, 0);
+  LedgerWriter writer(empty);
+  add_block(judged, {}, writer);
+  const auto batch = std::move(writer).finish();
+  return batch ? empty.store->write(*batch, true) : pass(batch);
+}
+
+}  // namespace
+
+Result<ChannelState> Committer::open(const std::shared_ptr<kv::KvStore>& store, const Block* genesis, const std::string& own_msp_id) {
+  auto view = LedgerView::of(store);
+  if (view && (*view)->head.height == 0) {
+    if (!genesis) return fail(Code::not_found, "the store has no block");
+    const auto checked = ChannelConfig::from(*genesis);
+    const auto written = checked ? write_genesis(**view, *genesis) : pass(checked);
+    view = written ? LedgerView::of(store) : pass(written);
+  }
+  if (!view) return pass(view);
+  RowReader reader(**view);
+  const auto block = reader.row<Block>(row_key(RowTag::block, (*view)->head.last_config));
+  const auto config = reader.status() ? ChannelConfig::from(block.value_or(Block())) : pass(reader.status());
+  const auto definitions = config ? Definitions::read(*view, **config, own_msp_id) : pass(config);
+  if (!definitions) return pass(definitions);
+  return ChannelState{*view, *config, *definitions};
+}
+
+Committer::Committer(ChannelState state, std::string own_msp_id, SignatureCache& cache, node::Runtime& runtime, CommitterRoutes routes)
+    : state_(std::move(state)), own_msp_id_(std::move(own_msp_id)), cache_(cache), runtime_(runtime), routes_(std::move(routes)) {
+  jobs_.start(runtime, node::StrandKind::execution, [this] { return turn(); });
+}
+
+void Committer::stop() {
+  if (is_stopping_.exchange(true)) return;
+  jobs_.stop();
+  state_.view->store->settle();
+}
+
+std::chrono::milliseconds Committer::turn() {
+  if (is_stopping_) return node::kUntilWoken;
+  std::vector<Job> jobs;
+  jobs_.take_all(jobs);
+  Result<bool> goes_on = true;
+  if (const auto read = refresh(); !read) goes_on = pass(read);
+  take(jobs);
+  while (goes_on && *goes_on && (judged_ || !blocks_.empty()) && unpublished_.size() < kUnpublishedMax) goes_on = commit_next();
+  Result<void> done = goes_on ? build_indexes() : pass(goes_on);
+  if (done) done = publish();
+  if (std::exchange(is_failing_, !done) || !done) routes_.failing(done ? "" : done.error().text);
+  if (!done) return kTryAgain;
+  if (!unbuilt_.empty() || (*goes_on && !blocks_.empty())) return node::kAtOnce;
+  return *goes_on ? node::kUntilWoken : std::chrono::milliseconds(std::max<TimeMs>(waits_until_ms_ - runtime_.steady_ms(), 1));
+}
+
+void Committer::take(std::vector<Job>& jobs) {
+  const ViewPtr view = state_.view;
+  LedgerWriter writer(*view);
+  std::vector<Transient*> waiting;
+  const TimeMs now = runtime_.wall_ms();
+  const auto keep = [&](const std::vector<PrivateValue>& values) {
+    for (const PrivateValue& value : values) writer.add(row_key(RowTag::transient, ref_of(value)), encode(TransientRow{value.write, now}));
+  };
+  if (now - swept_at_ms_ > kSweepEveryMs) swept_at_ms_ = now, writer.drop_transient(now - kTransientLifeMs);
+  for (Job& job : jobs) {
+    if (auto* next = std::get_if<NextBlock>(&job)) {
+      blocks_.push_back(std::move(*next));
+    } else if (auto* transient = std::get_if<Transient>(&job)) {
+      keep(transient->values), waiting.push_back(transient);
+    } else if (const auto* fetched = std::get_if<Fetched>(&job)) {
+      keep(fetched->values), waits_until_ms_ = 0;
+    } else if (const auto* reconciled = std::get_if<Reconciled>(&job)) {
+      if (has_old_view_) continue;  // they are asked for again
+      for (const auto& [ref, write] : reconciled->writes) writer.add_missing(ref, write), has_old_definitions_ |= ref.scope.chaincode == kLifecycle;
+    } else {
+      std::ranges::move(std::get<WantedIndexes>(job).indexes, std::back_inserter(unbuilt_));
+    }
+  }
+  Result<void> written = write(std::move(writer));
+  if (written && !waiting.empty()) written = publish();
+  for (Transient* one : waiting) one->done(written);
+}
+
+Result<bool> Committer::commit_next() {
+  if (const auto read = refresh(); !read) return pass(read);
+  if (!judged_) {
+    NextBlock next = std::move(blocks_.front());
+    blocks_.pop_front();
+    const LedgerHead& head = state_.view->head;
+    if (next.block.header.number < head.height) return true;
+    const bool follows = next.block.header.number == head.height && next.block.header.previous_hash == head.hash;
+    const auto checked = next.is_trusted && follows ? Result<void>() : check_block(next.block, state_, cache_);
+    auto judged = checked ? judge_block(std::move(next.block), state_, cache_, runtime_) : pass(checked);
+    if (!judged) return blocks_.clear(), routes_.refused(judged.error()), true;
+    judged_ = std::move(*judged);
+    auto wanted = lacking();
+    waits_until_ms_ = wanted.empty() ? 0 : runtime_.steady_ms() + kFetchPatienceMs;
+    if (!wanted.empty()) routes_.fetch(std::move(wanted));
+  }
+  if (runtime_.steady_ms() < waits_until_ms_) return false;
+  const ViewPtr view = state_.view;
+  LedgerWriter writer(*view);
+  add_changes(*judged_, *state_.definitions, writer);
+  OutcomePtr outcome = add_block(*judged_, view->head, writer);
+  if (const auto written = write(std::move(writer)); !written) return pass(written);
+  unpublished_.push_back(std::move(outcome));
+  if (judged_->next_config) state_.config = judged_->next_config;
+  has_old_definitions_ |= judged_->next_config || std::ranges::any_of(judged_->changes, [](const Change& one) { return one.key.scope.chaincode == kLifecycle; });
+  judged_.reset();
+  return true;
+}
+
+std::vector<PrivateRef> Committer::lacking() const {
+  RowReader reader(*state_.view);
+  std::vector<PrivateRef> refs;
+  for (const Change& change : judged_->changes) {
+    if (!change.key.scope.is_private() || !change.writes_value || !change.row) continue;
+    if (!state_.definitions->find(change.key.scope)->organisations.contains(own_msp_id_)) continue;
+    if (PrivateRef ref = judged_->ref_of(change); !reader.bytes(row_key(RowTag::transient, ref))) refs.push_back(std::move(ref));
+  }
+  return refs;
+}
+
+// A part in each turn, between blocks. Writes keep an index up to date from its first part on.
+Result<void> Committer::build_indexes() {
+  if (auto read = refresh(); !read || unbuilt_.empty()) return read;
+  const ViewPtr view = state_.view;
+  const auto known = std::ranges::find(view->indexes, index_id(unbuilt_.back()), index_id);
+  const Index& index = known == view->indexes.end() ? unbuilt_.back() : *known;
+  LedgerWriter writer(*view);
+  const bool is_ready = index.is_ready || writer.build_more(index, kIndexRowsAtOnce);
+  auto written = write(std::move(writer));
+  has_old_indexes_ = true;
+  if (written && is_ready) unbuilt_.pop_back();
+  return written;
+}
+
+Result<void> Committer::write(LedgerWriter writer) {
+  const auto batch = std::move(writer).finish();
+  if (!batch || batch->empty()) return batch ? Result<void>() : pass(batch);
+  auto written = state_.view->store->write(*batch, false);
+  if (written) is_unsynced_ = has_old_view_ = true;
+  return written;
+}
+
+Result<void> Committer::refresh() {
+  if (has_old_view_) {
+    auto view = LedgerView::of(state_.view->store, has_old_indexes_ ? nullptr : state_.view.get());
+    if (!view) return pass(view);
+    state_.view = std::move(*view), has_old_view_ = has_old_indexes_ = false;
+  }
+  if (has_old_definitions_) {
+    auto definitions = Definitions::read(state_.view, *state_.config, own_msp_id_);
+    if (!definitions) return pass(definitions);
+    state_.definitions = std::move(*definitions), has_old_definitions_ = false;
+  }
+  return {};
+}
+
+Result<void> Committer::publish() {
+  if (!is_unsynced_) return {};
+  auto done = refresh();
+  if (done) done = state_.view->store->write({}, true);
+  if (!done) return done;
+  is_unsynced_ = false;
+  routes_.published(state_, std::exchange(unpublished_, {}));
+  return {};
+}
+
+}  // namespace hanse::fabric

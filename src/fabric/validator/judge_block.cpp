@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/validator/judge_block.hpp"
+
+#include <algorithm>
+#include <unordered_set>
+
+#include "fabric/config/config_update.hpp"
+#include "fabric/wire/envelopes.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+constexpr std::size_t kTogether = 32;  // transactions whose signatures fill the lanes several times
+
+struct CommittedWrite {
+  std::string chaincode, collection, key;
+  bool is_delete = false;
+  std::string value, version;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.chaincode), field(2, self.collection), field(3, self.key), field(4, self.is_delete);
+    field(5, self.value), field(6, self.version);
+  }
+};
+
+struct CommittedWrites {
+  std::vector<CommittedWrite> writes;
+  static void fields(auto& self, auto&& field) { field(1, self.writes); }
+};
+
+std::string with_its_size(std::uint64_t number) {
+  std::string out;
+  for (; number != 0; number >>= 8) out.insert(out.begin(), static_cast<char>(number));
+  return static_cast<char>(out.size()) + out;
+}
+
+std::string in_words(const std::optional<Version>& version) {
+  return version ? fmt::format("as transaction {} of block {} wrote it", version->tx, version->block) : "as absent";
+}
+
+// The transactions of a block, one after the other.
+class SerialPass {
+ public:
+  SerialPass(const LedgerView& view, JudgedBlock& judged) : reader_(view), judged_(judged) {}
+
+  Result<void> run() {
+    for (std::size_t i = 0; i < judged_.transactions.size(); ++i) {
+      Examined& tx = judged_.transactions[i];
+      if (tx.is_valid() && keeps_key_policies(tx) && is_first(tx) && reads_hold(tx)) apply(tx, {judged_.block.header.number, i});
+    }
+    return reader_.status();
+  }
+
+  // As Fabric computes it, over the filter, the last write of each key, and the block before.
+  std::string commit_hash(const std::string& filter, const std::string& previous) const {
+    CommittedWrites all;
+    const Scope* last = nullptr;
+    for (const auto& [key, place] : latest_) {
+      const Change& change = judged_.changes[place];
+      all.writes.push_back({last && last->chaincode == key.scope.chaincode ? "" : key.scope.chaincode,
+                            last && *last == key.scope ? "" : key.scope.collection, key.key, !change.row,
+                            change.row ? change.row->value : "", with_its_size(change.version.block) + with_its_size(change.version.tx)});
+      last = &key.scope;
+    }
+    std::string size;
+    protobuf::append_varint(size, filter.size());
+    return std::string(as_text(sha256_of({size, filter, encode(all), previous})));
+  }
+
+ private:
+  const Change* latest(const StateKey& key) const {
+    const auto found = latest_.find(key);
+    return found == latest_.end() ? nullptr : &judged_.changes[found->second];
+  }
+
+  // Its endorsements were judged by the policies before the block.
+  bool keeps_key_policies(Examined& tx) {
+    for (const NotedWrite& write : tx.writes)
+      if (new_policies_.contains(write.key))
+        return tx.refuse(ValidationCode::endorsement_policy_failure,
+                         "an earlier transaction of its block changes the policy of " + key_in_words(write.key));
+    for (const NotedWrite& write : tx.writes)
+      if (write.metadata) new_policies_.insert(write.key);
+    return true;
+  }
+
+  bool is_first(Examined& tx) {
+    return ids_.insert(tx.outcome.tx_id).second || tx.refuse(ValidationCode::duplicate_txid, "an earlier transaction of its block has its id");
+  }
+
+  bool reads_hold(Examined& tx) {
+    for (const NotedRead& read : tx.reads) {
+      const Change* change = latest(read.key);
+      if (!change && read.read == read.committed) continue;
+      const std::optional<Version> now = !change ? read.committed : change->row ? std::optional(change->version) : std::nullopt;
+      return tx.refuse(ValidationCode::mvcc_read_conflict,
+                       fmt::format("it read {} {}, which has changed and stands {}: endorse it again", key_in_words(read.key),
+                                   in_words(read.read), in_words(now)));
+    }
+    for (const auto& [scope, range] : tx.ranges)
+      if (!range_holds(scope, range))
+        return tx.refuse(ValidationCode::phantom_read_conflict,
+                         fmt::format("the range that it read from {} on has changed: endorse it again", key_in_words({scope, range.start_key})));
+    return true;
+  }
+
+  // The range is read again, from the store and from this block's changes at once.
+  bool range_holds(const Scope& scope, const RangeQuery& range) {
+    if (range.summary && range.summary->max_degree < 2) return false;
+    const std::string prefix = row_key(RowTag::state, scope);
+    const std::string end = range.end_key.empty() ? end_of(prefix) : prefix + range.end_key + std::string(range.is_exhausted ? 0 : 1, 0);
+    const RangeReads none, &reads = range.reads ? *range.reads : none;
+    RangeDigest digest(range.summary ? range.summary->max_degree : ~0u);
+    std::size_t count = 0;
+    const auto add = [&](std::string_view key, const Version& version) { digest.add({std::string(key), version}), ++count; };
+    auto changed = latest_.lower_bound({scope, range.start_key});
+    const auto add_changed_before = [&](std::string_view place) {
+      for (; changed != latest_.end() && changed->first.scope == scope && prefix + changed->first.key < place; ++changed)
+        if (const Change& change = judged_.changes[changed->second]; change.row) add(change.key.key, change.version);
+    };
+    reader_.scan(prefix + range.start_key, end, [&](std::string_view place, std::string_view value) {
+      add_changed_before(place);
+      const std::string_view key = place.substr(prefix.size());
+      if (changed == latest_.end() || changed->first.scope != scope || changed->first.key != key) add(key, reader_.decoded<StateRow>(value).version);
+      return range.summary || count <= reads.reads.size();
+    });
+    add_changed_before(end);
+    RangeQuery again;
+    std::move(digest).finish(again);
+    return range.summary ? again.summary == range.summary : again.reads == reads;
+  }
+
+  void apply(Examined& tx, const Version& version) {
+    for (NotedWrite& write : tx.writes) {
+      const Change* earlier = latest(write.key);
+      std::optional<StateRow> row = earlier ? earlier->row : std::move(write.committed);
+      if (!write.value && !row) continue;
+      if (write.value && write.value->is_delete) {
+        row.reset();
+      } else {
+        if (!row) row.emplace();
+        if (write.value) row->value = std::move(write.value->value);
+        if (write.metadata) row->metadata = std::move(*write.metadata);
+        row->version = version;
+      }
+      latest_[write.key] = judged_.changes.size();
+      judged_.changes.push_back({write.key, version, std::move(row), write.value.has_value(), write.value && write.value->is_purge});
+    }
+  }
+
+  RowReader reader_;
+  JudgedBlock& judged_;
+  std::map<StateKey, std::size_t> latest_;  // places in the changes
+  std::set<StateKey> new_policies_;
+  std::unordered_set<std::string_view> ids_;
+};
+
+Signers signers_of(const Block& block, const ChannelConfig& config, SignatureCache& cache) {
+  Signers signers;
+  const auto metadata = decode<Metadata>(block.metadata.slots[kSignaturesSlot]);
+  if (!metadata || metadata->signatures.size() > kSignersMax) return signers;
+  const std::string header = der_of(block.header);
+  for (const MetadataSignature& one : metadata->signatures) {
+    std::string creator = decode<SignatureHeader>(one.signature_header).value_or(SignatureHeader()).creator;
+    if (creator.empty()) {
+      const auto named = decode<IdentifierHeader>(one.identifier_header).value_or(IdentifierHeader());
+      const auto consenter = std::ranges::find(config.consenters, named.identifier, &ConsenterEntry::id);
+      if (consenter != config.consenters.end()) creator = consenter->identity;
+    }
+    const std::string& own_header = one.signature_header.empty() ? one.identifier_header : one.signature_header;
+    if (auto signer = signer_of(config, cache, creator, {metadata->value, own_header, header}, one.signature)) signers.add(std::move(signer));
+  }
+  return signers;
+}
+
+}  // namespace
+
+PrivateRef JudgedBlock::ref_of(const Change& change) const {
+  return {transactions[change.version.tx].outcome.tx_id, change.version, change.key.scope, change.key.key, change.row ? change.row->value : ""};
+}
+
+Result<void> check_block(const Block& block, const ChannelState& channel, SignatureCache& cache) {
+  const LedgerHead& head = channel.view->head;
+  if (block.header.number != head.height || block.header.previous_hash != head.hash)
+    return fail(Code::refused, "block {} does not follow block {} of this peer", block.header.number, head.height - 1);
+  if (!block.data || !std::ranges::all_of(block.data->envelopes, is_canonical_envelope) || hash_of(*block.data) != block.header.data_hash)
+    return fail(Code::refused, "the transactions of block {} are not those of its header", block.header.number);
+  if (block.metadata.slots.empty() || !channel.config->policy("/Channel/Orderer/BlockValidation")->holds(signers_of(block, *channel.config, cache)))
+    return fail(Code::refused, "the signatures of block {} do not satisfy BlockValidation", block.header.number);
+  return {};
+}
+
+Result<JudgedBlock> judge_block(Block block, const ChannelState& channel, SignatureCache& cache, node::Runtime& runtime) {
+  JudgedBlock judged{std::move(block)};
+  const std::span<const std::string> envelopes = judged.block.data->envelopes;
+  judged.transactions.resize(envelopes.size());
+  std::vector<Result<void>> pieces((envelopes.size() + kTogether - 1) / kTogether);
+  runtime.for_each(pieces.size(), [&](std::size_t piece) {
+    const std::size_t first = piece * kTogether, count = std::min(kTogether, envelopes.size() - first);
+    pieces[piece] = examine(envelopes.subspan(first, count), channel, cache, std::span(judged.transactions).subspan(first, count));
+  });
+  for (const Result<void>& piece : pieces)
+    if (!piece) return pass(piece);
+  for (Examined& tx : judged.transactions) {
+    if (tx.outcome.type != HeaderType::config) continue;
+    auto next = tx.is_valid() && envelopes.size() == 1 ? next_config(*channel.config, tx.config, cache)
+                                                       : fail(Code::refused, "it is not signed, or not alone in its block");
+    if (!next) return fail(Code::refused, "the configuration in block {} is refused: {}", judged.block.header.number, next.error().text);
+    judged.next_config = std::move(*next);
+  }
+  SerialPass pass_in_order(*channel.view, judged);
+  if (const auto ran = pass_in_order.run(); !ran) return pass(ran);
+  std::string filter;
+  for (const Examined& tx : judged.transactions) filter.push_back(static_cast<char>(tx.outcome.code));
+  judged.commit_hash = pass_in_order.commit_hash(filter, channel.view->head.commit_hash);
+  std::vector<std::string>& slots = judged.block.metadata.slots;
+  slots.resize(kSlotCount);
+  slots[kFilterSlot] = std::move(filter), slots[kCommitHashSlot] = encode(Metadata{judged.commit_hash});
+  return judged;
+}
+
+}  // namespace hanse::fabric

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Hashes of blocks and transactions, and envelopes taken apart.
+#pragma once
+#include <initializer_list>
+
+#include "base/bytes.hpp"
+#include "fabric/wire/transaction.hpp"
+
+namespace hanse::fabric {
+
+Hash sha256_of(std::initializer_list<std::string_view> parts);
+Hash sha256_of_all(std::span<const std::string_view> parts);
+std::string digest_of(std::string_view bytes);  // SHA-256, as fields hold it
+
+std::string tx_id_of(const SignatureHeader& header);
+std::string proposal_hash_of(const Header& header, std::string_view payload_without_transient);
+
+std::string der_of(const BlockHeader& header);  // what is hashed and signed
+inline std::string hash_of(const BlockHeader& header) { return digest_of(der_of(header)); }
+std::string hash_of(const BlockData& data);
+
+// The data hash covers the envelopes end to end, so it fixes their borders only if each is in its one encoding.
+bool is_canonical_envelope(std::string_view bytes);
+
+// decode(), with Fabric's words before the cause.
+template <class T>
+Result<T> unmarshal(std::string_view bytes, std::string_view name) {
+  auto message = decode<T>(bytes);
+  if (!message) message.error().text = fmt::format("error unmarshalling {}: {}", name, message.error().text);
+  return message;
+}
+
+// The error with `context` before it.
+std::unexpected<Error> within(std::string_view context, const Error& error);
+
+struct OpenedPayload {
+  Header header;
+  ChannelHeader channel;
+  SignatureHeader signer;
+  std::string data;
+};
+Result<OpenedPayload> open_payload(std::string_view payload);
+
+struct OpenedProposal {
+  SignedProposal signed_proposal;
+  Header header;
+  ChannelHeader channel;
+  SignatureHeader signer;
+  std::string payload_without_transient;
+  bool has_transient = false;
+  std::optional<ChaincodeSpec> spec;
+};
+Result<OpenedProposal> open_proposal(SignedProposal proposal);
+
+// The payload of a transaction, for its client to sign.
+std::string transaction_payload(const OpenedProposal& proposal, EndorsedAction action);
+
+ChaincodeAction action_in(std::string_view envelope);  // of a transaction that was found valid
+
+Result<std::uint64_t> last_config_of(const Block& block);
+bool is_channel_id(std::string_view text);
+Timestamp timestamp_at(std::int64_t time_ms);
+
+std::string_view name_of(ValidationCode code);  // "MVCC_READ_CONFLICT"
+std::string_view name_of(Status status);
+std::string name_of(HeaderType type);
+
+}  // namespace hanse::fabric
