@@ -4,8 +4,8 @@
 // are integers, enums, std::string (for `string` and `bytes`), structs, std::optional (presence, and the members of a
 // oneof), std::vector of strings or structs, and std::map.
 //
-// Encoding is deterministic: rising numbers, defaults left out, maps by key. Decoding does as the reference does: the last
-// value of a scalar counts, structs merge, and unknown fields are skipped. Depth and memory are bounded.
+// Encoding is deterministic: rising numbers, defaults left out, maps by key. Decoding does as the reference does: the
+// last value of a scalar counts, structs merge, and unknown fields are skipped. Depth and memory are bounded.
 #pragma once
 #include <cstdint>
 #include <map>

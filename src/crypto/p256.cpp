@@ -9,6 +9,8 @@
 #include "base/check.hpp"
 #include "crypto/lanes/chunks.hpp"
 #include "crypto/lanes/curves.hpp"
+#include "crypto/lanes/known_p256.hpp"
+#include "crypto/lanes/scalars.hpp"
 #include "crypto/openssl_handle.hpp"
 
 namespace hanse::p256 {
@@ -57,7 +59,7 @@ class Verifier {
       CHECK(BN_copy(one.inverse_of_s.get(), all.get()) != nullptr);
       all = product(all, one.s);
     }
-    CHECK(BN_mod_inverse(all.get(), all.get(), order_, context_.get()) != nullptr);
+    all = number_of(lanes::quotient(U256(1), words_of(all), words_of(Number(BN_dup(order_)))).to_be());
     for (auto one = out.rbegin(); one != out.rend(); ++one) {
       one->inverse_of_s = product(all, one->inverse_of_s);
       all = product(all, one->s);
@@ -88,7 +90,8 @@ class Verifier {
   }
 
   const std::span<const Signature> signatures_;
-  const OpensslHandle<EC_GROUP, EC_GROUP_free> group_{EC_GROUP_new_by_curve_name(NID_X9_62_prime256v1)};
+  static inline thread_local const OpensslHandle<EC_GROUP, EC_GROUP_free> group_{
+      EC_GROUP_new_by_curve_name(NID_X9_62_prime256v1)};
   const OpensslHandle<BN_CTX, BN_CTX_free> context_{BN_CTX_new()};
   const OpensslHandle<EC_POINT, EC_POINT_free> point_{EC_POINT_new(group_.get())}, key_{EC_POINT_new(group_.get())};
   const BIGNUM* order_;
@@ -124,12 +127,22 @@ void verify_by_lanes(std::span<const Equation> equations, std::span<const Signat
 std::vector<bool> verify_each(std::span<const Signature> signatures, Lanes lanes) {
   std::vector<bool> good(signatures.size());
   const Verifier verifier(signatures);
-  const auto equations = verifier.equations();
-  if (const auto able = lanes::engines(); lanes == Lanes::if_able && !able.empty())
-    lanes::in_chunks(std::span<const Equation>(equations), able.front().recovered_min,
-                     [&](std::span<const Equation> chunk) { verify_by_lanes(chunk, signatures, verifier, able.front(), good); });
-  for (const Equation& one : equations)
+  auto equations = verifier.equations();
+  const lanes::Engine* const engine =
+      lanes == Lanes::if_able && !lanes::engines().empty() ? &lanes::engines().front() : nullptr;
+  if (engine) {
+    std::erase_if(equations, [&](const Equation& one) -> bool {
+      return good[one.index] = lanes::has_x_by_table(signatures[one.index].key, words_of(verifier.of_generator(one)),
+                                                     words_of(verifier.of_key(one)), words_of(one.r), *engine);
+    });
+    lanes::in_chunks(std::span<const Equation>(equations), engine->recovered_min, [&](std::span<const Equation> chunk) {
+      verify_by_lanes(chunk, signatures, verifier, *engine, good);
+    });
+  }
+  for (const Equation& one : equations) {
     if (!good[one.index]) good[one.index] = verifier.holds(one);
+    if (good[one.index] && engine) lanes::count_p256_signature(signatures[one.index].key, *engine);
+  }
   return good;
 }
 

@@ -43,12 +43,12 @@ export async function rpc(url, method, ...params) {
 
 // Neighbouring ports that nobody listens on, from `from` on; below 32768, where outgoing connections begin.
 // None of those that `fetch` refuses to call (10080 is one).
-export async function freePorts(from, count) {
+export async function freePorts(from, count, choices = 200) {
   const free = port => new Promise(done => {
     const server = createServer().once('error', () => done(false)).once('listening', () => server.close(() => done(true)));
     server.listen(port, '127.0.0.1');
   });
-  for (let base = from + Math.floor(Math.random() * 200) * 16; ; base += 16) {
+  for (let base = from + Math.floor(Math.random() * choices) * 16; ; base += 16) {
     const all = await Promise.all(Array.from({ length: count }, (_, i) => free(base + i)));
     if (all.every(Boolean)) return base;
   }

@@ -17,7 +17,8 @@ constexpr std::chrono::milliseconds kAcceptPause{50};  // after an error such as
 
 int choose_http2(SSL*, const unsigned char** chosen, unsigned char* size, const unsigned char* offered,
                  unsigned offered_size, void*) {
-  const int result = SSL_select_next_proto(const_cast<unsigned char**>(chosen), size, kHttp2, sizeof kHttp2, offered, offered_size);
+  const int result =
+      SSL_select_next_proto(const_cast<unsigned char**>(chosen), size, kHttp2, sizeof kHttp2, offered, offered_size);
   return result == OPENSSL_NPN_NEGOTIATED ? SSL_TLSEXT_ERR_OK : SSL_TLSEXT_ERR_NOACK;
 }
 
@@ -25,7 +26,8 @@ int choose_http2(SSL*, const unsigned char** chosen, unsigned char* size, const 
 void name_server(const SSL* ssl, int moment, int) {
   if ((moment & SSL_CB_HANDSHAKE_START) == 0) return;
   SSL* const session = const_cast<SSL*>(ssl);
-  if (const char* host = X509_VERIFY_PARAM_get0_host(SSL_get0_param(session), 0)) SSL_set_tlsext_host_name(session, host);
+  if (const char* host = X509_VERIFY_PARAM_get0_host(SSL_get0_param(session), 0))
+    SSL_set_tlsext_host_name(session, host);
 }
 
 }  // namespace
@@ -109,12 +111,14 @@ std::uint16_t GrpcServer::port() const {
 }
 
 GrpcClient::~GrpcClient() {
-  if (connection_) loop_.post([connection = std::move(connection_)] { connection->close("the connection was closed"); });
+  if (connection_)
+    loop_.post([connection = std::move(connection_)] { connection->close("the connection was closed"); });
 }
 
 GrpcStreamPtr GrpcClient::open(const std::string& path, std::optional<std::chrono::milliseconds> time_max) {
   if (!connection_ || !connection_->takes_calls()) {
-    connection_ = std::make_shared<GrpcConnection>(loop_, TlsRole::dialed, std::make_shared<GrpcShared>(GrpcShared{{address_, tls_}}));
+    connection_ = std::make_shared<GrpcConnection>(loop_, TlsRole::dialed,
+                                                   std::make_shared<GrpcShared>(GrpcShared{{address_, tls_}}));
     connection_->watch();
     loop_.post([&loop = loop_, address = address_, connection = connection_] {
       connect_to(loop, address.host, address.port, [connection](Result<Tcp::socket> socket) {
@@ -126,7 +130,8 @@ GrpcStreamPtr GrpcClient::open(const std::string& path, std::optional<std::chron
   return connection_->open(path, time_max);
 }
 
-void GrpcClient::call(const std::string& path, std::string_view request, std::chrono::milliseconds time_max, GrpcReply reply) {
+void GrpcClient::call(const std::string& path, std::string_view request, std::chrono::milliseconds time_max,
+                      GrpcReply reply) {
   const GrpcStreamPtr stream = open(path, time_max);
   const auto waiting = std::make_shared<GrpcReply>(std::move(reply));  // both handlers hold it
   stream->on_message = [waiting](std::string message) {

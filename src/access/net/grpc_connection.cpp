@@ -35,7 +35,8 @@ GrpcConnection::GrpcConnection(IoLoop& loop, TlsRole role, std::shared_ptr<GrpcS
   nghttp2_option* options = nullptr;
   CHECK(nghttp2_option_new(&options) == 0);
   nghttp2_option_set_no_closed_streams(options, 1);
-  CHECK((is_server_ ? nghttp2_session_server_new2 : nghttp2_session_client_new2)(&session_, callbacks(), this, options) == 0);
+  CHECK((is_server_ ? nghttp2_session_server_new2 : nghttp2_session_client_new2)(&session_, callbacks(), this,
+                                                                                 options) == 0);
   nghttp2_option_del(options);
   const nghttp2_settings_entry settings[] = {{NGHTTP2_SETTINGS_MAX_CONCURRENT_STREAMS, kStreamsMax},
                                              {NGHTTP2_SETTINGS_INITIAL_WINDOW_SIZE, kWindowBytes},
@@ -60,7 +61,8 @@ void GrpcConnection::watch() {
   if (!has_heard_ && now - made_at_ > kFirstWordWithin) return close("no answer within 10 s");
   if (is_server_ && has_heard_) return;
   for (const auto& [id, stream] : streams_)
-    if (stream->deadline_ && *stream->deadline_ < now) reset(*stream, {GrpcCode::deadline_exceeded, "no answer in time"});
+    if (stream->deadline_ && *stream->deadline_ < now)
+      reset(*stream, {GrpcCode::deadline_exceeded, "no answer in time"});
   loop_.after(kWatchEvery, [self = shared_from_this()] { self->watch(); });
 }
 

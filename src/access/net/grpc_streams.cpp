@@ -120,12 +120,9 @@ void GrpcConnection::reset(GrpcStream& stream, GrpcStatus why) {
 
 GrpcStreamPtr GrpcConnection::open(const std::string& path, std::optional<std::chrono::milliseconds> time_max) {
   const std::string authority = to_text(shared_->config.address);
-  const nghttp2_nv headers[] = {header(":method", "POST"),
-                                header(":scheme", tls_ ? "https" : "http"),
-                                header(":path", path),
-                                header(":authority", authority),
-                                header("content-type", "application/grpc"),
-                                header("te", "trailers")};
+  const nghttp2_nv headers[] = {
+      header(":method", "POST"),       header(":scheme", tls_ ? "https" : "http"), header(":path", path),
+      header(":authority", authority), header("content-type", "application/grpc"), header("te", "trailers")};
   const nghttp2_data_provider data = provider();
   const std::int32_t id = nghttp2_submit_request(session_, nullptr, headers, std::size(headers), &data, nullptr);
   CHECK(id > 0);  // takes_calls() was asked
@@ -172,7 +169,8 @@ void GrpcConnection::on_frame(const nghttp2_frame& frame) {
   const GrpcStreamPtr stream = find(frame.hd.stream_id);
   if (!stream || (frame.hd.type != NGHTTP2_HEADERS && frame.hd.type != NGHTTP2_DATA)) return;
   if (frame.hd.type == NGHTTP2_HEADERS && frame.headers.cat == NGHTTP2_HCAT_REQUEST) {
-    if (const auto method = shared_->methods.find(stream->path_); method != shared_->methods.end()) method->second(stream);
+    if (const auto method = shared_->methods.find(stream->path_); method != shared_->methods.end())
+      method->second(stream);
     else stream->finish({GrpcCode::unimplemented, fmt::format("this port does not serve {:.200}", stream->path_)});
   }
   if ((frame.hd.flags & NGHTTP2_FLAG_END_STREAM) == 0) return;
@@ -235,8 +233,9 @@ ssize_t GrpcConnection::give_data(GrpcStream& stream, std::span<std::uint8_t> in
 }
 
 nghttp2_data_provider GrpcConnection::provider() {
-  return {{}, [](nghttp2_session*, std::int32_t id, std::uint8_t* into, std::size_t size, std::uint32_t* flags,
-                 nghttp2_data_source*, void* self) -> ssize_t {
+  return {{},
+          [](nghttp2_session*, std::int32_t id, std::uint8_t* into, std::size_t size, std::uint32_t* flags,
+             nghttp2_data_source*, void* self) -> ssize_t {
             const GrpcStreamPtr stream = self_of(self).find(id);
             if (!stream || stream->is_cancelled_) return NGHTTP2_ERR_DEFERRED;
             return self_of(self).give_data(*stream, {into, size}, *flags);
@@ -247,10 +246,11 @@ nghttp2_session_callbacks* GrpcConnection::callbacks() {
   static nghttp2_session_callbacks* const kTable = [] {
     nghttp2_session_callbacks* table = nullptr;
     CHECK(nghttp2_session_callbacks_new(&table) == 0);
-    nghttp2_session_callbacks_set_on_begin_headers_callback(table, [](nghttp2_session*, const nghttp2_frame* frame, void* self) {
-      if (frame->headers.cat == NGHTTP2_HCAT_REQUEST) self_of(self).add(frame->hd.stream_id);
-      return 0;
-    });
+    nghttp2_session_callbacks_set_on_begin_headers_callback(
+        table, [](nghttp2_session*, const nghttp2_frame* frame, void* self) {
+          if (frame->headers.cat == NGHTTP2_HCAT_REQUEST) self_of(self).add(frame->hd.stream_id);
+          return 0;
+        });
     nghttp2_session_callbacks_set_on_header_callback(
         table, [](nghttp2_session*, const nghttp2_frame* frame, const std::uint8_t* name, std::size_t name_size,
                   const std::uint8_t* value, std::size_t value_size, std::uint8_t, void* self) {
@@ -258,26 +258,33 @@ nghttp2_session_callbacks* GrpcConnection::callbacks() {
             on_header(*stream, as_text({name, name_size}), as_text({value, value_size}));
           return 0;
         });
-    nghttp2_session_callbacks_set_on_frame_recv_callback(table, [](nghttp2_session*, const nghttp2_frame* frame, void* self) {
-      self_of(self).on_frame(*frame);
-      return 0;
-    });
+    nghttp2_session_callbacks_set_on_frame_recv_callback(table,
+                                                         [](nghttp2_session*, const nghttp2_frame* frame, void* self) {
+                                                           self_of(self).on_frame(*frame);
+                                                           return 0;
+                                                         });
     nghttp2_session_callbacks_set_on_data_chunk_recv_callback(
-        table, [](nghttp2_session*, std::uint8_t, std::int32_t id, const std::uint8_t* data, std::size_t size, void* self) {
-          if (const GrpcStreamPtr stream = self_of(self).find(id)) self_of(self).on_data(*stream, as_text({data, size}));
+        table,
+        [](nghttp2_session*, std::uint8_t, std::int32_t id, const std::uint8_t* data, std::size_t size, void* self) {
+          if (const GrpcStreamPtr stream = self_of(self).find(id))
+            self_of(self).on_data(*stream, as_text({data, size}));
           return 0;
         });
     // A server that has said all tells a client that is still sending to stop (RFC 9113 §8.1).
-    nghttp2_session_callbacks_set_on_frame_send_callback(table, [](nghttp2_session* session, const nghttp2_frame* frame, void* self) {
-      if (self_of(self).is_server_ && frame->hd.type == NGHTTP2_HEADERS && (frame->hd.flags & NGHTTP2_FLAG_END_STREAM) != 0 &&
-          nghttp2_session_get_stream_remote_close(session, frame->hd.stream_id) == 0)
-        nghttp2_submit_rst_stream(session, 0, frame->hd.stream_id, NGHTTP2_NO_ERROR);
-      return 0;
-    });
-    nghttp2_session_callbacks_set_on_stream_close_callback(table, [](nghttp2_session*, std::int32_t id, std::uint32_t, void* self) {
-      if (const GrpcStreamPtr stream = self_of(self).find(id)) self_of(self).end(*stream, {GrpcCode::unavailable, "the call was cut off"});
-      return 0;
-    });
+    nghttp2_session_callbacks_set_on_frame_send_callback(
+        table, [](nghttp2_session* session, const nghttp2_frame* frame, void* self) {
+          if (self_of(self).is_server_ && frame->hd.type == NGHTTP2_HEADERS &&
+              (frame->hd.flags & NGHTTP2_FLAG_END_STREAM) != 0 &&
+              nghttp2_session_get_stream_remote_close(session, frame->hd.stream_id) == 0)
+            nghttp2_submit_rst_stream(session, 0, frame->hd.stream_id, NGHTTP2_NO_ERROR);
+          return 0;
+        });
+    nghttp2_session_callbacks_set_on_stream_close_callback(
+        table, [](nghttp2_session*, std::int32_t id, std::uint32_t, void* self) {
+          if (const GrpcStreamPtr stream = self_of(self).find(id))
+            self_of(self).end(*stream, {GrpcCode::unavailable, "the call was cut off"});
+          return 0;
+        });
     return table;
   }();
   return kTable;

@@ -23,7 +23,7 @@ struct Engine {
                        const SignerTable& generator);
   void (*make_signer_tables)(Group group, const VerifyEight& keys, SignerTable* const (&tables)[kLanes]);
   void (*make_generator_table)(Group group, GeneratorTable& generator);
-  // Of points of secp256k1 or SM2. `point`: x then y, on the curve.
+  // `point`: x then y, on the curve.
   void (*make_known)(Group group, const std::uint64_t (&point)[8], KnownPoint& known);
   void (*add_known)(Group group, KnownSum& sum);
   // Keccak-f[1600] (FIPS 202 §3) in each lane.

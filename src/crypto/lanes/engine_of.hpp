@@ -59,11 +59,13 @@ struct EngineOf {
       sums.make(point, known);
     };
     if (group == Group::secp256k1) make.template operator()<Secp256k1>();
+    else if (group == Group::p256) make.template operator()<P256>();
     else make.template operator()<Sm2>();
   }
   static void add_known(Group group, KnownSum& sum) {
     [[maybe_unused]] const Rounding rounding;
     if (group == Group::secp256k1) KnownSums<Field<W, Secp256k1>>::add(sum);
+    else if (group == Group::p256) KnownSums<Field<W, P256>>::add(sum);
     else KnownSums<Field<W, Sm2>>::add(sum);
   }
   static void permute(KeccakEight& states) {

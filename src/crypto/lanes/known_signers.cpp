@@ -7,6 +7,7 @@
 #include <mutex>
 
 #include "crypto/lanes/curves.hpp"
+#include "crypto/lanes/known_p256.hpp"
 #include "crypto/lanes/scalars.hpp"
 #include "crypto/lanes/verify_signers.hpp"
 #include "crypto/secp256k1_ecdsa.hpp"
@@ -51,17 +52,18 @@ SignerPtr make_signer(Suite suite, const PublicKey& key, const Engine& engine) {
 // The tables of one suite's signers. One that signs still is not forgotten for a new one.
 class Signers {
  public:
-  SignerPtr find(Suite suite, const PublicKey& key, const Engine& engine) {
-    {
-      const std::lock_guard lock(mutex_);
-      ++asked_;
-      if (const auto at = kept_.find(key); at != kept_.end()) {
-        at->second.last_asked = asked_;
-        return at->second.signer;
-      }
-      if (!make_room()) return nullptr;
-    }
-    const SignerPtr made = make_signer(suite, key, engine);
+  SignerPtr find(const PublicKey& key) {
+    const std::lock_guard lock(mutex_);
+    ++asked_;
+    const auto at = kept_.find(key);
+    if (at == kept_.end()) return nullptr;
+    at->second.last_asked = asked_;
+    return at->second.signer;
+  }
+
+  SignerPtr add(const PublicKey& key, const auto& make) {
+    if (const std::lock_guard lock(mutex_); !make_room()) return nullptr;
+    SignerPtr made = make();
     const std::lock_guard lock(mutex_);
     if (made && make_room()) kept_[key] = {made, asked_};
     return made;
@@ -141,14 +143,49 @@ bool holds_sm(const SignedBy& one, const Signer& signer, const Engine& engine) {
   return sum.good;
 }
 
+Signers& p256_signers() {
+  static Signers signers;
+  return signers;
+}
+
 }  // namespace
+
+bool has_x_by_table(const PublicKey& key, const U256& of_generator, const U256& of_key, const U256& x,
+                    const Engine& engine) {
+  const SignerPtr signer = p256_signers().find(key);
+  if (!signer) return false;
+  KnownSum sum{
+      {part_of(generator<P256>(Group::p256, engine), of_generator), part_of(signer->point, of_key)}, {}, {}, {}, false};
+  put_words(x.limbs, sum.x);
+  engine.add_known(Group::p256, sum);
+  return sum.good;
+}
+
+// A signature has held under the key, so it is a point of the curve.
+void count_p256_signature(const PublicKey& key, const Engine& engine) {
+  constexpr std::size_t kWorthATable = 8, kCountedMax = 10'000;
+  static std::mutex mutex;
+  static std::map<PublicKey, std::size_t> counts;
+  {
+    const std::lock_guard lock(mutex);
+    if (counts.size() >= kCountedMax) counts.clear();
+    if (++counts[key] % kWorthATable != 0 || p256_signers().find(key)) return;
+  }
+  const BytesView bytes = key;
+  p256_signers().add(key, [&] {
+    return std::make_shared<const Signer>(
+        Signer{known_point(Group::p256, U256::from_be(bytes.first(32)), U256::from_be(bytes.last(32)), engine)});
+  });
+}
 
 std::vector<bool> verify_known(Suite suite, std::span<const SignedBy> signatures, const Engine& engine) {
   static Signers of_suite[2];
   std::vector<bool> good(signatures.size());
   for (std::size_t i = 0; i < signatures.size(); ++i) {
     const SignedBy& one = signatures[i];
-    const SignerPtr signer = of_suite[static_cast<std::size_t>(suite)].find(suite, one.signer, engine);
+    Signers& signers = of_suite[static_cast<std::size_t>(suite)];
+    SignerPtr signer = signers.find(one.signer);
+    if (!signer) signer = signers.add(one.signer, [&] { return make_signer(suite, one.signer, engine); });
     if (signer) good[i] = suite == Suite::standard ? holds_standard(one, *signer, engine) : holds_sm(one, *signer, engine);
   }
   return good;

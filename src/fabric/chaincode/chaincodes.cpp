@@ -21,7 +21,9 @@ constexpr std::size_t kInstallsMax = 8, kLaunchesMax = 10'000;
 constexpr const char* kAsService =
     "run it as a service, and install a package of type ccaas whose connection.json has its address";
 
-bool is_program(const Package& package) { return package.type == "golang" || package.type == "node" || package.type == "java"; }
+bool is_program(const Package& package) {
+  return package.type == "golang" || package.type == "node" || package.type == "java";
+}
 
 Result<std::string> read_file(const std::string& path) {
   std::ifstream file(path, std::ios::binary);
@@ -71,7 +73,8 @@ Result<Package> Chaincodes::store(const std::string& bytes, const std::stop_toke
   const Package& package = opened->package;
   const std::string path = path_of(package.id);
   std::error_code error;
-  if (fs::exists(path + ".tar.gz", error)) return fail(Code::in_use, "chaincode already successfully installed (package ID '{}')", package.id);
+  if (fs::exists(path + ".tar.gz", error))
+    return fail(Code::in_use, "chaincode already successfully installed (package ID '{}')", package.id);
   fs::create_directories(settings_.folder, error);
   Result<void> built;
   if (is_program(package) && settings_.builds) {
@@ -79,11 +82,15 @@ Result<Package> Chaincodes::store(const std::string& bytes, const std::stop_toke
     if (built) built = build(program_of(package), stop);
     if (!built) fs::remove_all(path, error);
   } else if (is_program(package)) {
-    built = fail(Code::not_supported, "this peer builds no packages of type {}: set [chaincode] build = true in its fabric.ini, or {}", package.type, kAsService);
+    built = fail(Code::not_supported,
+                 "this peer builds no packages of type {}: set [chaincode] build = true in its fabric.ini, or {}",
+                 package.type, kAsService);
   } else if (package.type == "ccaas") {
-    if (const auto address = net::parse_host_port(package.service.address); !address) built = within("connection.json", address.error());
+    if (const auto address = net::parse_host_port(package.service.address); !address)
+      built = within("connection.json", address.error());
   } else if (package.type != kSampleType) {
-    built = fail(Code::not_supported, "the package type '{:.100}' is not known: {}", printable(package.type), kAsService);
+    built =
+        fail(Code::not_supported, "the package type '{:.100}' is not known: {}", printable(package.type), kAsService);
   }
   if (!built) return within("could not build chaincode", built.error());
   const auto written = write_small_file(path + ".tar.gz", bytes, kSecretMode);
@@ -91,7 +98,8 @@ Result<Package> Chaincodes::store(const std::string& bytes, const std::stop_toke
 }
 
 void Chaincodes::install(std::string bytes, Installed then) {
-  if (installs_.size() >= kInstallsMax) return then(fail(Code::rate_limited, "{} installations wait already", kInstallsMax));
+  if (installs_.size() >= kInstallsMax)
+    return then(fail(Code::rate_limited, "{} installations wait already", kInstallsMax));
   installs_.emplace_back(std::move(bytes), std::move(then));
   if (installs_.size() == 1) install_next();
 }
@@ -127,7 +135,8 @@ void Chaincodes::invoke(const std::string& package_id, Invocation invocation, Co
   if (launched.waiting.size() > 1) return;
   launched.began_ms = now_ms;
   const auto package = packages_.find(package_id);
-  const auto begun = package == packages_.end() ? fail(Code::not_found, "it does not run") : launch(package->second, launched);
+  const auto begun =
+      package == packages_.end() ? fail(Code::not_found, "it does not run") : launch(package->second, launched);
   if (!begun) give_up(package_id, begun.error().text);
 }
 
@@ -135,15 +144,20 @@ Result<void> Chaincodes::launch(const Package& package, Launch& into) {
   into.secret_name = package.id + "-" + to_hex(KeyPair::generate(Suite::standard).secret).substr(0, 32);
   if (is_program(package)) {
     if (!settings_.builds) return fail(Code::not_supported, "[chaincode] build is off in fabric.ini");
-    auto process = ChaincodeProcess::start(program_of(package), {settings_.own_address, settings_.msp_id, into.secret_name, path_of(package.id) + ".log"});
+    auto process = ChaincodeProcess::start(
+        program_of(package), {settings_.own_address, settings_.msp_id, into.secret_name, path_of(package.id) + ".log"});
     if (process) into.process.emplace(std::move(*process));
     return process ? Result<void>() : pass(process);
   }
   const ServiceAddress& service = package.service;
   const auto address = net::parse_host_port(package.type == kSampleType ? settings_.own_address : service.address);
   if (!address) return pass(address);
-  const TlsIdentity own = service.client_cert.empty() ? settings_.tls : TlsIdentity{{"client_cert", service.client_cert}, {"client_key", service.client_key}};
-  const auto tls = service.needs_tls ? net::grpc_client_tls({"root_cert", service.root_cert}, service.domain.empty() ? address->host : service.domain, own.certificate, own.key)
+  const TlsIdentity own = service.client_cert.empty()
+                              ? settings_.tls
+                              : TlsIdentity{{"client_cert", service.client_cert}, {"client_key", service.client_key}};
+  const auto tls = service.needs_tls ? net::grpc_client_tls({"root_cert", service.root_cert},
+                                                            service.domain.empty() ? address->host : service.domain,
+                                                            own.certificate, own.key)
                                      : nullptr;
   if (!tls) return pass(tls);
   if (!into.client) into.client = std::make_unique<net::GrpcClient>(parts_.loop, *address, *tls);
@@ -167,13 +181,16 @@ void Chaincodes::serve(const GrpcStreamPtr& stream, const std::string& dialled_f
   stream->on_message = [this, stream, state, is_dialled = !dialled_for.empty()](const std::string& bytes) {
     auto message = decode<ShimMessage>(bytes);
     if (message && state->session) return state->session->on_message(std::move(*message));
-    if (!message || message->type != ShimType::register_chaincode) return stream->cancel({GrpcCode::internal, "it does not speak the shim protocol"});
+    if (!message || message->type != ShimType::register_chaincode)
+      return stream->cancel({GrpcCode::internal, "it does not speak the shim protocol"});
     const std::string name = decode<ChaincodeId>(message->payload).value_or(ChaincodeId()).name;
-    const auto own = std::ranges::find_if(launches_, [&](const auto& one) { return !name.empty() && one.second.secret_name == name; });
+    const auto own = std::ranges::find_if(
+        launches_, [&](const auto& one) { return !name.empty() && one.second.secret_name == name; });
     if (is_dialled && name != state->package_id)
       log_.warn("the service of {} calls itself {:.300}: check its CHAINCODE_ID", state->package_id, name);
     if (!is_dialled && own == launches_.end() && (!settings_.is_development || launches_.size() >= kLaunchesMax))
-      return stream->finish({GrpcCode::permission_denied, "this peer has not started it, and [chaincode] development is off in fabric.ini"});
+      return stream->finish({GrpcCode::permission_denied,
+                             "this peer has not started it, and [chaincode] development is off in fabric.ini"});
     if (!is_dialled) state->package_id = own == launches_.end() ? name : own->first;
     begin_session(state->package_id, state->session = std::make_shared<Session>(parts_, stream));
   };
@@ -188,7 +205,8 @@ void Chaincodes::serve(const GrpcStreamPtr& stream, const std::string& dialled_f
     }
     if (state->session) state->session->end();
     else if (parts_.runtime.steady_ms() - launched.began_ms > kDialPatienceMs)
-      give_up(state->package_id, fmt::format("its service at {} does not answer: {}", net::to_text(launched.client->address()), status.message));
+      give_up(state->package_id, fmt::format("its service at {} does not answer: {}",
+                                             net::to_text(launched.client->address()), status.message));
   };
 }
 
@@ -197,7 +215,8 @@ void Chaincodes::begin_session(const std::string& package_id, const std::shared_
   launched.is_dialling = false;
   if (const auto earlier = std::exchange(launched.session, session)) earlier->end();
   log_.info("the chaincode {} is ready", package_id);
-  for (Waiting& one : std::exchange(launched.waiting, {})) session->invoke(std::move(one.invocation), one.deadline_ms, std::move(one.completed));
+  for (Waiting& one : std::exchange(launched.waiting, {}))
+    session->invoke(std::move(one.invocation), one.deadline_ms, std::move(one.completed));
 }
 
 void Chaincodes::give_up(const std::string& package_id, const std::string& why) {
@@ -205,7 +224,7 @@ void Chaincodes::give_up(const std::string& package_id, const std::string& why) 
   launched.process.reset();
   if (!launched.waiting.empty()) log_.error("the chaincode {} does not start: {}", package_id, why);
   for (Waiting& one : std::exchange(launched.waiting, {}))
-    one.completed(fail(Code::unreachable, "failed to execute transaction {}: could not launch chaincode {}: {}", one.invocation.tx_id(), package_id, why));
+    one.completed(fail(Code::unreachable, "could not launch chaincode {}: {}", package_id, why));
 }
 
 void Chaincodes::tick() {
@@ -214,7 +233,8 @@ void Chaincodes::tick() {
     if (const auto session = launched.session) session->expire(now_ms);
     if (launched.waiting.empty()) continue;
     if (launched.waiting.front().deadline_ms < now_ms) give_up(id, "it has not registered in time");
-    else if (launched.process && launched.process->has_ended()) give_up(id, "its program has ended: see " + path_of(id) + ".log");
+    else if (launched.process && launched.process->has_ended())
+      give_up(id, "its program has ended: see " + path_of(id) + ".log");
     else if (packages_.at(id).type == "ccaas") dial(packages_.at(id), launched);
   }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The packages that are installed at a peer, and a session with each that is in use. A service is dialled, and a program
-// is started, at its first invocation and again after it has gone.
+// The packages that are installed at a peer, and a session with each that is in use. A service is dialled, and a
+// program is started, at its first invocation and again after it has gone.
 //
 // A program registers on the chaincode port under a name with a random part, so that no other process of the machine
 // can take its place. In development any process may, under any name: that is how `hanse chaincode run` comes in.

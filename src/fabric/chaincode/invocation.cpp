@@ -9,6 +9,12 @@ namespace {
 
 constexpr std::size_t kResultsAtOnce = 100, kAnswerBytesMax = 96u << 20, kIteratorsMax = 10'000;
 
+// Clients could not read a block whose keys are no text.
+Result<void> check_is_text(std::string_view key) {
+  if (is_utf8(key)) return {};
+  return fail(Code::bad_encoding, "unmarshal failed: a key must be UTF-8");
+}
+
 std::unexpected<Error> too_much() { return fail(Code::too_large, "the answer would have more than 96 MiB"); }
 
 }  // namespace
@@ -16,16 +22,21 @@ std::unexpected<Error> too_much() { return fail(Code::too_large, "the answer wou
 Result<Scope> StateRequests::scope_of(const std::string& collection, Access access) const {
   Scope scope{invocation_.chaincode, collection};
   if (!scope.is_private()) return scope;
-  if (invocation_.input.is_init) return fail(Code::bad_request, "private data APIs are not allowed in chaincode Init()");
+  if (invocation_.input.is_init)
+    return fail(Code::bad_request, "private data APIs are not allowed in chaincode Init()");
   const Definitions& definitions = *invocation_.channel.definitions;
   const Collection* found = definitions.find(scope);
-  if (!found && access == Access::hashes)
-    return fail(Code::not_found, "collection [{:.200}] not defined in the collection config for chaincode [{}]", printable(collection), scope.chaincode);
+  if (!found && (access == Access::hashes || collection.starts_with(kImplicitCollection)))
+    return fail(Code::not_found, "collection [{:.200}] not defined in the collection config for chaincode [{}]",
+                printable(collection), scope.chaincode);
   if (!found)
-    return fail(Code::not_found, "collection {}/{}/{:.200} could not be found", invocation_.channel.config->id, scope.chaincode, printable(collection));
-  const bool is_for_members = access == Access::read ? found->config.member_only_read : access == Access::write && found->config.member_only_write;
+    return fail(Code::not_found, "collection {}/{}/{:.200} could not be found", invocation_.channel.config->id,
+                scope.chaincode, printable(collection));
+  const bool is_for_members = access == Access::read ? found->config.member_only_read
+                                                     : access == Access::write && found->config.member_only_write;
   if (is_for_members && !found->admits(invocation_.creator))
-    return fail(Code::refused, "tx creator does not have {} access permission on privatedata in chaincodeName:{} collectionName: {}",
+    return fail(Code::refused,
+                "tx creator does not have {} access permission on privatedata in chaincodeName:{} collectionName: {}",
                 access == Access::read ? "read" : "write", scope.chaincode, collection);
   return scope;
 }
@@ -34,6 +45,7 @@ Result<std::string> StateRequests::read(ShimType type, const KeyRequest& request
   const bool is_hash = type == ShimType::get_private_data_hash;
   const auto scope = scope_of(request.collection, is_hash ? Access::hashes : Access::read);
   if (!scope) return pass(scope);
+  if (const auto good = check_is_text(request.key); !good) return pass(good);
   if (is_hash && !scope->is_private()) return fail(Code::bad_request, "a hash is asked for without a collection");
   Simulation& simulation = *invocation_.simulation;
   const StateKey key{*scope, request.key};
@@ -56,13 +68,16 @@ Result<std::string> StateRequests::read_several(const KeysRequest& request) {
 Result<void> StateRequests::write(ShimType type, WriteRecord record) {
   const bool is_purge = type == ShimType::purge_private_data;
   if (is_purge && !invocation_.channel.config->has_capability("V2_5"))
-    return fail(Code::not_supported, "purge private data is not enabled, channel application capability of V2_5 or later is required");
+    return fail(Code::not_supported,
+                "purge private data is not enabled, channel application capability of V2_5 or later is required");
   if (is_purge && record.collection.empty()) return fail(Code::bad_request, "only applicable for private data");
+  if (auto good = check_is_text(record.key + " " + record.metadata.value_or(MetadataEntry()).name); !good) return good;
   const auto scope = scope_of(record.collection, Access::write);
   if (!scope) return pass(scope);
   Simulation& simulation = *invocation_.simulation;
   const StateKey key{*scope, std::move(record.key)};
-  if (type == ShimType::put_state_metadata) return simulation.put_metadata(key, record.metadata.value_or(MetadataEntry()));
+  if (type == ShimType::put_state_metadata)
+    return simulation.put_metadata(key, record.metadata.value_or(MetadataEntry()));
   if (type == ShimType::put_state) return simulation.put(key, std::move(record.value));
   if (type == ShimType::del_state || is_purge) return simulation.put(key, "", is_purge);
   return fail(Code::bad_request, "unknown operation type");
@@ -70,17 +85,23 @@ Result<void> StateRequests::write(ShimType type, WriteRecord record) {
 
 Result<Scope> StateRequests::begin_query(const QueryRequest& request, const Page& page) {
   auto scope = scope_of(request.collection, Access::read);
-  if (const auto noted = scope ? invocation_.simulation->note_query(*scope, is_paginated(page)) : Result<void>(); !noted) return pass(noted);
+  if (const auto noted = scope ? invocation_.simulation->note_query(*scope, is_paginated(page)) : Result<void>();
+      !noted)
+    return pass(noted);
   return scope;
 }
 
 // A page is one message.
 Result<std::string> StateRequests::range(const RangeRequest& request) {
   const auto page = decode<Page>(request.page);
+  if (const auto good = check_is_text(request.start_key + " " + request.end_key + " " + page.value_or(Page()).bookmark);
+      !good)
+    return pass(good);
   const auto scope = page ? begin_query({"", request.collection}, *page) : pass(page);
   if (!scope) return pass(scope);
   Simulation& simulation = *invocation_.simulation;
-  Cursor cursor = simulation.range(*scope, page->bookmark.empty() ? request.start_key : page->bookmark, request.end_key);
+  Cursor cursor =
+      simulation.range(*scope, page->bookmark.empty() ? request.start_key : page->bookmark, request.end_key);
   if (!is_paginated(*page)) return begin_iterator(std::move(cursor));
   QueryResponse response{.id = std::to_string(++iterator_count_)};
   std::size_t bytes = 0;
@@ -89,7 +110,9 @@ Result<std::string> StateRequests::range(const RangeRequest& request) {
     response.results.push_back({std::move(*row)});
   }
   const std::string bookmark =
-      response.results.empty() ? "" : simulation.key_after(*scope, decode<KeyValue>(response.results.back().text)->key, request.end_key);
+      response.results.empty()
+          ? ""
+          : simulation.key_after(*scope, decode<KeyValue>(response.results.back().text)->key, request.end_key);
   response.page = encode(Page{static_cast<std::int32_t>(response.results.size()), bookmark});
   return encode(response);
 }
@@ -99,7 +122,8 @@ std::string StateRequests::give_results(std::vector<KeyValue> rows, const std::o
     return begin_iterator([rows = std::move(rows), next = std::size_t{0}]() mutable {
       return next < rows.size() ? std::optional(encode(rows[next++])) : std::nullopt;
     });
-  QueryResponse response{.id = std::to_string(++iterator_count_), .page = encode(Page{static_cast<std::int32_t>(rows.size()), *bookmark})};
+  QueryResponse response{.id = std::to_string(++iterator_count_),
+                         .page = encode(Page{static_cast<std::int32_t>(rows.size()), *bookmark})};
   for (const KeyValue& row : rows) response.results.push_back({encode(row)});
   return encode(response);
 }
@@ -117,7 +141,8 @@ std::string StateRequests::next_results(const std::string& id) {
   QueryResponse response{.id = id};
   std::size_t bytes = 0;
   if (!iterator.ahead) iterator.ahead = next();
-  for (; iterator.ahead && response.results.size() < kResultsAtOnce && bytes < kAnswerBytesMax / 2; iterator.ahead = next())
+  for (; iterator.ahead && response.results.size() < kResultsAtOnce && bytes < kAnswerBytesMax / 2;
+       iterator.ahead = next())
     bytes += response.results.emplace_back(TextValue{std::move(*iterator.ahead)}).text.size();
   response.has_more = iterator.ahead.has_value();
   if (!response.has_more) iterators_.erase(id);
@@ -144,7 +169,9 @@ Result<std::string> StateRequests::answer(ShimType type, std::string_view payloa
       return with(WriteRecord(), [&](WriteRecord record) { return nothing_unless(write(type, std::move(record))); });
     case del_state:
     case purge_private_data:
-      return with(KeyRequest(), [&](const KeyRequest& request) { return nothing_unless(write(type, {request.key, "", request.collection})); });
+      return with(KeyRequest(), [&](const KeyRequest& request) {
+        return nothing_unless(write(type, {request.key, "", request.collection}));
+      });
     case write_batch_state:
       return with(WriteRecords(), [&](WriteRecords batch) {
         Result<void> written;
@@ -174,10 +201,24 @@ Result<std::string> StateRequests::answer(ShimType type, std::string_view payloa
 }
 
 std::string_view name_of(ShimType type) {
-  constexpr std::string_view kNames[] = {"GET_STATE", "PUT_STATE", "DEL_STATE", "INVOKE_CHAINCODE", "", "", "GET_STATE_BY_RANGE",
-                                         "GET_QUERY_RESULT", "QUERY_STATE_NEXT", "QUERY_STATE_CLOSE", "", "GET_HISTORY_FOR_KEY",
-                                         "GET_STATE_METADATA", "PUT_STATE_METADATA", "GET_PRIVATE_DATA_HASH", "PURGE_PRIVATE_DATA",
-                                         "WRITE_BATCH_STATE", "GET_STATE_MULTIPLE"};
+  constexpr std::string_view kNames[] = {"GET_STATE",
+                                         "PUT_STATE",
+                                         "DEL_STATE",
+                                         "INVOKE_CHAINCODE",
+                                         "",
+                                         "",
+                                         "GET_STATE_BY_RANGE",
+                                         "GET_QUERY_RESULT",
+                                         "QUERY_STATE_NEXT",
+                                         "QUERY_STATE_CLOSE",
+                                         "",
+                                         "GET_HISTORY_FOR_KEY",
+                                         "GET_STATE_METADATA",
+                                         "PUT_STATE_METADATA",
+                                         "GET_PRIVATE_DATA_HASH",
+                                         "PURGE_PRIVATE_DATA",
+                                         "WRITE_BATCH_STATE",
+                                         "GET_STATE_MULTIPLE"};
   const std::uint32_t place = static_cast<std::uint32_t>(type) - static_cast<std::uint32_t>(ShimType::get_state);
   return place < std::size(kNames) ? kNames[place] : "";
 }

@@ -25,6 +25,7 @@ struct Completion {
   std::optional<ChaincodeEvent> event;
 };
 
+// execution_failed: the chaincode has ended with an ERROR of that text.
 using Completed = std::move_only_function<void(Result<Completion>)>;
 
 inline constexpr std::size_t kQueryResultsMax = 100'000;
@@ -62,7 +63,9 @@ class StateRequests {
 };
 
 inline bool is_paginated(const Page& page) { return page.size != 0 || !page.bookmark.empty(); }
-inline std::size_t size_of(const Page& page) { return page.size > 0 ? std::min<std::size_t>(page.size, kQueryResultsMax) : kQueryResultsMax; }
+inline std::size_t size_of(const Page& page) {
+  return page.size > 0 ? std::min<std::size_t>(page.size, kQueryResultsMax) : kQueryResultsMax;
+}
 
 std::string_view name_of(ShimType type);  // of a request; empty: it is none
 

@@ -43,12 +43,14 @@ std::vector<Words> build_steps(const ChaincodeProgram& program) {
     return {{"go", "build", "-o", program.output + "/chaincode", "--", program.path.empty() ? "." : program.path}};
   if (program.type == "java") {
     if (has(source, "pom.xml")) return {{"mvn", "--quiet", "--batch-mode", "-DskipTests", "package"}};
-    if (has(source, "build.gradle") || has(source, "build.gradle.kts")) return {{"gradle", "--no-daemon", "--quiet", "shadowJar"}};
+    if (has(source, "build.gradle") || has(source, "build.gradle.kts"))
+      return {{"gradle", "--no-daemon", "--quiet", "shadowJar"}};
     return {};
   }
   const bool is_compiled = has(source, "tsconfig.json") && (!has(source, "dist") || has(source, "node_modules"));
   std::vector<Words> steps;
-  if (!has(source, "node_modules")) steps.push_back({"npm", "install", "--no-audit", "--no-fund", is_compiled ? "--include=dev" : "--omit=dev"});
+  if (!has(source, "node_modules"))
+    steps.push_back({"npm", "install", "--no-audit", "--no-fund", is_compiled ? "--include=dev" : "--omit=dev"});
   if (is_compiled) steps.push_back({"npm", "run", "--if-present", "build"});
   return steps;
 }
@@ -62,8 +64,8 @@ std::vector<char*> pointers_to(Words& words) {
 
 // Of this process's variables, which may hold its secrets, only those that toolchains need.
 Words environment_for(const ChaincodeProcess::Peer& peer) {
-  Words all{"CORE_CHAINCODE_ID_NAME=" + peer.name, "CORE_PEER_ADDRESS=" + peer.address, "CORE_PEER_LOCALMSPID=" + peer.msp_id,
-            "CORE_PEER_TLS_ENABLED=false"};
+  Words all{"CORE_CHAINCODE_ID_NAME=" + peer.name, "CORE_PEER_ADDRESS=" + peer.address,
+            "CORE_PEER_LOCALMSPID=" + peer.msp_id, "CORE_PEER_TLS_ENABLED=false"};
   for (const char* name : {"PATH", "HOME", "LANG", "TMPDIR", "JAVA_HOME"})
     if (const char* value = std::getenv(name)) all.push_back(fmt::format("{}={}", name, value));
   return all;
@@ -72,8 +74,11 @@ Words environment_for(const ChaincodeProcess::Peer& peer) {
 }  // namespace
 
 Result<std::string> type_of_source(const std::string& folder) {
-  for (const auto& [file, type] : {std::pair("go.mod", "golang"), {"package.json", "node"}, {"pom.xml", "java"},
-                                   {"build.gradle", "java"}, {"build.gradle.kts", "java"}})
+  for (const auto& [file, type] : {std::pair("go.mod", "golang"),
+                                   {"package.json", "node"},
+                                   {"pom.xml", "java"},
+                                   {"build.gradle", "java"},
+                                   {"build.gradle.kts", "java"}})
     if (has(folder, file)) return type;
   return fail(Code::not_found, "{} has no go.mod, package.json, pom.xml or build.gradle", folder);
 }
@@ -86,9 +91,11 @@ Result<void> build(const ChaincodeProgram& program, const std::stop_token& stop)
     if (!ended) return pass(ended);
     const std::string said = ended->output + ended->errors;
     if (!ended->succeeded)
-      return fail(Code::execution_failed, "{} failed: {}", tool, said.substr(said.size() - std::min(said.size(), kShownBytesMax)));
+      return fail(Code::execution_failed, "{} failed: {}", tool,
+                  said.substr(said.size() - std::min(said.size(), kShownBytesMax)));
   }
-  if (program.type == "java" && jar_in(program.source).empty()) return fail(Code::execution_failed, "the build left no chaincode.jar");
+  if (program.type == "java" && jar_in(program.source).empty())
+    return fail(Code::execution_failed, "the build left no chaincode.jar");
   return {};
 }
 
@@ -104,7 +111,8 @@ Result<ChaincodeProcess> ChaincodeProcess::start(const ChaincodeProgram& program
   ::posix_spawn_file_actions_init(&files), ::posix_spawnattr_init(&attributes);
   ::posix_spawn_file_actions_addopen(&files, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
   if (!peer.log_file.empty()) {
-    ::posix_spawn_file_actions_addopen(&files, STDOUT_FILENO, peer.log_file.c_str(), O_WRONLY | O_CREAT | O_TRUNC, 0600);
+    ::posix_spawn_file_actions_addopen(&files, STDOUT_FILENO, peer.log_file.c_str(), O_WRONLY | O_CREAT | O_TRUNC,
+                                       0600);
     ::posix_spawn_file_actions_adddup2(&files, STDOUT_FILENO, STDERR_FILENO);
   }
   ::posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
@@ -112,7 +120,8 @@ Result<ChaincodeProcess> ChaincodeProcess::start(const ChaincodeProgram& program
   ::posix_spawnattr_setsigmask(&attributes, &none), ::posix_spawnattr_setsigdefault(&attributes, &all);
   ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETPGROUP);
   pid_t pid = 0;
-  const int error = ::posix_spawnp(&pid, words.front().c_str(), &files, &attributes, pointers_to(words).data(), pointers_to(environment).data());
+  const int error = ::posix_spawnp(&pid, words.front().c_str(), &files, &attributes, pointers_to(words).data(),
+                                   pointers_to(environment).data());
   ::posix_spawn_file_actions_destroy(&files), ::posix_spawnattr_destroy(&attributes);
   if (error != 0) return fail(Code::io, "{} cannot be started: {}", words.front(), std::strerror(error));
   return ChaincodeProcess(pid);

@@ -13,11 +13,14 @@ using Arguments = std::vector<std::string>;
 
 std::string text_of(const Json& value) { return value.dump(-1, ' ', false, Json::error_handler_t::replace); }
 
-Json asset(const std::string& id, const std::string& color, std::uint64_t size, const std::string& owner, std::uint64_t value) {
+Json asset(const std::string& id, const std::string& color, std::uint64_t size, const std::string& owner,
+           std::uint64_t value) {
   return {{"ID", id}, {"Color", color}, {"Size", size}, {"Owner", owner}, {"AppraisedValue", value}};
 }
 
-WriteRecord put(const Json& of) { return {.key = of["ID"].get<std::string>(), .value = text_of(of), .type = ShimType::put_state}; }
+WriteRecord put(const Json& of) {
+  return {.key = of["ID"].get<std::string>(), .value = text_of(of), .type = ShimType::put_state};
+}
 
 // What a function does once it has read the asset that it names.
 struct Effect {
@@ -29,8 +32,12 @@ Effect refusal(std::string message) { return {{kFailed, std::move(message)}}; }
 
 Effect first_assets() {
   Effect effect;
-  for (const auto& [color, owner] : {std::pair("blue", "Bergen"), {"red", "Bruges"}, {"green", "Gdansk"}, {"yellow", "Lübeck"},
-                                     {"black", "Riga"}, {"white", "Visby"}}) {
+  for (const auto& [color, owner] : {std::pair("blue", "Bergen"),
+                                     {"red", "Bruges"},
+                                     {"green", "Gdansk"},
+                                     {"yellow", "Lübeck"},
+                                     {"black", "Riga"},
+                                     {"white", "Visby"}}) {
     const std::size_t number = effect.writes.records.size() + 1;
     effect.writes.records.push_back(put(asset(fmt::format("asset{}", number), color, 5 * number, owner, 100 * number)));
   }
@@ -78,8 +85,9 @@ class Sample {
   }
 
   void begin(const Key& key, const Arguments& args) {
-    static const std::map<std::string, std::size_t> kCounts{{"InitLedger", 0},  {"GetAllAssets", 0}, {"CreateAsset", 5},   {"UpdateAsset", 5},
-                                                            {"AssetExists", 1}, {"ReadAsset", 1},    {"TransferAsset", 2}, {"DeleteAsset", 1}};
+    static const std::map<std::string, std::size_t> kCounts{
+        {"InitLedger", 0},  {"GetAllAssets", 0}, {"CreateAsset", 5},   {"UpdateAsset", 5},
+        {"AssetExists", 1}, {"ReadAsset", 1},    {"TransferAsset", 2}, {"DeleteAsset", 1}};
     const auto known = kCounts.find(args.empty() ? "" : args[0]);
     if (known == kCounts.end() || known->second + 1 != args.size()) {
       std::string text = "the functions, and how many arguments each takes:";
@@ -87,14 +95,17 @@ class Sample {
       return end(key, refusal(text), "");
     }
     if (args[0] == "InitLedger") return end(key, first_assets(), args[0]);
-    if (args[0] == "GetAllAssets") return list(key, ShimType::get_state_by_range, encode(RangeRequest()), std::make_shared<std::string>());
-    ask(key, ShimType::get_state, encode(KeyRequest{args[1]}), [this, key, args](const std::string& held) { end(key, on_asset(args, held), args[0]); });
+    if (args[0] == "GetAllAssets")
+      return list(key, ShimType::get_state_by_range, encode(RangeRequest()), std::make_shared<std::string>());
+    ask(key, ShimType::get_state, encode(KeyRequest{args[1]}),
+        [this, key, args](const std::string& held) { end(key, on_asset(args, held), args[0]); });
   }
 
   void list(const Key& key, ShimType type, std::string request, const std::shared_ptr<std::string>& all) {
     ask(key, type, std::move(request), [this, key, all](const std::string& payload) {
       const auto part = decode<QueryResponse>(payload).value_or(QueryResponse());
-      for (const TextValue& row : part.results) all->append(all->empty() ? "" : ",").append(decode<KeyValue>(row.text).value_or(KeyValue()).value);
+      for (const TextValue& row : part.results)
+        all->append(all->empty() ? "" : ",").append(decode<KeyValue>(row.text).value_or(KeyValue()).value);
       if (part.has_more) list(key, ShimType::query_state_next, encode(KeyRequest{part.id}), all);
       else end(key, {{kOk, "", "[" + *all + "]"}}, "");
     });
@@ -105,7 +116,8 @@ class Sample {
     ShimMessage completed{ShimType::completed, encode(effect.response), key.second, {}, {}, key.first};
     if (effect.writes.records.empty()) return stream_.send(encode(completed));
     completed.event = {.name = function, .payload = effect.writes.records.front().value};
-    ask(key, ShimType::write_batch_state, encode(effect.writes), [this, completed](const std::string&) { stream_.send(encode(completed)); });
+    ask(key, ShimType::write_batch_state, encode(effect.writes),
+        [this, completed](const std::string&) { stream_.send(encode(completed)); });
   }
 
   net::GrpcStream& stream_;

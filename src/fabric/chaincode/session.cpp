@@ -11,9 +11,7 @@ namespace {
 constexpr std::uint32_t kBatchMax = 1000;
 constexpr std::size_t kUnreadBytesMax = 256u << 20;
 
-std::unexpected<Error> broken_off(const std::string& tx_id, std::string_view why) {
-  return fail(Code::unreachable, "failed to execute transaction {}: error sending: {}", tx_id, why);
-}
+std::unexpected<Error> broken_off(std::string_view why) { return fail(Code::unreachable, "error sending: {}", why); }
 
 }  // namespace
 
@@ -24,10 +22,14 @@ Session::Session(const SessionParts& parts, GrpcStreamPtr stream) : parts_(parts
 
 void Session::invoke(Invocation invocation, TimeMs deadline_ms, Completed completed) {
   const Key key{invocation.channel.config->id, invocation.tx_id()};
-  if (running_.contains(key)) return completed(broken_off(key.second, fmt::format("txid: {}({}) exists", key.second, key.first)));
-  if (stream_->queued_bytes() > kUnreadBytesMax) return completed(broken_off(key.second, "the chaincode does not read"));
-  stream_->send(encode(ShimMessage{invocation.input.is_init ? ShimType::init : ShimType::transaction, encode(invocation.input), key.second,
-                                   invocation.proposal->signed_proposal, {}, key.first}));
+  if (running_.contains(key)) return completed(broken_off(fmt::format("txid: {}({}) exists", key.second, key.first)));
+  if (stream_->queued_bytes() > kUnreadBytesMax) return completed(broken_off("the chaincode does not read"));
+  stream_->send(encode(ShimMessage{invocation.input.is_init ? ShimType::init : ShimType::transaction,
+                                   encode(invocation.input),
+                                   key.second,
+                                   invocation.proposal->signed_proposal,
+                                   {},
+                                   key.first}));
   running_[key] = std::make_shared<Running>(std::move(invocation), deadline_ms, std::move(completed));
 }
 
@@ -39,9 +41,11 @@ void Session::on_message(ShimMessage message) {
     if (!running) return;
     running_.erase(found);
     if (message.type == ShimType::error)
-      return running->completed(fail(Code::execution_failed, "transaction returned with failure: {}", is_utf8(message.payload) ? message.payload : printable(message.payload)));
+      return running->completed(
+          fail(Code::execution_failed, "{}", is_utf8(message.payload) ? message.payload : printable(message.payload)));
     auto response = decode<Response>(message.payload);
-    if (!response) return running->completed(within("failed to unmarshal response for transaction " + key.second, response.error()));
+    if (!response)
+      return running->completed(within("failed to unmarshal response for transaction " + key.second, response.error()));
     if (message.event) message.event->chaincode = running->invocation.chaincode, message.event->tx_id = key.second;
     return running->completed(Completion{std::move(*response), std::move(message.event)});
   }
@@ -54,11 +58,15 @@ void Session::on_message(ShimMessage message) {
 }
 
 void Session::reply(const Key& key, ShimType request, Result<std::string> answer) {
-  std::string payload = answer ? std::move(*answer) : fmt::format("{} failed: transaction ID: {}: {}", name_of(request), key.second, answer.error().text);
-  stream_->send(encode(ShimMessage{answer ? ShimType::response : ShimType::error, std::move(payload), key.second, {}, {}, key.first}));
+  std::string payload =
+      answer ? std::move(*answer)
+             : fmt::format("{} failed: transaction ID: {}: {}", name_of(request), key.second, answer.error().text);
+  stream_->send(encode(
+      ShimMessage{answer ? ShimType::response : ShimType::error, std::move(payload), key.second, {}, {}, key.first}));
 }
 
-std::move_only_function<void(Result<std::string>)> Session::reply_later(const Key& key, const RunningPtr& running, ShimType request) {
+std::move_only_function<void(Result<std::string>)> Session::reply_later(const Key& key, const RunningPtr& running,
+                                                                        ShimType request) {
   running->is_waiting = true;
   return [self = shared_from_this(), key, running, request](Result<std::string> answer) {
     running->is_waiting = false;
@@ -73,13 +81,19 @@ void Session::query(const Key& key, const RunningPtr& running, std::string_view 
   const auto page = request ? decode<Page>(request->page) : pass(request);
   const auto scope = page ? running->requests.begin_query(*request, *page) : pass(page);
   if (!scope) return reply(pass(scope));
-  parts_.queries.post([&parts = parts_, running = running, text = request->query, page = *page, scope = *scope, reply = std::move(reply)]() mutable {
-    const auto is_late = [&] { return parts.stop.stop_requested() || parts.runtime.steady_ms() > running->deadline_ms; };
+  parts_.queries.post([&parts = parts_, running = running, text = request->query, page = *page, scope = *scope,
+                       reply = std::move(reply)]() mutable {
+    const auto is_late = [&] {
+      return parts.stop.stop_requested() || parts.runtime.steady_ms() > running->deadline_ms;
+    };
     const auto query = RichQuery::parse(text);
-    auto found = query ? run_query(*running->invocation.channel.view, scope, *query, size_of(page), page.bookmark, is_late) : pass(query);
+    auto found =
+        query ? run_query(*running->invocation.channel.view, scope, *query, size_of(page), page.bookmark, is_late)
+              : pass(query);
     parts.loop.post([running = std::move(running), page, found = std::move(found), reply = std::move(reply)]() mutable {
       if (!found) return reply(pass(found));
-      reply(running->requests.give_results(std::move(found->rows), is_paginated(page) ? std::optional(found->bookmark) : std::nullopt));
+      reply(running->requests.give_results(std::move(found->rows),
+                                           is_paginated(page) ? std::optional(found->bookmark) : std::nullopt));
     });
   });
 }
@@ -87,22 +101,30 @@ void Session::query(const Key& key, const RunningPtr& running, std::string_view 
 void Session::call_other(const Key& key, const RunningPtr& running, std::string_view payload) {
   auto reply = reply_later(key, running, ShimType::invoke_chaincode);
   auto spec = decode<ChaincodeSpec>(payload);
-  if (!spec || !spec->id || !spec->input) return reply(fail(Code::bad_request, "it names no chaincode or no arguments"));
-  parts_.invoke(running->invocation, spec->id->name, std::move(*spec->input), [key, reply = std::move(reply)](Result<Completion> ended) mutable {
-    if (!ended) return reply(pass(ended));
-    reply(encode(ShimMessage{ShimType::completed, encode(ended->response), key.second, {}, std::move(ended->event), key.first}));
-  });
+  if (!spec || !spec->id || !spec->input)
+    return reply(fail(Code::bad_request, "it names no chaincode or no arguments"));
+  parts_.invoke(
+      running->invocation, spec->id->name, std::move(*spec->input),
+      [key, reply = std::move(reply)](Result<Completion> ended) mutable {
+        if (!ended && ended.error().code == Code::execution_failed)
+          return reply(encode(ShimMessage{ShimType::error, ended.error().text, key.second, {}, {}, key.first}));
+        if (!ended) return reply(pass(ended));
+        reply(encode(ShimMessage{
+            ShimType::completed, encode(ended->response), key.second, {}, std::move(ended->event), key.first}));
+      });
 }
 
 void Session::expire(TimeMs now_ms) {
   std::vector<RunningPtr> late;
-  std::erase_if(running_, [&](const auto& one) { return one.second->deadline_ms < now_ms && late.emplace_back(one.second); });
-  for (const RunningPtr& one : late) one->completed(broken_off(one->invocation.tx_id(), "timeout expired while executing transaction"));
+  std::erase_if(running_,
+                [&](const auto& one) { return one.second->deadline_ms < now_ms && late.emplace_back(one.second); });
+  for (const RunningPtr& one : late) one->completed(broken_off("timeout expired while executing transaction"));
 }
 
 void Session::end() {
   stream_->cancel();
-  for (const auto& [key, running] : std::exchange(running_, {})) running->completed(broken_off(key.second, "chaincode stream terminated"));
+  for (const auto& [key, running] : std::exchange(running_, {}))
+    running->completed(broken_off("chaincode stream terminated"));
 }
 
 }  // namespace hanse::fabric

@@ -40,11 +40,12 @@ class Session : public std::enable_shared_from_this<Session> {
     Completed completed;
     bool is_waiting = false;  // for the answer to a request
   };
-  using RunningPtr = std::shared_ptr<Running>;  // second owner: a request that is answered later
+  using RunningPtr = std::shared_ptr<Running>;      // second owner: a request that is answered later
   using Key = std::pair<std::string, std::string>;  // channel and transaction
 
   void reply(const Key& key, ShimType request, Result<std::string> answer);
-  std::move_only_function<void(Result<std::string>)> reply_later(const Key& key, const RunningPtr& running, ShimType request);
+  std::move_only_function<void(Result<std::string>)> reply_later(const Key& key, const RunningPtr& running,
+                                                                 ShimType request);
   void query(const Key& key, const RunningPtr& running, std::string_view payload);
   void call_other(const Key& key, const RunningPtr& running, std::string_view payload);
 

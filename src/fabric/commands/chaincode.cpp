@@ -39,11 +39,14 @@ Result<std::int64_t> deploy(LocalNetwork& network, ChaincodePlan plan, std::stri
 }
 
 Result<cli::Answer> chaincode_deploy(const ChaincodeOptions& options) {
-  auto package = options.source == kSampleType ? make_package(kSampleType, kSampleType, {}) : read_whole_file(options.source);
+  auto package =
+      options.source == kSampleType ? make_package(kSampleType, kSampleType, {}) : read_whole_file(options.source);
   const auto network = package ? LocalNetwork::open(options.folder) : pass(package);
   const auto sequence = network ? deploy(**network, options.plan, std::move(*package)) : pass(network);
   if (!sequence) return pass(sequence);
-  return cli::Answer{fmt::format("{} is defined on {}, at sequence {}", options.plan.name, options.plan.channel_id, *sequence), json_text({{"sequence", *sequence}})};
+  return cli::Answer{
+      fmt::format("{} is defined on {}, at sequence {}", options.plan.name, options.plan.channel_id, *sequence),
+      json_text({{"sequence", *sequence}})};
 }
 
 void say(const std::string& line) {
@@ -58,7 +61,8 @@ Result<cli::Answer> chaincode_run(ChaincodeOptions options) {
   if (!network) return pass(network);
   for (const LocalNode* peer : (*network)->peers())
     if (!peer->settings.is_development)
-      return fail(Code::bad_config, "{}: [chaincode] development is off; `hanse dev --fabric` has it on", settings_file_in(peer->folder));
+      return fail(Code::bad_config, "{}: [chaincode] development is off; `hanse dev --fabric` has it on",
+                  settings_file_in(peer->folder));
   const TemporaryFolder output("chaincode");
   const ChaincodeProgram program{*type, fs::absolute(options.source), "", output.path()};
   say(fmt::format("building {} as {}", options.source, *type));
@@ -69,13 +73,16 @@ Result<cli::Answer> chaincode_run(ChaincodeOptions options) {
   const cli::StopSignals stop;
   std::vector<ChaincodeProcess> processes;
   for (const LocalNode* peer : (*network)->peers()) {
-    auto process = ChaincodeProcess::start(program, {fmt::format("127.0.0.1:{}", peer->settings.chaincode_port), peer->settings.peer->msp_id, options.plan.package_id});
+    auto process = ChaincodeProcess::start(program, {fmt::format("127.0.0.1:{}", peer->settings.chaincode_port),
+                                                     peer->settings.peer->msp_id, options.plan.package_id});
     if (!process) return pass(process);
     processes.push_back(std::move(*process));
   }
-  say(fmt::format("{} runs for {} peer(s) of {}; after an edit, Ctrl-C and run it again", options.plan.name, processes.size(), options.plan.channel_id));
+  say(fmt::format("{} runs for {} peer(s) of {}; after an edit, Ctrl-C and run it again", options.plan.name,
+                  processes.size(), options.plan.channel_id));
   while (!stop.wait_for(200ms))
-    if (std::ranges::any_of(processes, &ChaincodeProcess::has_ended)) return fail(Code::execution_failed, "the chaincode has ended");
+    if (std::ranges::any_of(processes, &ChaincodeProcess::has_ended))
+      return fail(Code::execution_failed, "the chaincode has ended");
   return cli::Answer{};
 }
 
@@ -84,7 +91,9 @@ Result<cli::Answer> chaincode_call(const ChaincodeOptions& options, bool submits
   const auto peer = network ? (*network)->peer_of(options.organisation) : pass(network);
   if (!peer) return pass(peer);
   const Call call{options.plan.channel_id, options.plan.name, options.args};
-  const auto shown = [](const std::string& result) { return ::isatty(STDOUT_FILENO) != 0 ? printable(result) : result; };
+  const auto shown = [](const std::string& result) {
+    return ::isatty(STDOUT_FILENO) != 0 ? printable(result) : result;
+  };
   if (!submits) {
     const auto result = (*network)->evaluate(**peer, call);
     if (!result) return pass(result);
@@ -92,8 +101,12 @@ Result<cli::Answer> chaincode_call(const ChaincodeOptions& options, bool submits
   }
   const auto done = (*network)->submit(**peer, call);
   if (!done) return pass(done);
-  return cli::Answer{fmt::format("the transaction {} is valid, in block {}\n{}", done->tx_id, done->block_number, shown(done->result)),
-                     json_text({{"id", done->tx_id}, {"block", done->block_number}, {"result", done->result}, {"hex", to_hex(as_bytes(done->result))}})};
+  return cli::Answer{
+      fmt::format("the transaction {} is valid, in block {}\n{}", done->tx_id, done->block_number, shown(done->result)),
+      json_text({{"id", done->tx_id},
+                 {"block", done->block_number},
+                 {"result", done->result},
+                 {"hex", to_hex(as_bytes(done->result))}})};
 }
 
 Result<void> prepare_development(const std::string& home, const NetworkPlan& plan) {
@@ -101,9 +114,13 @@ Result<void> prepare_development(const std::string& home, const NetworkPlan& pla
   if (!nodes || std::ranges::any_of(*nodes, has_settings)) return nodes ? Result<void>() : pass(nodes);
   const auto written = write_organisations(home, *nodes, plan);
   const auto network = written ? LocalNetwork::open(home) : pass(written);
-  const auto block = network ? genesis_of(**network, {.id = kUsualChannel, .consensus = nodes->size() >= 4 ? ConsensusKind::pbft : ConsensusKind::raft}) : pass(network);
+  const auto block =
+      network ? genesis_of(**network, {.id = kUsualChannel,
+                                       .consensus = nodes->size() >= 4 ? ConsensusKind::pbft : ConsensusKind::raft})
+              : pass(network);
   const auto joined = block ? join_nodes(**network, encode(*block)) : pass(block);
-  return joined ? write_small_file(fmt::format("{}/{}.block", home, kUsualChannel), encode(*block), kPublicMode) : pass(joined);
+  return joined ? write_small_file(fmt::format("{}/{}.block", home, kUsualChannel), encode(*block), kPublicMode)
+                : pass(joined);
 }
 
 // A chain that is kept keeps whatever has become of `basic`.
@@ -112,15 +129,19 @@ Result<cli::Answer> finish_development(const std::string& home) {
   const auto first = network ? (*network)->peer_of("") : pass(network);
   const auto config = first ? (*network)->config(**first, kUsualChannel) : pass(first);
   if (!config) return pass(config);
-  if (!(*network)->ask(**first, {kUsualChannel, "_lifecycle", {"QueryChaincodeDefinition", encode(DefinitionName{"basic"})}}))
-    if (const auto defined = deploy(**network, {.name = "basic"}, make_package(kSampleType, kSampleType, {})); !defined) return pass(defined);
-  std::string text = fmt::format("\nFabric channel {} with the chaincode basic, ordered by {}\n", kUsualChannel, (*config)->consensus_in_words());
+  if (!(*network)->ask(**first,
+                       {kUsualChannel, "_lifecycle", {"QueryChaincodeDefinition", encode(DefinitionName{"basic"})}}))
+    if (const auto defined = deploy(**network, {.name = "basic"}, make_package(kSampleType, kSampleType, {})); !defined)
+      return pass(defined);
+  std::string text = fmt::format("\nFabric channel {} with the chaincode basic, ordered by {}\n", kUsualChannel,
+                                 (*config)->consensus_in_words());
   Json json{{"channel", kUsualChannel}, {"chaincode", "basic"}, {"organizations", home + "/organizations"}};
   for (const LocalNode* peer : (*network)->peers()) {
     text += fmt::format("  {}  {}\n", peer->settings.peer->msp_id, peer->settings.peer_address);
     json["peers"].push_back({{"mspId", peer->settings.peer->msp_id}, {"address", peer->settings.peer_address}});
   }
-  text += fmt::format("  keys and certificates: {0}/organizations\nnext: hanse chaincode invoke basic InitLedger --dir {0}\n", home);
+  text += fmt::format(
+      "  keys and certificates: {0}/organizations\nnext: hanse chaincode invoke basic InitLedger --dir {0}\n", home);
   return cli::Answer{text, json_text(json)};
 }
 
@@ -129,21 +150,33 @@ Result<cli::Answer> finish_development(const std::string& home) {
 void add_chaincode(cli::Commands& commands) {
   CLI::App& chaincode = commands.noun("chaincode", "a chaincode on a channel of Hyperledger Fabric");
   const auto options = std::make_shared<ChaincodeOptions>();
-  CLI::App& run = commands.add(chaincode, "run", "build a chaincode in Go, JavaScript or Java, define it, and run it for the peers of `hanse dev --fabric` until Ctrl-C",
-                               "hanse chaincode run ./chaincode-go --name assets --dir /tmp/dev", [options](cli::Format) { return chaincode_run(*options); });
-  CLI::App& deployment = commands.add(chaincode, "deploy", "install a package, approve it for each organisation of the folder, and commit it",
-                                      "hanse chaincode deploy basic.tar.gz --name basic --dir /tmp/chain", [options](cli::Format) { return chaincode_deploy(*options); });
+  CLI::App& run = commands.add(chaincode, "run",
+                               "build a chaincode in Go, JavaScript or Java, define it, and run it for the peers of "
+                               "`hanse dev --fabric` until Ctrl-C",
+                               "hanse chaincode run ./chaincode-go --name assets --dir /tmp/dev",
+                               [options](cli::Format) { return chaincode_run(*options); });
+  CLI::App& deployment = commands.add(
+      chaincode, "deploy", "install a package, approve it for each organisation of the folder, and commit it",
+      "hanse chaincode deploy basic.tar.gz --name basic --dir /tmp/chain",
+      [options](cli::Format) { return chaincode_deploy(*options); });
   run.add_option("SOURCE", options->source, "its folder")->required();
-  deployment.add_option("PACKAGE", options->source, "a file of `peer lifecycle chaincode package`, or `sample` for the one in this program")->required();
+  deployment
+      .add_option("PACKAGE", options->source,
+                  "a file of `peer lifecycle chaincode package`, or `sample` for the one in this program")
+      ->required();
   for (CLI::App* app : {&run, &deployment}) {
     app->add_option("--name", options->plan.name, "on the channel")->required();
-    app->add_option("--policy", options->plan.policy, "who endorses: OR('Org1MSP.peer', 'Org2MSP.peer'); without it a majority");
-    app->add_option("--collections", options->plan.collections_file, "a JSON file of private collections, as `peer lifecycle` takes it");
+    app->add_option("--policy", options->plan.policy,
+                    "who endorses: OR('Org1MSP.peer', 'Org2MSP.peer'); without it a majority");
+    app->add_option("--collections", options->plan.collections_file,
+                    "a JSON file of private collections, as `peer lifecycle` takes it");
   }
   CLI::App& invoke = commands.add(chaincode, "invoke", "send a transaction, and wait until it is committed",
-                                  "hanse chaincode invoke basic TransferAsset asset1 Riga --dir /tmp/chain", [options](cli::Format) { return chaincode_call(*options, true); });
+                                  "hanse chaincode invoke basic TransferAsset asset1 Riga --dir /tmp/chain",
+                                  [options](cli::Format) { return chaincode_call(*options, true); });
   CLI::App& query = commands.add(chaincode, "query", "run a function at one peer, and change nothing",
-                                 "hanse chaincode query basic GetAllAssets --dir /tmp/chain", [options](cli::Format) { return chaincode_call(*options, false); });
+                                 "hanse chaincode query basic GetAllAssets --dir /tmp/chain",
+                                 [options](cli::Format) { return chaincode_call(*options, false); });
   for (CLI::App* app : {&invoke, &query}) {
     app->add_option("NAME", options->plan.name, "of the chaincode")->required();
     app->add_option(cli::kVerbatim, options->args, "the function, and its arguments")->required();
@@ -162,9 +195,15 @@ cli::DevExtension dev_extension() {
   };
   const auto wanted = std::make_shared<Wanted>();  // the parser and each step hold it
   return {[wanted](CLI::App& app) {
-            CLI::Option* flag = app.add_flag("--fabric", wanted->is_wanted, "also a channel of Hyperledger Fabric with a sample chaincode, and an organisation for each of two nodes or more");
-            app.add_option("--fabric-port", wanted->plan.first_port, "of node0's orderer; then its peer, chaincodes and osnadmin, and each further node 2000 above")
-                ->check(CLI::Range(1, 65'532))->capture_default_str()->needs(flag);
+            CLI::Option* flag = app.add_flag("--fabric", wanted->is_wanted,
+                                             "also a channel of Hyperledger Fabric with a sample chaincode, and an "
+                                             "organisation for each of two nodes or more");
+            app.add_option(
+                   "--fabric-port", wanted->plan.first_port,
+                   "of node0's orderer; then its peer, chaincodes and osnadmin, and each further node 2000 above")
+                ->check(CLI::Range(1, 65'532))
+                ->capture_default_str()
+                ->needs(flag);
           },
           [wanted] { return wanted->is_wanted; },
           [wanted](const std::string& home) { return prepare_development(home, wanted->plan); }, finish_development};

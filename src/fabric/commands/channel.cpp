@@ -40,7 +40,9 @@ Result<void> make_nodes(const NewOptions& options) {
     if (auto written = cli::write_chain(options.chain, options.folder); !written) return written;
   const auto nodes = cli::node_folders(options.folder);
   if (!nodes || std::ranges::any_of(*nodes, has_settings)) return nodes ? Result<void>() : pass(nodes);
-  if (!cli::chain_nodes(options.folder)) return fail(Code::bad_config, "{} is one node: name the folder of its chain, or write its fabric.ini", options.folder);
+  if (!cli::chain_nodes(options.folder))
+    return fail(Code::bad_config, "{} is one node: name the folder of its chain, or write its fabric.ini",
+                options.folder);
   if (std::ranges::any_of(*nodes, cli::is_serving))
     return fail(Code::in_use, "nodes read fabric.ini when they start: run `hanse chain stop {}` first", options.folder);
   return write_organisations(options.folder, *nodes, options.network);
@@ -48,7 +50,8 @@ Result<void> make_nodes(const NewOptions& options) {
 
 Result<cli::Answer> channel_new(NewOptions options) {
   const std::string &id = options.channel.id, file = fmt::format("{}/{}.block", options.folder, id);
-  if (!is_channel_id(id)) return fail(Code::bad_request, "the name of a channel is a to z, then up to 248 of these, digits, . and -");
+  if (!is_channel_id(id))
+    return fail(Code::bad_request, "the name of a channel is a to z, then up to 248 of these, digits, . and -");
   if (std::error_code absent; std::filesystem::exists(file, absent))
     return fail(Code::in_use, "{} exists: `hanse channel join {} --dir {}` joins it", file, file, options.folder);
   const auto made = make_nodes(options);
@@ -66,10 +69,13 @@ Result<cli::Answer> channel_new(NewOptions options) {
     if (settings.peer) text += fmt::format("  the peer of {} is at {}\n", settings.peer->msp_id, settings.peer_address);
     if (settings.peer) json["peers"].push_back({{"mspId", settings.peer->msp_id}, {"address", settings.peer_address}});
     if (settings.orderer)
-      json["orderers"].push_back({{"address", fmt::format("localhost:{}", settings.orderer->port)}, {"admin", fmt::format("localhost:{}", settings.admin_port)}});
+      json["orderers"].push_back({{"address", fmt::format("localhost:{}", settings.orderer->port)},
+                                  {"admin", fmt::format("localhost:{}", settings.admin_port)}});
   }
-  auto answer = options.does_not_join ? cli::Answer{text, json.dump()} : join_answer(**network, encode(*block), text, json);
-  if (answer && !cli::is_serving((*network)->nodes().front().folder)) answer->text += "next: hanse chain start " + options.folder;
+  auto answer =
+      options.does_not_join ? cli::Answer{text, json.dump()} : join_answer(**network, encode(*block), text, json);
+  if (answer && !cli::is_serving((*network)->nodes().front().folder))
+    answer->text += "next: hanse chain start " + options.folder;
   return answer;
 }
 
@@ -77,12 +83,15 @@ Result<cli::Answer> channel_join(const std::string& file, const std::string& fol
   const auto bytes = read_small_file(file);
   if (!bytes) return pass(bytes);
   const auto block = decode<Block>(*bytes);
-  const auto config = block ? ChannelConfig::from(*block) : fail(Code::bad_encoding, "it is no block; configtxgen and `hanse channel new` write one");
+  const auto config = block ? ChannelConfig::from(*block)
+                            : fail(Code::bad_encoding, "it is no block; configtxgen and `hanse channel new` write one");
   if (!config) return within(file, config.error());
   const auto network = LocalNetwork::open(folder);
   if (!network) return pass(network);
   const std::string& id = (*config)->id;
-  return join_answer(**network, *bytes, fmt::format("the channel {}, ordered by {}\n", id, (*config)->consensus_in_words()), {{"channel", id}});
+  return join_answer(**network, *bytes,
+                     fmt::format("the channel {}, ordered by {}\n", id, (*config)->consensus_in_words()),
+                     {{"channel", id}});
 }
 
 Result<cli::Answer> channel_list(const std::string& folder) {
@@ -93,11 +102,15 @@ Result<cli::Answer> channel_list(const std::string& folder) {
   for (const LocalNode* peer : (*network)->peers()) {
     const std::string node = cli::folder_name(peer->folder);
     const auto listed = (*network)->ask(*peer, {"", "cscc", {"GetChannels"}});
-    if (!listed) answer.exit_code = cli::kFailed, answer.text += fmt::format("{}  {}\n", node, listed.error().text), all.push_back({{"node", node}, {"error", listed.error().text}});
+    if (!listed)
+      answer.exit_code = cli::kFailed, answer.text += fmt::format("{}  {}\n", node, listed.error().text),
+      all.push_back({{"node", node}, {"error", listed.error().text}});
     for (const auto& [id] : decode<ChannelList>(listed.value_or("")).value_or(ChannelList()).channels) {
-      const auto info = decode<BlockchainInfo>((*network)->ask(*peer, {"", "qscc", {"GetChainInfo", id}}).value_or("")).value_or(BlockchainInfo());
+      const auto info = decode<BlockchainInfo>((*network)->ask(*peer, {"", "qscc", {"GetChainInfo", id}}).value_or(""))
+                            .value_or(BlockchainInfo());
       answer.text += fmt::format("{}  {}  {}  {} block(s)\n", node, peer->settings.peer->msp_id, id, info.height);
-      all.push_back({{"node", node}, {"organisation", peer->settings.peer->msp_id}, {"channel", id}, {"blocks", info.height}});
+      all.push_back(
+          {{"node", node}, {"organisation", peer->settings.peer->msp_id}, {"channel", id}, {"blocks", info.height}});
     }
   }
   if (all.empty()) answer.text = "no peer has joined a channel";
@@ -107,16 +120,26 @@ Result<cli::Answer> channel_list(const std::string& folder) {
 
 void add_channel_new(cli::Commands& commands, CLI::App& channel) {
   const auto options = std::make_shared<NewOptions>();
-  CLI::App& app = commands.add(channel, "new", "make a channel of all nodes of a folder, and join it; also the nodes and their organisations, where there are none",
-                               "hanse channel new mychannel --dir /tmp/chain --nodes 4", [options](cli::Format) { return channel_new(*options); });
+  CLI::App& app = commands.add(channel, "new",
+                               "make a channel of all nodes of a folder, and join it; also the nodes and their "
+                               "organisations, where there are none",
+                               "hanse channel new mychannel --dir /tmp/chain --nodes 4",
+                               [options](cli::Format) { return channel_new(*options); });
   app.add_option("NAME", options->channel.id, "of the channel")->required();
   app.add_option("--dir", options->folder, "a chain's folder, or one that is absent")->required();
-  app.add_option("--nodes", options->chain.node_count, "of a new chain: how many, each with an organisation, a peer and an orderer")
-      ->check(CLI::Range(1, 20))->capture_default_str();
-  app.add_option("--consensus", options->consensus, "without it pbft from four nodes on, else raft")->transform(CLI::IsMember({"raft", "pbft"}, CLI::ignore_case));
-  app.add_option("--block-size", options->channel.batch.max_message_count, "the most transactions in a block")->check(CLI::Range(1, 100'000))->capture_default_str();
-  app.add_option("--fabric-port", options->network.first_port, "of node0's orderer; then its peer, chaincodes and osnadmin, and each further node 2000 above")
-      ->check(CLI::Range(1, 65'532))->capture_default_str();
+  app.add_option("--nodes", options->chain.node_count,
+                 "of a new chain: how many, each with an organisation, a peer and an orderer")
+      ->check(CLI::Range(1, 20))
+      ->capture_default_str();
+  app.add_option("--consensus", options->consensus, "without it pbft from four nodes on, else raft")
+      ->transform(CLI::IsMember({"raft", "pbft"}, CLI::ignore_case));
+  app.add_option("--block-size", options->channel.batch.max_message_count, "the most transactions in a block")
+      ->check(CLI::Range(1, 100'000))
+      ->capture_default_str();
+  app.add_option("--fabric-port", options->network.first_port,
+                 "of node0's orderer; then its peer, chaincodes and osnadmin, and each further node 2000 above")
+      ->check(CLI::Range(1, 65'532))
+      ->capture_default_str();
   app.add_flag("--no-join", options->does_not_join, "only write NAME.block, for osnadmin and `peer channel join`");
   cli::add_port_options(app, options->chain);
 }
@@ -127,13 +150,18 @@ void add_channel(cli::Commands& commands) {
   CLI::App& channel = commands.noun("channel", "a channel of Hyperledger Fabric");
   add_channel_new(commands, channel);
   const auto names = std::make_shared<std::pair<std::string, std::string>>();
-  CLI::App& join = commands.add(channel, "join", "join the peers and orderers of a folder to a channel", "hanse channel join mychannel.block --dir /tmp/chain/node0",
+  CLI::App& join = commands.add(channel, "join", "join the peers and orderers of a folder to a channel",
+                                "hanse channel join mychannel.block --dir /tmp/chain/node0",
                                 [names](cli::Format) { return channel_join(names->first, names->second); });
-  join.add_option("BLOCK", names->first, "the channel's first block; for an orderer also a later configuration")->required();
+  join.add_option("BLOCK", names->first, "the channel's first block; for an orderer also a later configuration")
+      ->required();
   join.add_option("--dir", names->second, "a chain's folder, or a node's")->required();
   add_channel_update(commands, channel);
-  commands.add(channel, "list", "the channels of each peer, and their blocks", "hanse channel list --dir /tmp/chain", [names](cli::Format) { return channel_list(names->second); })
-      .add_option("--dir", names->second, "a chain's folder, or a node's")->required();
+  commands
+      .add(channel, "list", "the channels of each peer, and their blocks", "hanse channel list --dir /tmp/chain",
+           [names](cli::Format) { return channel_list(names->second); })
+      .add_option("--dir", names->second, "a chain's folder, or a node's")
+      ->required();
   add_channel_prove(commands, channel);
 }
 

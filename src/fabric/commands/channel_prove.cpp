@@ -17,8 +17,10 @@ struct ProveOptions {
   std::string tx_id, folder, channel_id = kUsualChannel;
 };
 
-Result<PolicyPtr> endorsement_policy(LocalNetwork& network, const LocalNode& peer, const ChannelConfig& config, const std::string& chaincode) {
-  const auto answer = network.ask(peer, {config.id, kLifecycle, {"QueryChaincodeDefinition", encode(DefinitionName{chaincode})}});
+Result<PolicyPtr> endorsement_policy(LocalNetwork& network, const LocalNode& peer, const ChannelConfig& config,
+                                     const std::string& chaincode) {
+  const auto answer =
+      network.ask(peer, {config.id, kLifecycle, {"QueryChaincodeDefinition", encode(DefinitionName{chaincode})}});
   const auto definition = answer ? decode<QueriedDefinition<Approvals>>(*answer) : pass(answer);
   const auto named = definition ? decode<ApplicationPolicy>(definition->validation_parameter) : pass(definition);
   if (!named) return pass(named);
@@ -44,25 +46,33 @@ Result<cli::Answer> channel_prove(const ProveOptions& options) {
     const std::size_t before = signers.all().size();
     if (signer && signer->p256_key) signers.add(signer);
     if (signers.all().size() > before)
-      proof["signatures"].push_back({{"organisation", signer->msp_id}, {"peer", signer->name}, {"key", to_hex0x(*signer->p256_key)},
+      proof["signatures"].push_back({{"organisation", signer->msp_id},
+                                     {"peer", signer->name},
+                                     {"key", to_hex0x(*signer->p256_key)},
                                      {"signature", to_hex0x(*raw_signature_of(one.signature))}});
   };
   add(own->endorsement);
   for (const Organisation& organisation : (*config)->peers)
     for (const std::string& address : organisation.addresses)
-      if (const auto other = decode<SignedStatement>((*network)->ask_at(**peer, address, (*config)->tls_authorities({organisation}), question).value_or("")))
+      if (const auto other = decode<SignedStatement>(
+              (*network)->ask_at(**peer, address, (*config)->tls_authorities({organisation}), question).value_or("")))
         add(other->endorsement);
   if (!(*policy)->holds(signers))
-    return fail(Code::unreachable, "{} peer(s) have signed, which does not satisfy {}", signers.all().size(), (*policy)->text());
-  return cli::Answer{proof.dump(2, ' ', false, Json::error_handler_t::replace), proof.dump(-1, ' ', false, Json::error_handler_t::replace)};
+    return fail(Code::unreachable, "{} peer(s) have signed, which does not satisfy {}", signers.all().size(),
+                (*policy)->text());
+  return cli::Answer{proof.dump(2, ' ', false, Json::error_handler_t::replace),
+                     proof.dump(-1, ' ', false, Json::error_handler_t::replace)};
 }
 
 }  // namespace
 
 void add_channel_prove(cli::Commands& commands, CLI::App& channel) {
   const auto options = std::make_shared<ProveOptions>();
-  CLI::App& app = commands.add(channel, "prove", "a transaction's result, signed by peers that satisfy its chaincode's policy, for a contract of a group",
-                               "hanse channel prove 5b1c… --dir /tmp/chain > proof.json", [options](cli::Format) { return channel_prove(*options); });
+  CLI::App& app = commands.add(
+      channel, "prove",
+      "a transaction's result, signed by peers that satisfy its chaincode's policy, for a contract of a group",
+      "hanse channel prove 5b1c… --dir /tmp/chain > proof.json",
+      [options](cli::Format) { return channel_prove(*options); });
   app.add_option("ID", options->tx_id, "of the transaction")->required();
   app.add_option("--dir", options->folder, "a chain's folder, or a node's")->required();
   app.add_option("--channel", options->channel_id, "its name")->capture_default_str();

@@ -25,7 +25,9 @@ constexpr std::chrono::milliseconds kJoinWithin = 30s, kLookEvery = 10ms;
 Result<void> wait_for_joining(const fs::path& file, const std::string& node_folder) {
   std::error_code ignored;
   for (auto waited = 0ms; fs::exists(file, ignored); waited += kLookEvery) {
-    if (waited > kJoinWithin) return fail(Code::timeout, "{} does not take the block: restart it, if it began without its fabric.ini", node_folder);
+    if (waited > kJoinWithin)
+      return fail(Code::timeout, "{} does not take the block: restart it, if it began without its fabric.ini",
+                  node_folder);
     std::this_thread::sleep_for(kLookEvery);
   }
   const fs::path refusal = fs::path(file).replace_extension("refused");
@@ -38,10 +40,16 @@ Result<void> wait_for_joining(const fs::path& file, const std::string& node_fold
 Result<StaticCollection> collection_in(const Json& json) {
   const auto members = parse_policy(json.at("policy").get<std::string>());
   if (!members) return pass(members);
-  StaticCollection collection{json.at("name"), MemberPolicy{*members}, json.value("requiredPeerCount", 0), json.value("maxPeerCount", 1),
-                              json.value("blockToLive", 0ull), json.value("memberOnlyRead", false), json.value("memberOnlyWrite", false)};
+  StaticCollection collection{json.at("name"),
+                              MemberPolicy{*members},
+                              json.value("requiredPeerCount", 0),
+                              json.value("maxPeerCount", 1),
+                              json.value("blockToLive", 0ull),
+                              json.value("memberOnlyRead", false),
+                              json.value("memberOnlyWrite", false)};
   const Json endorsement = json.value("endorsementPolicy", Json::object());
-  if (endorsement.contains("channelConfigPolicy")) collection.endorsement_policy = {.reference = endorsement["channelConfigPolicy"].get<std::string>()};
+  if (endorsement.contains("channelConfigPolicy"))
+    collection.endorsement_policy = {.reference = endorsement["channelConfigPolicy"].get<std::string>()};
   if (!endorsement.contains("signaturePolicy")) return collection;
   const auto policy = parse_policy(endorsement["signaturePolicy"].get<std::string>());
   if (!policy) return pass(policy);
@@ -54,7 +62,8 @@ Result<CollectionConfigs> read_collections(const std::string& file) try {
   const auto text = file.empty() ? "[]" : read_text_file(file);
   if (!text) return pass(text);
   const auto wrapped = parse_object("{\"all\":" + *text + "}");
-  if (!wrapped || !wrapped->at("all").is_array()) return fail(Code::bad_config, "{} is no JSON list of collections", file);
+  if (!wrapped || !wrapped->at("all").is_array())
+    return fail(Code::bad_config, "{} is no JSON list of collections", file);
   CollectionConfigs all;
   for (const Json& one : wrapped->at("all")) {
     const auto collection = collection_in(one);
@@ -83,8 +92,10 @@ Call lifecycle(const std::string& channel_id, const char* function, std::string 
 }
 
 // The committed definition if it is as wanted, else the next one.
-Result<bool> continue_sequence(LocalNetwork& network, const LocalNode& peer, const std::string& channel_id, DefinitionArgs& wanted) {
-  const auto answer = network.ask(peer, lifecycle(channel_id, "QueryChaincodeDefinition", encode(DefinitionName{wanted.name})));
+Result<bool> continue_sequence(LocalNetwork& network, const LocalNode& peer, const std::string& channel_id,
+                               DefinitionArgs& wanted) {
+  const auto answer =
+      network.ask(peer, lifecycle(channel_id, "QueryChaincodeDefinition", encode(DefinitionName{wanted.name})));
   if (!answer && answer.error().code == Code::not_found) return false;
   const auto present = answer ? decode<QueriedDefinition<Approvals>>(*answer) : pass(answer);
   if (!present) return pass(present);
@@ -103,15 +114,21 @@ Result<BftConsenter> consenter_of(const LocalNode& node, std::uint32_t id) {
   const auto tls = signer ? read_tls(role) : pass(signer);
   if (!tls) return pass(tls);
   const std::string host = node.settings.peer ? net::parse_host_port(node.settings.peer_address)->host : "localhost";
-  return BftConsenter{id, host, role.port, role.msp_id, decode<SerializedIdentity>(signer->identity().serialized)->certificate,
-                      tls->certificate.text, tls->certificate.text};
+  return BftConsenter{id,
+                      host,
+                      role.port,
+                      role.msp_id,
+                      decode<SerializedIdentity>(signer->identity().serialized)->certificate,
+                      tls->certificate.text,
+                      tls->certificate.text};
 }
 
 Result<Block> genesis_of(const LocalNetwork& network, ChannelPlan plan) {
   for (const LocalNode& node : network.nodes()) {
     if (const auto& role = node.settings.orderer) {
       const auto msp = read_msp_folder(role->msp_id, role->msp_folder);
-      const auto consenter = msp ? consenter_of(node, static_cast<std::uint32_t>(plan.consenters.size() + 1)) : pass(msp);
+      const auto consenter =
+          msp ? consenter_of(node, static_cast<std::uint32_t>(plan.consenters.size() + 1)) : pass(msp);
       if (!consenter) return pass(consenter);
       if (!plan.consenters.empty() && plan.orderer_msp.name != msp->name)
         return fail(Code::not_supported, "the orderers are of several organisations: make the block with configtxgen");
@@ -137,7 +154,8 @@ Result<std::vector<std::string>> join_nodes(const LocalNetwork& network, const s
   for (const LocalNode& node : network.nodes()) {
     std::error_code ignored;
     fs::create_directories(join_folder_of(node.settings), ignored);
-    if (const auto written = write_small_file(join_folder_of(node.settings) + name, block, kPublicMode); !written) return pass(written);
+    if (const auto written = write_small_file(join_folder_of(node.settings) + name, block, kPublicMode); !written)
+      return pass(written);
   }
   std::vector<std::string> outcomes;
   Result<void> all_joined;
@@ -153,26 +171,36 @@ Result<std::vector<std::string>> join_nodes(const LocalNetwork& network, const s
 Result<std::int64_t> define_chaincode(LocalNetwork& network, const ChaincodePlan& plan) {
   const auto first = network.peer_of("");
   auto definition = first ? definition_of(plan) : pass(first);
-  const auto is_committed = definition ? continue_sequence(network, **first, plan.channel_id, *definition) : pass(definition);
+  const auto is_committed =
+      definition ? continue_sequence(network, **first, plan.channel_id, *definition) : pass(definition);
   if (!is_committed) return pass(is_committed);
   DefinitionArgs approval = *definition;
   approval.source = {{}, TextValue{plan.package_id}};
   std::set<std::string> organisations;
   for (const LocalNode* peer : network.peers()) {
     const std::string& msp_id = peer->settings.peer->msp_id;
-    if (!plan.package.empty() && !network.ask(*peer, lifecycle("", "QueryInstalledChaincode", encode(TextValue{plan.package_id}))))
-      if (const auto installed = network.ask(*peer, lifecycle("", "InstallChaincode", encode(TextValue{plan.package}))); !installed) return pass(installed);
-    const auto answer = network.ask(*peer, lifecycle(plan.channel_id, "QueryApprovedChaincodeDefinition", encode(DefinitionName{plan.name, approval.sequence})));
-    const auto old = decode<QueriedDefinition<ChaincodeSource>>(answer.value_or("")).value_or(QueriedDefinition<ChaincodeSource>());
-    const bool has_approved = old.last.package_id && old.last.package_id->text == plan.package_id && old.version == approval.version &&
-                              old.validation_parameter == approval.validation_parameter && old.collections == approval.collections;
+    if (!plan.package.empty() &&
+        !network.ask(*peer, lifecycle("", "QueryInstalledChaincode", encode(TextValue{plan.package_id}))))
+      if (const auto installed = network.ask(*peer, lifecycle("", "InstallChaincode", encode(TextValue{plan.package})));
+          !installed)
+        return pass(installed);
+    const auto answer = network.ask(*peer, lifecycle(plan.channel_id, "QueryApprovedChaincodeDefinition",
+                                                     encode(DefinitionName{plan.name, approval.sequence})));
+    const auto old =
+        decode<QueriedDefinition<ChaincodeSource>>(answer.value_or("")).value_or(QueriedDefinition<ChaincodeSource>());
+    const bool has_approved =
+        old.last.package_id && old.last.package_id->text == plan.package_id && old.version == approval.version &&
+        old.validation_parameter == approval.validation_parameter && old.collections == approval.collections;
     if (!organisations.insert(msp_id).second || has_approved) continue;
-    if (const auto sent = network.submit(*peer, lifecycle(plan.channel_id, "ApproveChaincodeDefinitionForMyOrg", encode(approval)), {msp_id}); !sent)
+    if (const auto sent = network.submit(
+            *peer, lifecycle(plan.channel_id, "ApproveChaincodeDefinitionForMyOrg", encode(approval)), {msp_id});
+        !sent)
       return pass(sent);
   }
   if (*is_committed) return definition->sequence;
   // The last to approve has all blocks with approvals.
-  const auto sent = network.submit(*network.peers().back(), lifecycle(plan.channel_id, "CommitChaincodeDefinition", encode(*definition)));
+  const auto sent = network.submit(*network.peers().back(),
+                                   lifecycle(plan.channel_id, "CommitChaincodeDefinition", encode(*definition)));
   if (!sent) return within("the organisations of this folder have approved, and it is not committed", sent.error());
   return definition->sequence;
 }

@@ -25,7 +25,8 @@ struct UpdateOptions {
 
 constexpr std::chrono::milliseconds kTakesEffectWithin = 30s, kAskEvery = 20ms;
 
-Result<void> for_each_assignment(const Assignments& all, const std::function<Result<void>(const std::string&, const std::string&)>& use) {
+Result<void> for_each_assignment(const Assignments& all,
+                                 const std::function<Result<void>(const std::string&, const std::string&)>& use) {
   for (const std::string& one : all) {
     const std::size_t at = one.find('=');
     if (at == 0 || at == one.npos) return fail(Code::bad_request, "'{}' is not MSPID=VALUE", one);
@@ -44,16 +45,20 @@ ConfigGroup* group_of(ConfigGroup& root, const ChannelConfig& config, const std:
 }
 
 Result<void> change_organisations(ConfigGroup& root, const ChannelConfig& config, const UpdateOptions& options) {
-  const auto no_member = [](const std::string& id) { return fail(Code::not_found, "{} is no organisation of the channel", id); };
+  const auto no_member = [](const std::string& id) {
+    return fail(Code::not_found, "{} is no organisation of the channel", id);
+  };
   auto& groups = root.groups.at(kApplication).groups;
   for (const std::string& id : options.removed)
     if (const Organisation* one = config.organisation(id); !one || groups.erase(one->group) == 0) return no_member(id);
-  auto changed = for_each_assignment(options.added, [&](const std::string& id, const std::string& folder) -> Result<void> {
-    const auto msp = read_msp_folder(id, folder);
-    if (msp && group_of(root, config, id)) return fail(Code::in_use, "{} is an organisation of the channel already", id);
-    if (msp) groups[id] = organisation_group({*msp});
-    return msp ? Result<void>() : pass(msp);
-  });
+  auto changed =
+      for_each_assignment(options.added, [&](const std::string& id, const std::string& folder) -> Result<void> {
+        const auto msp = read_msp_folder(id, folder);
+        if (msp && group_of(root, config, id))
+          return fail(Code::in_use, "{} is an organisation of the channel already", id);
+        if (msp) groups[id] = organisation_group({*msp});
+        return msp ? Result<void>() : pass(msp);
+      });
   std::map<std::string, AnchorPeers> anchors;
   if (changed)
     changed = for_each_assignment(options.anchors, [&](const std::string& id, const std::string& text) -> Result<void> {
@@ -77,7 +82,8 @@ std::vector<BftConsenter> consenters_in(const ConfigGroup& orderer, ConsensusKin
   if (kind != ConsensusKind::raft) return decode<BftConsenters>(orderer.values.at("Orderers").value)->consenters;
   std::vector<BftConsenter> all;
   const auto metadata = decode<RaftMetadata>(decode<ConsensusType>(orderer.values.at("ConsensusType").value)->metadata);
-  for (const RaftConsenter& one : metadata->consenters) all.push_back({0, one.host, one.port, "", "", one.client_tls_cert, one.server_tls_cert});
+  for (const RaftConsenter& one : metadata->consenters)
+    all.push_back({0, one.host, one.port, "", "", one.client_tls_cert, one.server_tls_cert});
   return all;
 }
 
@@ -86,20 +92,28 @@ Result<void> change_consenters(ConfigGroup& root, const ChannelConfig& config, c
   ConfigGroup& orderer = root.groups.at(kOrderer);
   auto all = consenters_in(orderer, config.consensus);
   const std::uint32_t next_id = std::ranges::max(all, {}, &BftConsenter::id).id + 1;
-  const auto address_of = [](const BftConsenter& one) { return net::to_text({one.host, static_cast<std::uint16_t>(one.port)}); };
-  if (!options.removed_consenter.empty() && std::erase_if(all, [&](const BftConsenter& one) { return address_of(one) == options.removed_consenter; }) == 0)
+  const auto address_of = [](const BftConsenter& one) {
+    return net::to_text({one.host, static_cast<std::uint16_t>(one.port)});
+  };
+  if (!options.removed_consenter.empty() &&
+      std::erase_if(all, [&](const BftConsenter& one) { return address_of(one) == options.removed_consenter; }) == 0)
     return fail(Code::not_found, "no consenter has the address {}", options.removed_consenter);
   for (const Organisation& one : config.orderers)
-    if (Addresses left{one.addresses}; std::erase(left.addresses, options.removed_consenter) > 0) set_value(orderer.groups.at(one.group), "Endpoints", encode(left));
+    if (Addresses left{one.addresses}; std::erase(left.addresses, options.removed_consenter) > 0)
+      set_value(orderer.groups.at(one.group), "Endpoints", encode(left));
   if (!options.added_consenter.empty()) {
     const auto settings = load_settings(options.added_consenter);
-    if (settings && !settings->orderer) return fail(Code::bad_config, "{} has no [orderer]", settings_file_in(options.added_consenter));
+    if (settings && !settings->orderer)
+      return fail(Code::bad_config, "{} has no [orderer]", settings_file_in(options.added_consenter));
     const auto added = settings ? consenter_of({options.added_consenter, *settings}, next_id) : pass(settings);
     if (!added) return pass(added);
     const auto own = std::ranges::find(config.orderers, added->msp_id, &Organisation::msp_id);
-    if (own == config.orderers.end()) return fail(Code::not_found, "{} is no organisation of the channel's orderers", added->msp_id);
+    if (own == config.orderers.end())
+      return fail(Code::not_found, "{} is no organisation of the channel's orderers", added->msp_id);
     ConfigGroup& group = orderer.groups.at(own->group);
-    Addresses endpoints = decode<Addresses>(group.values.contains("Endpoints") ? group.values.at("Endpoints").value : "").value_or(Addresses());
+    Addresses endpoints =
+        decode<Addresses>(group.values.contains("Endpoints") ? group.values.at("Endpoints").value : "")
+            .value_or(Addresses());
     endpoints.addresses.push_back(address_of(all.emplace_back(*added)));
     set_value(group, "Endpoints", encode(endpoints));
   }
@@ -150,17 +164,23 @@ Result<cli::Answer> channel_update(const UpdateOptions& options) {
   const auto signers = update ? administrators(**network, options) : pass(update);
   if (!signers) return pass(signers);
   std::set<std::string> have_signed;
-  for (const ConfigSignature& one : update->signatures) have_signed.insert(decode<SignatureHeader>(one.signature_header).value_or(SignatureHeader()).creator);
+  for (const ConfigSignature& one : update->signatures)
+    have_signed.insert(decode<SignatureHeader>(one.signature_header).value_or(SignatureHeader()).creator);
   for (const Signer& signer : *signers)
     if (const std::string header = encode(signer.new_header()); have_signed.insert(signer.identity().serialized).second)
       update->signatures.push_back({header, signer.sign({header, update->config_update})});
-  const Envelope envelope = user_beside(*(*peer)->settings.peer, "Admin")->envelope({HeaderType::config_update, 0, timestamp_at(wall_ms()), options.channel_id}, encode(*update));
+  const Envelope envelope =
+      user_beside(*(*peer)->settings.peer, "Admin")
+          ->envelope({HeaderType::config_update, 0, timestamp_at(wall_ms()), options.channel_id}, encode(*update));
   SignatureCache cache;
   const auto next = apply_update(**config, envelope, cache);
   if (!options.out_file.empty()) {
-    if (const auto written = write_small_file(options.out_file, encode(envelope), kPublicMode); !written) return pass(written);
-    return cli::Answer{fmt::format("{} has {} signature(s): {}\nnext, at each further organisation: hanse channel update {} --dir DIR --from {}", options.out_file,
-                                   have_signed.size(), next ? "they are enough" : next.error().text, options.channel_id, options.out_file),
+    if (const auto written = write_small_file(options.out_file, encode(envelope), kPublicMode); !written)
+      return pass(written);
+    return cli::Answer{fmt::format("{} has {} signature(s): {}\nnext, at each further organisation: hanse channel "
+                                   "update {} --dir DIR --from {}",
+                                   options.out_file, have_signed.size(), next ? "they are enough" : next.error().text,
+                                   options.channel_id, options.out_file),
                        Json{{"file", options.out_file}, {"is_complete", next.has_value()}}.dump()};
   }
   if (!next) return fail(Code::refused, "{}; --out FILE keeps it for other organisations to sign", next.error().text);
@@ -168,8 +188,10 @@ Result<cli::Answer> channel_update(const UpdateOptions& options) {
   for (auto waited = 0ms; waited < kTakesEffectWithin; waited += kAskEvery, std::this_thread::sleep_for(kAskEvery)) {
     const auto now = (*network)->config(**peer, options.channel_id);
     if (now && (*now)->tree.sequence == (*config)->tree.sequence) continue;
-    if (now && (*now)->tree != (*next)->tree) return fail(Code::refused, "another update came at the same time: look whether this one is still needed");
-    return cli::Answer{fmt::format("the channel {} is at sequence {}, and is ordered by {}", options.channel_id, (*next)->tree.sequence, (*next)->consensus_in_words()),
+    if (now && (*now)->tree != (*next)->tree)
+      return fail(Code::refused, "another update came at the same time: look whether this one is still needed");
+    return cli::Answer{fmt::format("the channel {} is at sequence {}, and is ordered by {}", options.channel_id,
+                                   (*next)->tree.sequence, (*next)->consensus_in_words()),
                        Json{{"sequence", (*next)->tree.sequence}}.dump()};
   }
   return fail(Code::timeout, "an orderer has taken the update, and no block has brought it within 30 s");
@@ -179,21 +201,28 @@ Result<cli::Answer> channel_update(const UpdateOptions& options) {
 
 void add_channel_update(cli::Commands& commands, CLI::App& channel) {
   const auto options = std::make_shared<UpdateOptions>();
-  CLI::App& app = commands.add(channel, "update", "change a channel's configuration, signed by the administrators of the folder's nodes",
-                               "hanse channel update mychannel --dir /tmp/chain --add-org Org5MSP=org5/msp --anchor Org5MSP=peer0.org5.example.com:7051\n"
-                               "  hanse channel update mychannel --dir /tmp/chain/node0 --block-size 1000 --out update.pb",
-                               [options](cli::Format) { return channel_update(*options); });
+  CLI::App& app = commands.add(
+      channel, "update", "change a channel's configuration, signed by the administrators of the folder's nodes",
+      "hanse channel update mychannel --dir /tmp/chain --add-org Org5MSP=org5/msp --anchor "
+      "Org5MSP=peer0.org5.example.com:7051\n"
+      "  hanse channel update mychannel --dir /tmp/chain/node0 --block-size 1000 --out update.pb",
+      [options](cli::Format) { return channel_update(*options); });
   app.add_option("NAME", options->channel_id, "of the channel")->required();
   app.add_option("--dir", options->folder, "a chain's folder, or a node's")->required();
-  CLI::Option* from = app.add_option("--from", options->from_file, "an update that others have begun to sign, also with `peer channel signconfigtx`");
-  const auto several = [&](const char* name, std::vector<std::string>& into, const char* help) { return app.add_option(name, into, help)->allow_extra_args(false); };
+  CLI::Option* from = app.add_option("--from", options->from_file,
+                                     "an update that others have begun to sign, also with `peer channel signconfigtx`");
+  const auto several = [&](const char* name, std::vector<std::string>& into, const char* help) {
+    return app.add_option(name, into, help)->allow_extra_args(false);
+  };
   several("--add-org", options->added, "MSPID=FOLDER: an organisation of peers, by its MSP folder")->excludes(from);
   several("--remove-org", options->removed, "MSPID")->excludes(from);
   several("--anchor", options->anchors, "MSPID=HOST:PORT: in place of its anchor peers; once for each")->excludes(from);
   several("--revoke", options->revocations, "MSPID=FILE: adds a revocation list in PEM")->excludes(from);
   app.add_option("--add-consenter", options->added_consenter, "the folder of a node with an orderer")->excludes(from);
   app.add_option("--remove-consenter", options->removed_consenter, "HOST:PORT")->excludes(from);
-  app.add_option("--block-size", options->block_size, "the most transactions in a block")->check(CLI::Range(1, 100'000))->excludes(from);
+  app.add_option("--block-size", options->block_size, "the most transactions in a block")
+      ->check(CLI::Range(1, 100'000))
+      ->excludes(from);
   several("--sign", options->signers, "MSPID=FOLDER: a further administrator, by its MSP folder");
   app.add_option("--out", options->out_file, "write it to this file instead of sending it");
 }

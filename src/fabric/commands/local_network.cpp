@@ -21,9 +21,12 @@ constexpr auto kAnswerWithin = 60s, kInstallWithin = 900s;
 std::pair<SignedProposal, std::string> proposal_of(const Signer& signer, const Call& call) {
   const SignatureHeader creator = signer.new_header();
   const ChaincodeId id{.name = call.chaincode};
-  const ChannelHeader header{HeaderType::endorser_transaction, 0, timestamp_at(wall_ms()), call.channel_id, tx_id_of(creator), 0, encode(HeaderExtension{id})};
+  const ChannelHeader header{
+      HeaderType::endorser_transaction, 0, timestamp_at(wall_ms()), call.channel_id, tx_id_of(creator), 0,
+      encode(HeaderExtension{id})};
   const std::string input = encode(InvocationSpec{ChaincodeSpec{0, id, ChaincodeInput{call.args}}});
-  const std::string proposal = encode(ChaincodeProposal{encode(Header{encode(header), encode(creator)}), encode(ProposalPayload{input})});
+  const std::string proposal =
+      encode(ChaincodeProposal{encode(Header{encode(header), encode(creator)}), encode(ProposalPayload{input})});
   return {{proposal, signer.sign({proposal})}, header.tx_id};
 }
 
@@ -41,8 +44,10 @@ Result<Signer> user_beside(const RoleSettings& node, std::string_view name) {
   const fs::path users = (fs::path(node.msp_folder) / "../../../users").lexically_normal();
   std::error_code absent;
   for (const auto& entry : fs::directory_iterator(users, absent))
-    if (entry.path().filename().string().starts_with(fmt::format("{}@", name))) return read_signer(node.msp_id, entry.path() / "msp");
-  return fail(Code::not_found, "the command acts as {} of {}, and there is no {}/{}@…/msp", name, node.msp_id, users.string(), name);
+    if (entry.path().filename().string().starts_with(fmt::format("{}@", name)))
+      return read_signer(node.msp_id, entry.path() / "msp");
+  return fail(Code::not_found, "the command acts as {} of {}, and there is no {}/{}@…/msp", name, node.msp_id,
+              users.string(), name);
 }
 
 Result<std::string> read_whole_file(const std::string& path) {
@@ -51,7 +56,8 @@ Result<std::string> read_whole_file(const std::string& path) {
   if (error) return fail(Code::io, "{} cannot be read: {}", path, error.message());
   if (size > net::kGrpcMessageBytesMax) return fail(Code::too_large, "{} has more than 100 MiB", path);
   std::string bytes(size, 0);
-  if (!std::ifstream(path, std::ios::binary).read(bytes.data(), static_cast<std::streamsize>(size))) return fail(Code::io, "{} cannot be read", path);
+  if (!std::ifstream(path, std::ios::binary).read(bytes.data(), static_cast<std::streamsize>(size)))
+    return fail(Code::io, "{} cannot be read", path);
   return bytes;
 }
 
@@ -65,7 +71,8 @@ Result<std::unique_ptr<LocalNetwork>> LocalNetwork::open(const std::string& fold
     if (!settings) return pass(settings);
     network->nodes_.push_back({one, std::move(*settings)});
   }
-  if (network->nodes_.empty()) return fail(Code::not_found, "no node in {} has a fabric.ini: `hanse channel new` makes them", folder);
+  if (network->nodes_.empty())
+    return fail(Code::not_found, "no node in {} has a fabric.ini: `hanse channel new` makes them", folder);
   return network;
 }
 
@@ -82,7 +89,8 @@ Result<const LocalNode*> LocalNetwork::peer_of(const std::string& msp_id) const 
   return fail(Code::not_found, "the folder has no peer{}", msp_id.empty() ? "" : " of " + msp_id);
 }
 
-Result<std::string> LocalNetwork::call(const LocalNode& from, const Target& to, const std::string& path, const std::string& request) {
+Result<std::string> LocalNetwork::call(const LocalNode& from, const Target& to, const std::string& path,
+                                       const std::string& request) {
   const Settings& settings = from.settings;
   const auto tls = read_tls(*settings.peer);
   const auto msp = tls ? read_msp_folder(settings.peer->msp_id, settings.peer->msp_folder) : pass(tls);
@@ -93,38 +101,48 @@ Result<std::string> LocalNetwork::call(const LocalNode& from, const Target& to, 
   reached_at[settings.peer_address] = net::to_text({net::reachable_host(settings.listen_host), settings.peer->port});
   std::promise<Result<std::string>> answered;
   loop_.post([&] {
-    const auto client = dialers_.try_emplace(&from, loop_, *tls, reached_at).first->second.client(target.address, target.authorities);
+    const auto client =
+        dialers_.try_emplace(&from, loop_, *tls, reached_at).first->second.client(target.address, target.authorities);
     if (!client) return answered.set_value(pass(client));
-    (*client)->call(path, request, path == kProcessProposal ? kInstallWithin : kAnswerWithin, [&](net::GrpcAnswer answer) {
-      if (answer) return answered.set_value(std::move(*answer));
-      const bool is_away = answer.error().code == GrpcCode::unavailable && answer.error().details.empty();
-      answered.set_value(fail(is_away ? Code::unreachable : Code::refused, "{}{}", is_away ? target.address + ": " : "", in_words(answer.error())));
-    });
+    (*client)->call(
+        path, request, path == kProcessProposal ? kInstallWithin : kAnswerWithin, [&](net::GrpcAnswer answer) {
+          if (answer) return answered.set_value(std::move(*answer));
+          const bool is_away = answer.error().code == GrpcCode::unavailable && answer.error().details.empty();
+          answered.set_value(fail(is_away ? Code::unreachable : Code::refused, "{}{}",
+                                  is_away ? target.address + ": " : "", in_words(answer.error())));
+        });
   });
   return answered.get_future().get();
 }
 
-Result<std::string> LocalNetwork::ask_at(const LocalNode& from, const std::string& address, const std::string& authorities, const Call& what) {
+Result<std::string> LocalNetwork::ask_at(const LocalNode& from, const std::string& address,
+                                         const std::string& authorities, const Call& what) {
   const auto admin = user_beside(*from.settings.peer, "Admin");
-  const auto answer = admin ? call(from, {address, authorities}, kProcessProposal, encode(proposal_of(*admin, what).first)) : pass(admin);
+  const auto answer =
+      admin ? call(from, {address, authorities}, kProcessProposal, encode(proposal_of(*admin, what).first))
+            : pass(admin);
   auto response = answer ? decode<ProposalResponse>(*answer) : pass(answer);
   if (!response) return pass(response);
   const auto& [status, message, payload] = response->response;
   if (status < kRefused) return payload;
-  return fail(status == 404 ? Code::not_found : Code::refused, "{}: {}", address.empty() ? from.settings.peer->msp_id : address, printable(message));
+  return fail(status == 404 ? Code::not_found : Code::refused, "{}: {}",
+              address.empty() ? from.settings.peer->msp_id : address, printable(message));
 }
 
 Result<std::string> LocalNetwork::ask(const LocalNode& peer, const Call& what) { return ask_at(peer, "", "", what); }
 
 Result<std::string> LocalNetwork::evaluate(const LocalNode& peer, const Call& what) {
   const auto admin = user_beside(*peer.settings.peer, "Admin");
-  const auto answer = admin ? call(peer, {}, kEvaluate, encode(ProposalRequest{"", what.channel_id, proposal_of(*admin, what).first})) : pass(admin);
+  const auto answer =
+      admin ? call(peer, {}, kEvaluate, encode(ProposalRequest{"", what.channel_id, proposal_of(*admin, what).first}))
+            : pass(admin);
   const auto response = answer ? decode<EvaluateResponse>(*answer) : pass(answer);
   if (!response) return pass(response);
   return response->result.payload;
 }
 
-Result<Committed> LocalNetwork::submit(const LocalNode& peer, const Call& what, const std::vector<std::string>& endorsers) {
+Result<Committed> LocalNetwork::submit(const LocalNode& peer, const Call& what,
+                                       const std::vector<std::string>& endorsers) {
   const auto admin = user_beside(*peer.settings.peer, "Admin");
   if (!admin) return pass(admin);
   const auto [proposal, id] = proposal_of(*admin, what);
@@ -139,7 +157,8 @@ Result<Committed> LocalNetwork::submit(const LocalNode& peer, const Call& what, 
   const auto status = answer ? decode<CommitStatusResponse>(*answer) : pass(answer);
   if (!status) return pass(status);
   if (status->code != ValidationCode::valid)
-    return fail(Code::refused, "the transaction {} in block {} is invalid: {}", id, status->block_number, name_of(status->code));
+    return fail(Code::refused, "the transaction {} in block {} is invalid: {}", id, status->block_number,
+                name_of(status->code));
   return Committed{id, action_in(encode(envelope)).response.value_or(Response()).payload, status->block_number};
 }
 
@@ -156,7 +175,9 @@ Result<void> LocalNetwork::broadcast(const LocalNode& from, const ChannelConfig&
       const auto answer = call(from, {address, config.tls_authorities(config.orderers)}, kBroadcast, encode(envelope));
       const auto response = answer ? decode<BroadcastResponse>(*answer) : pass(answer);
       if (response && response->status == Status::success) return {};
-      taken = response ? fail(Code::refused, "the orderer at {} answers {}: {}", address, name_of(response->status), printable(response->info)) : pass(response);
+      taken = response ? fail(Code::refused, "the orderer at {} answers {}: {}", address, name_of(response->status),
+                              printable(response->info))
+                       : pass(response);
       if (response && response->status != Status::service_unavailable) return taken;
     }
   return taken;

@@ -23,7 +23,8 @@ struct Committed {
   std::uint64_t block_number = 0;
 };
 
-// An MSP folder's neighbour users/NAME@…/msp, as cryptogen and the test network have it. Errors: not_found, and read_signer's.
+// An MSP folder's neighbour users/NAME@…/msp, as cryptogen and the test network have it. Errors: not_found, and
+// read_signer's.
 Result<Signer> user_beside(const RoleSettings& node, std::string_view name);
 
 // Up to the size of a message. Errors: io, too_large.
@@ -44,13 +45,15 @@ class LocalNetwork {
   Result<Committed> submit(const LocalNode& peer, const Call& call, const std::vector<std::string>& endorsers = {});
   Result<ConfigPtr> config(const LocalNode& peer, const std::string& channel_id);
   Result<void> broadcast(const LocalNode& from, const ChannelConfig& config, const Envelope& envelope);
-  Result<std::string> ask_at(const LocalNode& from, const std::string& address, const std::string& authorities, const Call& call);
+  Result<std::string> ask_at(const LocalNode& from, const std::string& address, const std::string& authorities,
+                             const Call& call);
 
  private:
   struct Target {
     std::string address, authorities;  // empty: the node's own peer
   };
-  Result<std::string> call(const LocalNode& from, const Target& to, const std::string& path, const std::string& request);
+  Result<std::string> call(const LocalNode& from, const Target& to, const std::string& path,
+                           const std::string& request);
 
   net::IoLoop loop_;
   std::vector<LocalNode> nodes_;

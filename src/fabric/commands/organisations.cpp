@@ -30,16 +30,20 @@ Certified certify(const Certified* issuer, const Pairs& subject, const Pairs& ex
   const auto above = issuer ? x509::read_certificates(issuer->certificate) : Result<std::vector<x509::X509Handle>>();
   X509* const authority = issuer ? above->front().get() : own;
   const OpensslHandle<BIGNUM, BN_free> serial(BN_new());
-  CHECK(BN_rand(serial.get(), 127, BN_RAND_TOP_ONE, BN_RAND_BOTTOM_ANY) == 1 && BN_to_ASN1_INTEGER(serial.get(), X509_get_serialNumber(own)));
+  CHECK(BN_rand(serial.get(), 127, BN_RAND_TOP_ONE, BN_RAND_BOTTOM_ANY) == 1 &&
+        BN_to_ASN1_INTEGER(serial.get(), X509_get_serialNumber(own)));
   CHECK(X509_set_version(own, X509_VERSION_3) == 1 && X509_set_pubkey(own, key->front().get()) == 1);
-  CHECK(X509_gmtime_adj(X509_getm_notBefore(own), -kClockSlackS) && X509_gmtime_adj(X509_getm_notAfter(own), kValidDays * 86'400));
+  CHECK(X509_gmtime_adj(X509_getm_notBefore(own), -kClockSlackS) &&
+        X509_gmtime_adj(X509_getm_notAfter(own), kValidDays * 86'400));
   for (const auto& [field, text] : subject)
-    CHECK(X509_NAME_add_entry_by_NID(X509_get_subject_name(own), field, MBSTRING_UTF8, as_bytes(text).data(), static_cast<int>(text.size()), -1, 0) == 1);
+    CHECK(X509_NAME_add_entry_by_NID(X509_get_subject_name(own), field, MBSTRING_UTF8, as_bytes(text).data(),
+                                     static_cast<int>(text.size()), -1, 0) == 1);
   CHECK(X509_set_issuer_name(own, X509_get_subject_name(authority)) == 1);
   X509V3_CTX context;
   X509V3_set_ctx(&context, authority, own, nullptr, nullptr, 0);
   for (const auto& [kind, text] : extensions) {
-    const OpensslHandle<X509_EXTENSION, X509_EXTENSION_free> extension(X509V3_EXT_conf_nid(nullptr, &context, kind, text.c_str()));
+    const OpensslHandle<X509_EXTENSION, X509_EXTENSION_free> extension(
+        X509V3_EXT_conf_nid(nullptr, &context, kind, text.c_str()));
     CHECK(extension && X509_add_ext(own, extension.get(), -1) == 1);
   }
   const x509::Bio pem(BIO_new(BIO_s_mem()));
@@ -51,20 +55,27 @@ Certified certify(const Certified* issuer, const Pairs& subject, const Pairs& ex
 class OrganisationWriter {
  public:
   OrganisationWriter(FolderWriter& files, const std::string& kind, const std::string& domain)
-      : files_(files), root_(kind + "/" + domain + "/"), domain_(domain), authority_(add_authority("ca")), tls_authority_(add_authority("tlsca")) {
+      : files_(files),
+        root_(kind + "/" + domain + "/"),
+        domain_(domain),
+        authority_(add_authority("ca")),
+        tls_authority_(add_authority("tlsca")) {
     add_msp(root_ + "msp/");
   }
 
   // Answers its folder. Hosts have TLS files named server, users client.
   std::string add(const std::string& place, const std::string& name, const std::string& role) {
-    const Pairs usual{{NID_basic_constraints, "critical,CA:FALSE"}, {NID_key_usage, "critical,digitalSignature"}, {NID_authority_key_identifier, "keyid"}};
+    const Pairs usual{{NID_basic_constraints, "critical,CA:FALSE"},
+                      {NID_key_usage, "critical,digitalSignature"},
+                      {NID_authority_key_identifier, "keyid"}};
     const bool is_user = place == "users";
     Pairs for_tls = usual;
     for_tls.emplace_back(NID_ext_key_usage, "serverAuth,clientAuth");
     if (!is_user) for_tls.emplace_back(NID_subject_alt_name, "DNS:" + name + ",DNS:localhost,IP:127.0.0.1");
     const Certified signer = certify(&authority_, {{NID_organizationalUnitName, role}, {NID_commonName, name}}, usual);
     const Certified tls = certify(&tls_authority_, {{NID_commonName, name}}, for_tls);
-    const std::string folder = root_ + place + "/" + name + "/", tls_name = folder + (is_user ? "tls/client" : "tls/server");
+    const std::string folder = root_ + place + "/" + name + "/",
+                      tls_name = folder + (is_user ? "tls/client" : "tls/server");
     add_msp(folder + "msp/");
     write(signer, folder + "msp/signcerts/" + name + "-cert.pem", folder + "msp/keystore/priv_sk");
     write(tls, tls_name + ".crt", tls_name + ".key");
@@ -82,16 +93,19 @@ class OrganisationWriter {
 
   Certified add_authority(const std::string& name) {
     Certified made = certify(nullptr, {{NID_organizationName, domain_}, {NID_commonName, name + "." + domain_}},
-                            {{NID_basic_constraints, "critical,CA:TRUE"}, {NID_key_usage, "critical,digitalSignature,keyCertSign,cRLSign"},
-                             {NID_subject_key_identifier, "hash"}});
+                             {{NID_basic_constraints, "critical,CA:TRUE"},
+                              {NID_key_usage, "critical,digitalSignature,keyCertSign,cRLSign"},
+                              {NID_subject_key_identifier, "hash"}});
     write(made, root_ + name + "/" + file_of(name), root_ + name + "/priv_sk");
     return made;
   }
 
   void add_msp(const std::string& folder) {
     std::string roles = "NodeOUs:\n  Enable: true\n";
-    for (const auto& [key, unit] : {std::pair("Client", "client"), {"Peer", "peer"}, {"Admin", "admin"}, {"Orderer", "orderer"}})
-      roles += fmt::format("  {}OUIdentifier:\n    Certificate: cacerts/{}\n    OrganizationalUnitIdentifier: {}\n", key, file_of("ca"), unit);
+    for (const auto& [key, unit] :
+         {std::pair("Client", "client"), {"Peer", "peer"}, {"Admin", "admin"}, {"Orderer", "orderer"}})
+      roles += fmt::format("  {}OUIdentifier:\n    Certificate: cacerts/{}\n    OrganizationalUnitIdentifier: {}\n",
+                           key, file_of("ca"), unit);
     files_.file(folder + "config.yaml", roles, kPublicMode);
     files_.file(folder + "cacerts/" + file_of("ca"), authority_.certificate, kPublicMode);
     files_.file(folder + "tlscacerts/" + file_of("tlsca"), tls_authority_.certificate, kPublicMode);
@@ -103,15 +117,19 @@ class OrganisationWriter {
 };
 
 std::string section(std::string_view name, unsigned port, const std::string& msp_id, const std::string& folder) {
-  return fmt::format("[{0}]\nport = {1}\nmsp_id = {2}\nmsp = ../organizations/{3}msp\ntls_cert = ../organizations/{3}tls/server.crt\n"
-                     "tls_key = ../organizations/{3}tls/server.key\n\n", name, port, msp_id, folder);
+  return fmt::format(
+      "[{0}]\nport = {1}\nmsp_id = {2}\nmsp = ../organizations/{3}msp\ntls_cert = ../organizations/{3}tls/server.crt\n"
+      "tls_key = ../organizations/{3}tls/server.key\n\n",
+      name, port, msp_id, folder);
 }
 
 }  // namespace
 
-Result<void> write_organisations(const std::string& chain_folder, std::span<const std::string> node_folders, const NetworkPlan& plan) {
+Result<void> write_organisations(const std::string& chain_folder, std::span<const std::string> node_folders,
+                                 const NetworkPlan& plan) {
   if (plan.first_port + kPortsApart * (node_folders.size() - 1) + 3 > 65535)
-    return fail(Code::bad_config, "{} nodes, {} ports apart from {} on, do not fit below 65536", node_folders.size(), kPortsApart, plan.first_port);
+    return fail(Code::bad_config, "{} nodes, {} ports apart from {} on, do not fit below 65536", node_folders.size(),
+                kPortsApart, plan.first_port);
   std::vector<std::string> settings;
   auto written = cli::write_folder(chain_folder + "/organizations", !plan.is_development, [&](FolderWriter& files) {
     OrganisationWriter orderers(files, "ordererOrganizations", "example.com");
@@ -122,7 +140,9 @@ Result<void> write_organisations(const std::string& chain_folder, std::span<cons
       OrganisationWriter peers(files, "peerOrganizations", domain);
       peers.add("users", "Admin@" + domain, "admin"), peers.add("users", "User1@" + domain, "client");
       settings.push_back(
-          section("orderer", port, "OrdererMSP", orderers.add("orderers", fmt::format("orderer{}.example.com", i == 0 ? "" : std::to_string(i + 1)), "orderer")) +
+          section("orderer", port, "OrdererMSP",
+                  orderers.add("orderers", fmt::format("orderer{}.example.com", i == 0 ? "" : std::to_string(i + 1)),
+                               "orderer")) +
           section("peer", port + 1, fmt::format("Org{}MSP", i + 1), peers.add("peers", "peer0." + domain, "peer")) +
           fmt::format("[chaincode]\nbuild = {0}\ndevelopment = {0}\n", plan.is_development));
     }

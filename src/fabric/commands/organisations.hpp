@@ -15,6 +15,7 @@ struct NetworkPlan {
 };
 
 // Writes `organizations/`, and a fabric.ini for each node. Errors: bad_config (ports), io.
-Result<void> write_organisations(const std::string& chain_folder, std::span<const std::string> node_folders, const NetworkPlan& plan);
+Result<void> write_organisations(const std::string& chain_folder, std::span<const std::string> node_folders,
+                                 const NetworkPlan& plan);
 
 }  // namespace hanse::fabric

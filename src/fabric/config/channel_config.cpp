@@ -24,11 +24,13 @@ Result<T> value_in(const ConfigGroup& group, const std::string& key) {
   return value;
 }
 
-Result<Capabilities> capabilities_in(const ConfigGroup& group, std::string_view kind, const std::set<std::string>& known) {
+Result<Capabilities> capabilities_in(const ConfigGroup& group, std::string_view kind,
+                                     const std::set<std::string>& known) {
   auto capabilities = value_in<Capabilities>(group, "Capabilities");
   if (!capabilities) return capabilities;
   for (const auto& [name, nothing] : capabilities->names)
-    if (!known.contains(name)) return fail(Code::not_supported, "{} capability {} is required but not supported", kind, printable(name));
+    if (!known.contains(name))
+      return fail(Code::not_supported, "{} capability {} is required but not supported", kind, printable(name));
   return capabilities;
 }
 
@@ -53,16 +55,19 @@ Result<void> read_policies(const ConfigGroup& group, const std::string& path, st
       }
       policy = Policy::from(*meta, std::move(below));
     }
-    if (!policy) return fail(Code::bad_config, "policy {} at path {}: {}", printable(name), printable(path), policy.error().text);
+    if (!policy)
+      return fail(Code::bad_config, "policy {} at path {}: {}", printable(name), printable(path), policy.error().text);
     all[fmt::format("{}/{}", path, name)] = std::make_shared<const Policy>(std::move(*policy));
   }
   return {};
 }
 
-Result<void> read_organisations(const ConfigGroup& parent, std::vector<Organisation>& all, std::map<std::string, Msp>& msps) {
+Result<void> read_organisations(const ConfigGroup& parent, std::vector<Organisation>& all,
+                                std::map<std::string, Msp>& msps) {
   for (const auto& [name, group] : parent.groups) {
     const auto outer = value_in<MspConfig>(group, "MSP");
-    if (outer && outer->type != 0) return fail(Code::not_supported, "{} has an Idemix MSP, and only X.509 is known", printable(name));
+    if (outer && outer->type != 0)
+      return fail(Code::not_supported, "{} has an Idemix MSP, and only X.509 is known", printable(name));
     auto inner = outer ? unmarshal<FabricMspConfig>(outer->config, "FabricMSPConfig") : pass(outer);
     auto msp = inner ? Msp::from(std::move(*inner)) : pass(inner);
     if (!msp) return within(printable(name), msp.error());
@@ -70,8 +75,10 @@ Result<void> read_organisations(const ConfigGroup& parent, std::vector<Organisat
     const auto endpoints = value_in<Addresses>(group, "Endpoints");
     if (!anchors || !endpoints) return within(printable(name), anchors ? endpoints.error() : anchors.error());
     Organisation& organisation = all.emplace_back(Organisation{name, msp->id(), endpoints->addresses});
-    for (const AnchorPeer& anchor : anchors->peers) organisation.addresses.push_back(address_of(anchor.host, anchor.port));
-    if (const auto known = msps.find(organisation.msp_id); known != msps.end() && encode(known->second.config()) != encode(msp->config()))
+    for (const AnchorPeer& anchor : anchors->peers)
+      organisation.addresses.push_back(address_of(anchor.host, anchor.port));
+    if (const auto known = msps.find(organisation.msp_id);
+        known != msps.end() && encode(known->second.config()) != encode(msp->config()))
       return fail(Code::bad_config, "attempted to define two different versions of MSP: {}", printable(msp->id()));
     msps.emplace(organisation.msp_id, std::move(*msp));
   }
@@ -100,10 +107,50 @@ Result<std::vector<ConsenterEntry>> consenters_in(const ConfigGroup& orderer, co
       return fail(Code::bad_config, "the consenter {} needs certificates with keys of P-256", printable(address));
     for (const ConsenterEntry& other : all)
       if (other.tls_key == *tls->p256_key || other.vote_key == *voter->p256_key || (one.id != 0 && other.id == one.id))
-        return fail(Code::bad_config, "the consenters {} and {} have the same key or id", printable(other.address), printable(address));
-    all.push_back({one.id, address, encode(SerializedIdentity{one.msp_id, one.identity}), *tls->p256_key, *voter->p256_key});
+        return fail(Code::bad_config, "the consenters {} and {} have the same key or id", printable(other.address),
+                    printable(address));
+    all.push_back(
+        {one.id, address, encode(SerializedIdentity{one.msp_id, one.identity}), *tls->p256_key, *voter->p256_key});
   }
   return all;
+}
+
+// A misspelt key would else be ignored. Each value that is known must be a message.
+Result<void> check_keys(const ConfigGroup& group, std::initializer_list<std::string_view> known) {
+  for (const auto& [key, value] : group.values) {
+    if (std::ranges::count(known, key) == 0)
+      return fail(Code::bad_config, "failed to deserialize values: Unexpected key {}", printable(key));
+    if (const auto read = value_in<Empty>(group, key); !read) return pass(read);
+  }
+  return {};
+}
+
+Result<void> check_shape(const ConfigGroup& root) {
+  if (!root.groups.contains(kApplication))
+    return fail(Code::bad_config, "invalid config: must contain application config");
+  if (!root.groups.contains(kOrderer) || root.groups.size() > 2)
+    return fail(Code::bad_config, "invalid config: a channel has the groups Application and Orderer, and no others");
+  const ConfigGroup &application = root.groups.at(kApplication), &orderer = root.groups.at(kOrderer);
+  auto good = check_keys(
+      root, {"HashingAlgorithm", "BlockDataHashingStructure", "OrdererAddresses", "Consortium", "Capabilities"});
+  if (good) good = check_keys(application, {"ACLs", "Capabilities"});
+  if (good)
+    good = check_keys(orderer, {"ConsensusType", "BatchSize", "BatchTimeout", "KafkaBrokers", "ChannelRestrictions",
+                                "Orderers", "Capabilities"});
+  for (const ConfigGroup* parent : {&application, &orderer})
+    for (const auto& [name, group] : parent->groups)
+      if (good) good = check_keys(group, {"MSP", parent == &orderer ? "Endpoints" : "AnchorPeers"});
+  if (!good) return good;
+  if (const std::string hash = value_in<TextValue>(root, "HashingAlgorithm")->text; hash != "SHA256")
+    return fail(Code::bad_config, "Unknown hashing algorithm type: {:.100}", printable(hash));
+  // It is not used here, but Fabric's tools read it.
+  const std::string timeout = value_in<TextValue>(orderer, "BatchTimeout")->text;
+  if (timeout.find_first_not_of("0123456789.nuµmsh") != timeout.npos ||
+      timeout.find_first_of("123456789") == timeout.npos ||
+      !(timeout.ends_with('s') || timeout.ends_with('m') || timeout.ends_with('h')))
+    return fail(Code::bad_config, "BatchTimeout is '{:.100}', and must be a time above zero, such as 2s",
+                printable(timeout));
+  return {};
 }
 
 Result<void> read_ordering(const ConfigGroup& orderer, ChannelConfig& config) {
@@ -112,7 +159,8 @@ Result<void> read_ordering(const ConfigGroup& orderer, ChannelConfig& config) {
   if (!batch) return pass(batch);
   if (batch->max_message_count == 0 || batch->max_message_count > kMessageCountMax || batch->preferred_max_bytes == 0 ||
       batch->preferred_max_bytes > batch->absolute_max_bytes)
-    return fail(Code::bad_config, "BatchSize needs 1 to {} messages, and preferred bytes from 1 to the absolute ones", kMessageCountMax);
+    return fail(Code::bad_config, "BatchSize needs 1 to {} messages, and preferred bytes from 1 to the absolute ones",
+                kMessageCountMax);
   const auto type = value_in<ConsensusType>(orderer, "ConsensusType");
   auto consenters = type ? consenters_in(orderer, *type) : pass(type);
   if (!consenters) return pass(consenters);
@@ -124,7 +172,8 @@ Result<void> read_ordering(const ConfigGroup& orderer, ChannelConfig& config) {
 }
 
 Result<void> read_application(const ConfigGroup& application, ChannelConfig& config) {
-  const auto capabilities = capabilities_in(application, "Application", {"V1_1", "V1_2", "V1_3", "V1_4_2", "V2_0", "V2_5"});
+  const auto capabilities =
+      capabilities_in(application, "Application", {"V1_1", "V1_2", "V1_3", "V1_4_2", "V2_0", "V2_5"});
   const auto acls = capabilities ? value_in<Acls>(application, "ACLs") : pass(capabilities);
   if (!acls) return pass(acls);
   config.application_capabilities = *capabilities, config.acls = *acls;
@@ -136,12 +185,12 @@ Result<void> read_application(const ConfigGroup& application, ChannelConfig& con
 
 Result<ConfigPtr> ChannelConfig::from(std::string channel_id, Config tree) {
   if (!is_channel_id(channel_id))
-    return fail(Code::bad_config, "bad channel ID: '{:.300}' must be a to z, then up to 248 of these, digits, . and -", printable(channel_id));
+    return fail(Code::bad_config, "bad channel ID: '{:.300}' must be a to z, then up to 248 of these, digits, . and -",
+                printable(channel_id));
   const auto config = std::make_shared<ChannelConfig>();
   config->id = std::move(channel_id), config->tree = std::move(tree);
   const ConfigGroup& root = config->tree.channel_group;
-  if (!root.groups.contains(kApplication) || !root.groups.contains(kOrderer))
-    return fail(Code::bad_config, "invalid config: must contain application config and orderer config");
+  if (const auto good = check_shape(root); !good) return pass(good);
   const auto capabilities = capabilities_in(root, "Channel", {"V1_1", "V1_3", "V1_4_2", "V1_4_3", "V2_0", "V3_0"});
   const auto addresses = capabilities ? value_in<Addresses>(root, "OrdererAddresses") : pass(capabilities);
   if (!addresses) return pass(addresses);
@@ -183,16 +232,19 @@ Result<void> ChannelConfig::check(const std::string& path, const IdentityPtr& si
   return found->check(signer ? Signers(signer) : Signers());
 }
 
-Result<void> ChannelConfig::check_access(const std::string& resource, const std::string& otherwise, const IdentityPtr& signer) const {
+Result<void> ChannelConfig::check_access(const std::string& resource, const std::string& otherwise,
+                                         const IdentityPtr& signer) const {
   const auto replaced = acls.policies.find(resource);
   std::string path = replaced == acls.policies.end() ? otherwise : replaced->second.text;
   if (!path.starts_with('/')) path = "/Channel/Application/" + path;
   const auto allowed = check(path, signer);
   if (allowed) return {};
   if (replaced == acls.policies.end())
-    return fail(Code::refused, "Failed evaluating policy on signed data during check policy on channel [{}] with policy [{}]: [{}]",
+    return fail(Code::refused,
+                "Failed evaluating policy on signed data during check policy on channel [{}] with policy [{}]: [{}]",
                 id, path, allowed.error().text);
-  return fail(Code::refused, "failed evaluating policy on signed data during check policy [{}]: [{}]", path, allowed.error().text);
+  return fail(Code::refused, "failed evaluating policy on signed data during check policy [{}]: [{}]", path,
+              allowed.error().text);
 }
 
 const Organisation* ChannelConfig::organisation(const std::string& msp_id) const {
@@ -209,7 +261,8 @@ std::string ChannelConfig::tls_authorities(const std::vector<Organisation>& of) 
 std::string ChannelConfig::consensus_in_words() const {
   const bool is_raft = consensus == ConsensusKind::raft;
   return fmt::format("{} among {} consenter(s), of which {} may {}", is_raft ? "Raft" : "PBFT", consenters.size(),
-                     faulty_weight_max(consensus, consenters.size()), is_raft ? "stop, and none may lie" : "stop or lie");
+                     faulty_weight_max(consensus, consenters.size()),
+                     is_raft ? "stop, and none may lie" : "stop or lie");
 }
 
 IdentityPtr signer_of(const ChannelConfig& config, SignatureCache& cache, const std::string& serialized,

@@ -22,8 +22,8 @@ struct ConsenterEntry {
   std::uint32_t id = 0;  // under BFT
   std::string address;
   std::string identity;  // under BFT, serialized
-  PublicKey tls_key;   // of its client certificate
-  PublicKey vote_key;  // under BFT that of its identity, else the same
+  PublicKey tls_key;     // of its client certificate
+  PublicKey vote_key;    // under BFT that of its identity, else the same
   bool operator==(const ConsenterEntry&) const = default;
 };
 

@@ -3,6 +3,7 @@
 #include "fabric/config/config_update.hpp"
 
 #include <algorithm>
+#include <ranges>
 
 #include "base/text_encoding.hpp"
 #include "fabric/wire/envelopes.hpp"
@@ -25,8 +26,11 @@ constexpr const char *kGroup = "[Group]  ", *kValue = "[Value]  ", *kPolicy = "[
 constexpr unsigned kDepthMax = 16;
 
 Result<void> check_name(std::string_view name) {
-  const auto is_allowed = [](char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '.' || c == '-'; };
-  if (!name.empty() && name.size() <= 249 && name != "." && name != ".." && std::ranges::all_of(name, is_allowed)) return {};
+  const auto is_allowed = [](char c) {
+    return std::isalnum(static_cast<unsigned char>(c)) != 0 || c == '.' || c == '-';
+  };
+  if (!name.empty() && name.size() <= 249 && name != "." && name != ".." && std::ranges::all_of(name, is_allowed))
+    return {};
   return fail(Code::bad_request, "config ID '{:.300}' must be 1 to 249 letters, digits, . and -", printable(name));
 }
 
@@ -39,7 +43,8 @@ Result<void> flatten(const ConfigGroup& group, const std::string& path, Elements
   }
   for (const auto& [name, policy] : group.policies) {
     if (auto good = check_name(name); !good) return good;
-    all[fmt::format("{}{}/{}", kPolicy, path, name)] = {policy.version, policy.mod_policy, path, nullptr, nullptr, &policy};
+    all[fmt::format("{}{}/{}", kPolicy, path, name)] = {policy.version, policy.mod_policy, path,
+                                                        nullptr,        nullptr,           &policy};
   }
   for (const auto& [name, below] : group.groups) {
     auto good = check_name(name);
@@ -60,47 +65,63 @@ ConfigGroup assemble(const Elements& all, const std::string& path) {
   const ConfigGroup& named = *all.at(kGroup + path).group;
   ConfigGroup group{.version = named.version, .mod_policy = named.mod_policy};
   for (const auto& [name, unused] : named.groups) group.groups[name] = assemble(all, fmt::format("{}/{}", path, name));
-  for (const auto& [name, unused] : named.values) group.values[name] = *all.at(fmt::format("{}{}/{}", kValue, path, name)).value;
-  for (const auto& [name, unused] : named.policies) group.policies[name] = *all.at(fmt::format("{}{}/{}", kPolicy, path, name)).policy;
+  for (const auto& [name, unused] : named.values)
+    group.values[name] = *all.at(fmt::format("{}{}/{}", kValue, path, name)).value;
+  for (const auto& [name, unused] : named.policies)
+    group.policies[name] = *all.at(fmt::format("{}{}/{}", kPolicy, path, name)).policy;
   return group;
 }
 
 Result<void> check_reads(const Elements& present, const Elements& read) {
   for (const auto& [key, element] : read) {
     const auto found = present.find(key);
-    if (found == present.end()) return fail(Code::bad_request, "existing config does not contain element for {} but was in the read set", key);
+    if (found == present.end())
+      return fail(Code::bad_request, "existing config does not contain element for {} but was in the read set", key);
     if (found->second.version != element.version)
-      return fail(Code::bad_request, "proposed update requires that key {} be at version {}, but it is currently at version {}", key,
+      return fail(Code::bad_request,
+                  "proposed update requires that key {} be at version {}, but it is currently at version {}", key,
                   element.version, found->second.version);
   }
   return {};
 }
 
-Result<void> check_changes(const ChannelConfig& config, const Elements& present, const Elements& changes, const Signers& signers) {
+Result<void> check_changes(const ChannelConfig& config, const Elements& present, const Elements& changes,
+                           const Signers& signers) {
   if (changes.empty()) return fail(Code::bad_request, "delta set was empty -- update would have no effect");
   for (const auto& [key, element] : changes) {
-    if (element.mod_policy.empty()) return fail(Code::bad_request, "invalid mod_policy for element {}: mod_policy not set", key);
+    if (element.mod_policy.empty())
+      return fail(Code::bad_request, "invalid mod_policy for element {}: mod_policy not set", key);
+    for (const auto part : std::views::split(
+             std::string_view(element.mod_policy).substr(element.mod_policy.starts_with('/') ? 1 : 0), '/'))
+      if (const auto good = check_name({part.begin(), part.end()}); !good)
+        return within("invalid mod_policy for element " + key, good.error());
     const auto found = present.find(key);
     if (found == present.end()) {
       if (element.version == 0) continue;
-      return fail(Code::bad_request, "attempted to set key {} to version {}, but key does not exist", key, element.version);
+      return fail(Code::bad_request, "attempted to set key {} to version {}, but key does not exist", key,
+                  element.version);
     }
     const Element& old = found->second;
     if (element.version != old.version + 1)
-      return fail(Code::bad_request, "attempt to set key {} to version {}, but key is at version {}", key, element.version, old.version);
-    const PolicyPtr policy = config.policy(old.mod_policy.starts_with('/') ? old.mod_policy : old.home + "/" + old.mod_policy);
-    if (!policy) return fail(Code::bad_request, "unexpected missing policy {} for item {}", printable(old.mod_policy), key);
+      return fail(Code::bad_request, "attempt to set key {} to version {}, but key is at version {}", key,
+                  element.version, old.version);
+    const PolicyPtr policy =
+        config.policy(old.mod_policy.starts_with('/') ? old.mod_policy : old.home + "/" + old.mod_policy);
+    if (!policy)
+      return fail(Code::bad_request, "unexpected missing policy {} for item {}", printable(old.mod_policy), key);
     if (const auto good = policy->check(signers); !good)
       return fail(Code::bad_request, "policy for {} not satisfied: {}", key, good.error().text);
   }
   return {};
 }
 
-Result<ConfigGroup> authorised_tree(const ChannelConfig& config, const ConfigUpdateEnvelope& envelope, SignatureCache& cache) {
+Result<ConfigGroup> authorised_tree(const ChannelConfig& config, const ConfigUpdateEnvelope& envelope,
+                                    SignatureCache& cache) {
   const auto update = unmarshal<ConfigUpdate>(envelope.config_update, "ConfigUpdate");
   if (!update) return pass(update);
   if (update->channel_id != config.id)
-    return fail(Code::bad_request, "ConfigUpdate for channel '{:.300}' but envelope for channel '{}'", printable(update->channel_id), config.id);
+    return fail(Code::bad_request, "ConfigUpdate for channel '{:.300}' but envelope for channel '{}'",
+                printable(update->channel_id), config.id);
   auto present = elements_of(&config.tree.channel_group);
   if (!present) return pass(present);
   const auto read = elements_of(update->read_set ? &*update->read_set : nullptr);
@@ -109,34 +130,51 @@ Result<ConfigGroup> authorised_tree(const ChannelConfig& config, const ConfigUpd
   const auto written = elements_of(update->write_set ? &*update->write_set : nullptr);
   if (!written) return within("error mapping WriteSet", written.error());
   Elements changes = *written;
-  std::erase_if(changes, [&](const auto& one) { return read->contains(one.first) && read->at(one.first).version == one.second.version; });
+  std::erase_if(changes, [&](const auto& one) {
+    return read->contains(one.first) && read->at(one.first).version == one.second.version;
+  });
   if (envelope.signatures.size() > kSignersMax) return fail(Code::bad_request, "more than {} signatures", kSignersMax);
   Signers signers;
   for (const ConfigSignature& one : envelope.signatures)
     if (const auto header = decode<SignatureHeader>(one.signature_header))
-      if (auto signer = signer_of(config, cache, header->creator, {one.signature_header, envelope.config_update}, one.signature))
+      if (auto signer =
+              signer_of(config, cache, header->creator, {one.signature_header, envelope.config_update}, one.signature))
         signers.add(std::move(signer));
-  if (const auto good = check_changes(config, *present, changes, signers); !good) return within("error validating DeltaSet", good.error());
+  if (const auto good = check_changes(config, *present, changes, signers); !good)
+    return within("error validating DeltaSet", good.error());
   for (const auto& [key, element] : changes) (*present)[key] = element;
   ConfigGroup tree = assemble(*present, "/Channel");
   const auto result = elements_of(&tree);
   if (!result) return pass(result);
   for (const auto& [key, element] : *written)
     if (!result->contains(key))
-      return fail(Code::bad_request, "full config did not verify: writeset contained key {} which did not appear in proposed config", key);
+      return fail(Code::bad_request,
+                  "full config did not verify: writeset contained key {} which did not appear in proposed config", key);
   return tree;
+}
+
+Result<void> check_msp_ids(const std::vector<Organisation>& before, const std::vector<Organisation>& after,
+                           std::string_view kind) {
+  for (const Organisation& one : after)
+    if (const auto old = std::ranges::find(before, one.group, &Organisation::group);
+        old != before.end() && old->msp_id != one.msp_id)
+      return fail(Code::bad_request, "{} org {} attempted to change MSP ID from {} to {}", kind, one.group,
+                  printable(old->msp_id), printable(one.msp_id));
+  return {};
 }
 
 // One consenter at a time, so that a mistake in its address or certificate leaves a quorum to mend it.
 Result<void> check_ordering(const ChannelConfig& config, const ChannelConfig& next) {
-  if (next.consensus != config.consensus) return fail(Code::bad_request, "the consensus type of a channel cannot change");
+  if (next.consensus != config.consensus)
+    return fail(Code::bad_request, "the consensus type of a channel cannot change");
   const auto count_new = [](const ChannelConfig& in, const ChannelConfig& other) {
     return std::ranges::count_if(in.consenters, [&](const ConsenterEntry& one) {
       return std::ranges::count(other.consenters, one.vote_key, &ConsenterEntry::vote_key) == 0;
     });
   };
   for (const ConsenterEntry& one : next.consenters)
-    if (const auto old = std::ranges::find(config.consenters, one.vote_key, &ConsenterEntry::vote_key); old != config.consenters.end() && old->id != one.id)
+    if (const auto old = std::ranges::find(config.consenters, one.vote_key, &ConsenterEntry::vote_key);
+        old != config.consenters.end() && old->id != one.id)
       return fail(Code::bad_request, "the consenter {} cannot change its id", old->id);
   if (count_new(next, config) > 1 || count_new(config, next) > 1)
     return fail(Code::bad_request, "update of more than one consenter at a time is not supported");
@@ -190,29 +228,33 @@ bool compare_groups(const ConfigGroup* from, const ConfigGroup& to, ConfigGroup&
 
 Result<ConfigPtr> apply_update(const ChannelConfig& config, const Envelope& update, SignatureCache& cache) {
   const auto payload = open_payload(update.payload);
-  const auto envelope = payload ? unmarshal<ConfigUpdateEnvelope>(payload->data, "ConfigUpdateEnvelope") : pass(payload);
+  const auto envelope =
+      payload ? unmarshal<ConfigUpdateEnvelope>(payload->data, "ConfigUpdateEnvelope") : pass(payload);
   if (!envelope) return within("error converting envelope to config update", envelope.error());
   auto tree = authorised_tree(config, *envelope, cache);
   if (!tree) return within("error authorizing update", tree.error());
   auto next = ChannelConfig::from(config.id, {config.tree.sequence + 1, std::move(*tree)});
   if (!next) return next;
-  if (const auto good = check_ordering(config, **next); !good) return pass(good);
-  return next;
+  auto good = check_msp_ids(config.peers, (*next)->peers, "application");
+  if (good) good = check_msp_ids(config.orderers, (*next)->orderers, "orderer");
+  if (good) good = check_ordering(config, **next);
+  return good ? next : pass(good);
 }
 
 Result<ConfigPtr> next_config(const ChannelConfig& config, std::string_view config_envelope, SignatureCache& cache) {
   const auto envelope = unmarshal<ConfigEnvelope>(config_envelope, "ConfigEnvelope");
   if (!envelope) return pass(envelope);
   if (envelope->config.sequence != config.tree.sequence + 1)
-    return fail(Code::bad_request, "config currently at sequence {}, cannot validate config at sequence {}", config.tree.sequence,
-                envelope->config.sequence);
+    return fail(Code::bad_request, "config currently at sequence {}, cannot validate config at sequence {}",
+                config.tree.sequence, envelope->config.sequence);
   auto next = apply_update(config, envelope->last_update.value_or(Envelope()), cache);
   if (next && (*next)->tree != envelope->config)
     return fail(Code::bad_request, "ConfigEnvelope LastUpdate did not produce the supplied config result");
   return next;
 }
 
-std::optional<ConfigUpdate> compute_update(const std::string& channel_id, const ConfigGroup& from, const ConfigGroup& to) {
+std::optional<ConfigUpdate> compute_update(const std::string& channel_id, const ConfigGroup& from,
+                                           const ConfigGroup& to) {
   ConfigGroup read, written;
   if (!compare_groups(&from, to, read, written)) return std::nullopt;
   return ConfigUpdate{channel_id, std::move(read), std::move(written)};

@@ -14,6 +14,7 @@ Result<ConfigPtr> apply_update(const ChannelConfig& config, const Envelope& upda
 Result<ConfigPtr> next_config(const ChannelConfig& config, std::string_view config_envelope, SignatureCache& cache);
 
 // The update that leads from one tree to another, whose versions do not count. None: they are equal.
-std::optional<ConfigUpdate> compute_update(const std::string& channel_id, const ConfigGroup& from, const ConfigGroup& to);
+std::optional<ConfigUpdate> compute_update(const std::string& channel_id, const ConfigGroup& from,
+                                           const ConfigGroup& to);
 
 }  // namespace hanse::fabric

@@ -20,7 +20,9 @@ TypedPolicy any_of(const std::string& msp_id, std::initializer_list<Role> roles)
   return {kSignaturePolicy, encode(n_out_of(1, std::move(principals)))};
 }
 
-TypedPolicy implicit(std::int32_t rule, const std::string& name) { return {kImplicitMetaPolicy, encode(ImplicitMetaPolicy{name, rule})}; }
+TypedPolicy implicit(std::int32_t rule, const std::string& name) {
+  return {kImplicitMetaPolicy, encode(ImplicitMetaPolicy{name, rule})};
+}
 
 ConfigGroup parent_group(const std::string& capability) {
   ConfigGroup group{.mod_policy = kAdmins};
@@ -45,7 +47,8 @@ ConfigGroup msp_group(const FabricMspConfig& msp, bool has_roles) {
 ConfigGroup orderer_group(const ChannelPlan& plan) {
   ConfigGroup group = parent_group("V2_0"), organisation = msp_group(plan.orderer_msp, false);
   Addresses endpoints;
-  for (const BftConsenter& one : plan.consenters) endpoints.addresses.push_back(fmt::format("{}:{}", one.host, one.port));
+  for (const BftConsenter& one : plan.consenters)
+    endpoints.addresses.push_back(fmt::format("{}:{}", one.host, one.port));
   set_value(organisation, "Endpoints", encode(endpoints));
   group.groups["OrdererOrg"] = std::move(organisation);
   set_value(group, "BatchSize", encode(plan.batch));
@@ -77,12 +80,14 @@ void set_consenters(ConfigGroup& orderer, ConsensusKind kind, const std::vector<
   if (kind == ConsensusKind::raft) {
     RaftMetadata metadata{{}, decode<RaftMetadata>(type.metadata).value_or(RaftMetadata()).options};
     if (!metadata.options) metadata.options = {"500ms", 10, 1, 5, 16u << 20};
-    for (const BftConsenter& one : consenters) metadata.consenters.push_back({one.host, one.port, one.client_tls_cert, one.server_tls_cert});
+    for (const BftConsenter& one : consenters)
+      metadata.consenters.push_back({one.host, one.port, one.client_tls_cert, one.server_tls_cert});
     type.type = "etcdraft", type.metadata = encode(metadata);
   } else {
     std::vector<MspPrincipal> principals;
     principals.reserve(consenters.size());
-    for (const BftConsenter& one : consenters) principals.push_back({PrincipalKind::identity, encode(SerializedIdentity{one.msp_id, one.identity})});
+    for (const BftConsenter& one : consenters)
+      principals.push_back({PrincipalKind::identity, encode(SerializedIdentity{one.msp_id, one.identity})});
     const std::size_t quorum = (consenters.size() + faulty_weight_max(kind, consenters.size()) + 2) / 2;  // Fabric's
     set_policy(orderer, "BlockValidation", {kSignaturePolicy, encode(n_out_of(quorum, std::move(principals)))});
     set_value(orderer, "Orderers", encode(BftConsenters{consenters}));

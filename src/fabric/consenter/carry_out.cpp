@@ -8,9 +8,9 @@
 namespace hanse::fabric {
 namespace {
 
-constexpr std::size_t kMessageBytes = 1u << 20;  // bodies and blocks leave in pieces of about so much
+constexpr std::size_t kMessageBytes = 1u << 20;    // bodies and blocks leave in pieces of about so much
 constexpr std::size_t kAnswerBytesMax = 8u << 20;  // who needs more asks again
-constexpr std::size_t kKeptPayloads = 8;  // whose bodies a consenter that is a little behind may ask for
+constexpr std::size_t kKeptPayloads = 8;           // whose bodies a consenter that is a little behind may ask for
 constexpr unsigned kOpenRequestsMax = 4;
 
 }  // namespace
@@ -56,7 +56,8 @@ void Consenter::send_bodies(const std::optional<NodeId>& to, std::span<const Has
   group::Bodies piece{.asked = were_asked_for};
   std::size_t piece_bytes = 0, all_bytes = 0;
   const auto send_piece = [&] {
-    if (!piece.transactions.empty()) routes_.send(to, encode_message(group::PeerMessage(std::exchange(piece, {.asked = were_asked_for}))));
+    if (!piece.transactions.empty())
+      routes_.send(to, encode_message(group::PeerMessage(std::exchange(piece, {.asked = were_asked_for}))));
     all_bytes += std::exchange(piece_bytes, 0);
   };
   for (const Hash& hash : hashes) {
@@ -71,7 +72,8 @@ void Consenter::send_bodies(const std::optional<NodeId>& to, std::span<const Has
 void Consenter::on(const group::ServeBlocks& effect) {
   group::BlockReply reply;
   std::size_t bytes = 0;
-  for (BlockNumber number = effect.first; number < effect.first + effect.count && number <= static_cast<BlockNumber>(head_.number); ++number) {
+  for (BlockNumber number = effect.first;
+       number < effect.first + effect.count && number <= static_cast<BlockNumber>(head_.number); ++number) {
     auto block = blocks_.certified(number);
     if (!block) return log_.error("blocks cannot be served: {}", block.error().text);
     for (const EncodedTransaction& one : block->transactions) bytes += one.bytes.size();
@@ -81,7 +83,9 @@ void Consenter::on(const group::ServeBlocks& effect) {
   routes_.send(effect.to, encode_message(group::PeerMessage(std::move(reply))));
 }
 
-Hash Consenter::hash_of(const Proposal& proposal) const { return proposal_hash(name_.suite, name_.chain_id, name_.group_id, proposal.head); }
+Hash Consenter::hash_of(const Proposal& proposal) const {
+  return proposal_hash(name_.suite, name_.chain_id, name_.group_id, proposal.head);
+}
 
 void Consenter::on(const group::Persist& effect) {
   const Cut nothing, *cut = &nothing;
@@ -98,9 +102,11 @@ void Consenter::on(const group::Persist& effect) {
 void Consenter::on(const group::Verify& effect) {
   std::vector<SignatureCheck> checks;
   checks.reserve(effect.checks.size());
-  for (const auto& one : effect.checks) checks.push_back(vote_check(one.signer, id_of(one.signer), one.digest, one.signature));
+  for (const auto& one : effect.checks)
+    checks.push_back(vote_check(one.signer, id_of(one.signer), one.digest, one.signature));
   cache_.check(checks);
-  events_.emplace_back(group::Verified{effect.token, std::ranges::all_of(checks, [](const SignatureCheck& one) { return *one.holds; })});
+  events_.emplace_back(
+      group::Verified{effect.token, std::ranges::all_of(checks, [](const SignatureCheck& one) { return *one.holds; })});
 }
 
 std::optional<EnvelopeList> Consenter::envelopes_of(const Proposal& proposal) const {
@@ -123,7 +129,9 @@ void Consenter::on(const group::Execute& effect) {
   if (!cuts_.contains(hash)) {
     auto envelopes = envelopes_of(proposal);
     if (!envelopes) return void(lacking_bodies_[hash] = proposal);
-    const ConfigPtr config = follows_head ? config_ : parent->second.next_config ? parent->second.next_config : parent->second.config;
+    const ConfigPtr config = follows_head                 ? config_
+                             : parent->second.next_config ? parent->second.next_config
+                                                          : parent->second.config;
     CutBlock block = cut_block(*config, follows_head ? head_ : parent->second.seal, *envelopes, cache_);
     cuts_[hash] = {std::move(block), std::move(*envelopes), config};
   }
@@ -150,12 +158,14 @@ void Consenter::on(group::Append& effect) {
   const Cut cut = std::move(found->second);
   const Hash digest = ordering::commit_digest(name_, {of.epoch, of.view, of.number, of.proposal, of.header});
   const OrderedBlock block{std::move(effect.proposal), of, cut.seal, cut.left_out,
-                           config_->consensus == ConsensusKind::raft ? signature_by(keys_.identity, cut.seal)
-                                                                     : signatures_by_quorum(cut.seal, digest, of, *config_)};
+                           config_->consensus == ConsensusKind::raft
+                               ? signature_by(keys_.identity, cut.seal)
+                               : signatures_by_quorum(cut.seal, digest, of, *config_)};
   if (const auto written = blocks_.add_block(block, cut.envelopes); !written) return void(failure_ = written.error());
   if (effect.barrier) held_.next_ticket();
   if (!cut.left_out.empty())
-    log_.warn("{} envelope(s) are left out of block {}: the configuration does not admit them", cut.left_out.size(), of.number);
+    log_.warn("{} envelope(s) are left out of block {}: the configuration does not admit them", cut.left_out.size(),
+              of.number);
   head_ = cut.seal, head_proposal_ = of.proposal;
   if (cut.next_config) config_ = cut.next_config;
   std::erase_if(cuts_, [this](const auto& one) { return one.second.seal.number <= head_.number; });
@@ -175,7 +185,8 @@ void Consenter::on(const group::Verdict& effect) {
   auto waiting = replies_.extract(effect.hash);
   if (!waiting) return;
   if (effect.code == Code::already_in_pool || effect.code == Code::already_in_chain) waiting.mapped()({});
-  else if (effect.code == Code::pool_full) waiting.mapped()(fail(Code::pool_full, "too many envelopes wait: try again"));
+  else if (effect.code == Code::pool_full)
+    waiting.mapped()(fail(Code::pool_full, "too many envelopes wait: try again"));
   else waiting.mapped()(fail(Code::unreachable, "this orderer is no consenter of the channel"));
 }
 

@@ -59,7 +59,9 @@ void Consenter::run() {
     events_.pop_front();
     carry_out(effects);
   }
-  if (held_.last_ticket() > asked_.ticket || static_cast<BlockNumber>(head_.number) >= asked_.number + kUnsyncedBlocksMax) ask_for_sync();
+  if (held_.last_ticket() > asked_.ticket ||
+      static_cast<BlockNumber>(head_.number) >= asked_.number + kUnsyncedBlocksMax)
+    ask_for_sync();
 }
 
 void Consenter::ask_for_sync() {
@@ -84,7 +86,8 @@ void Consenter::on_synced(const SyncPoint& point) {
 void Consenter::on_message(const NodeId& from, BytesView bytes) {
   auto message = decode_message(bytes);
   if (!message || (config_->consensus != ConsensusKind::raft && !has_its_seals(*message)))
-    return log_.debug("a message of another consenter is dropped: {}", message ? "a Commit lacks its seal" : message.error().text);
+    return log_.debug("a message of another consenter is dropped: {}",
+                      message ? "a Commit lacks its seal" : message.error().text);
   if (auto* vote = std::get_if<SignedVote>(&*message)) return take(from, std::move(*vote));
   auto& peer = std::get<group::PeerMessage>(*message);
   if (auto* bodies = std::get_if<group::Bodies>(&peer)) take(from, std::move(*bodies));
@@ -130,14 +133,16 @@ void Consenter::submit(std::vector<Submission> submissions) {
     envelopes.push_back(std::move(one.envelope));
   }
   admit(std::move(event), std::move(envelopes));
-  for (auto& [hash, reply] : std::exchange(replies_, {})) reply(fail(Code::unreachable, "the orderer's disk refuses writes"));
+  for (auto& [hash, reply] : std::exchange(replies_, {}))
+    reply(fail(Code::unreachable, "the orderer's disk refuses writes"));
 }
 
 // The pool holds what a proposal asked for even if it may not wait there.
 void Consenter::admit(group::TransactionsAdmitted event, std::vector<std::string> envelopes) {
   for (std::size_t i = 0; i < envelopes.size(); ++i) {
     const Hash& hash = event.transactions[i].hash;
-    if (bodies_.try_emplace(hash, std::make_shared<const std::string>(std::move(envelopes[i]))).second && !event.asked) newcomers_.insert(hash);
+    if (bodies_.try_emplace(hash, std::make_shared<const std::string>(std::move(envelopes[i]))).second && !event.asked)
+      newcomers_.insert(hash);
   }
   step(std::move(event));
   for (const Hash& refused : std::exchange(newcomers_, {})) bodies_.erase(refused);
@@ -157,7 +162,8 @@ void Consenter::take(const NodeId& from, group::BlockReply reply) {
     }
     const ProposalHead& head = block.proposal.head;
     if (payload != block.proposal.payload || payload_hash_of(name_.suite, payload) != head.payload_hash) return;
-    if (head.number > decided && head.number <= decided + kFetchedAheadMax) listed_.try_emplace(key_of(block.proposal), std::move(envelopes));
+    if (head.number > decided && head.number <= decided + kFetchedAheadMax)
+      listed_.try_emplace(key_of(block.proposal), std::move(envelopes));
   }
   step(group::PeerReceived{from, std::move(reply)});
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // One orderer's part in one channel: a GroupCore, with envelopes in the place of transactions. It holds the bodies,
-// signs and checks votes, cuts blocks and writes them. It has no thread, clock or socket, so the simulator runs it as it
-// is. Routes never call back before they return.
+// signs and checks votes, cuts blocks and writes them. It has no thread, clock or socket, so the simulator runs it as
+// it is. Routes never call back before they return.
 #pragma once
 #include <deque>
 #include <unordered_map>
@@ -18,7 +18,9 @@ namespace hanse::fabric {
 struct OrdererKeys {
   Signer identity;  // signs blocks, and votes under PBFT
   Signer tls;       // signs votes under Raft, whose configuration names no other key
-  const Signer& voter(const ChannelConfig& config) const { return config.consensus == ConsensusKind::raft ? tls : identity; }
+  const Signer& voter(const ChannelConfig& config) const {
+    return config.consensus == ConsensusKind::raft ? tls : identity;
+  }
   bool votes_in(const ChannelConfig& config) const {
     return std::ranges::count(config.consenters, voter(config).identity().p256_key, &ConsenterEntry::vote_key) > 0;
   }

@@ -48,13 +48,19 @@ ConfigPtr config_in(const std::string& envelope, const ChannelConfig& config, Si
 }
 
 // Protocol Buffers merge a header that stands twice, and a glance sees only the second.
-bool has_one_header(const Glance& glance) { return encode(*decode<BorrowedPair>(glance.payload)).size() == glance.payload.size(); }
+bool has_one_header(const Glance& glance) {
+  return encode(*decode<BorrowedPair>(glance.payload)).size() == glance.payload.size();
+}
 
 }  // namespace
 
 GroupConfig group_config_of(const ChannelConfig& config, const Hash& genesis) {
-  GroupConfig group{.chain_id = to_hex(genesis), .group_id = config.id, .epoch = config.tree.sequence,
-                    .tx_count_limit = config.batch.max_message_count, .tx_gas_limit = kBlockWeight, .block_gas_limit = kBlockWeight};
+  GroupConfig group{.chain_id = to_hex(genesis),
+                    .group_id = config.id,
+                    .epoch = config.tree.sequence,
+                    .tx_count_limit = config.batch.max_message_count,
+                    .tx_gas_limit = kBlockWeight,
+                    .block_gas_limit = kBlockWeight};
   for (const ConsenterEntry& one : config.consenters) group.sealers.push_back({one.vote_key});
   choose_consensus(group.features, config.consensus);
   return group;
@@ -66,7 +72,9 @@ TxSummary summary_of(std::string_view envelope, const ChannelConfig& config) {
   const auto glance = glance_at(envelope);
   const std::uint64_t share = envelope.size() * kBlockWeight / config.batch.preferred_max_bytes + 1;
   const bool is_config = glance && glance->channel.type == HeaderType::config;
-  return {.hash = hash, .sender = Address::of(hash), .gas_limit = is_config ? kBlockWeight : std::min(share, kBlockWeight),
+  return {.hash = hash,
+          .sender = Address::of(hash),
+          .gas_limit = is_config ? kBlockWeight : std::min(share, kBlockWeight),
           .size = static_cast<std::uint32_t>(envelope.size())};
 }
 
@@ -76,16 +84,20 @@ BlockHeader BlockSeal::header() const {
 
 Hash BlockSeal::hash() const { return sha256_of({der_of(header()), std::to_string(last_config)}); }
 
-const char* writers_of(const ChannelConfig& config) { return config.is_in_maintenance ? "/Channel/Orderer/Writers" : "/Channel/Writers"; }
+const char* writers_of(const ChannelConfig& config) {
+  return config.is_in_maintenance ? "/Channel/Orderer/Writers" : "/Channel/Writers";
+}
 
-CutBlock cut_block(const ChannelConfig& config, const BlockSeal& parent, std::span<const EnvelopeBytes> envelopes, SignatureCache& cache) {
+CutBlock cut_block(const ChannelConfig& config, const BlockSeal& parent, std::span<const EnvelopeBytes> envelopes,
+                   SignatureCache& cache) {
   CutBlock cut{{parent.number + 1, sha256_of({der_of(parent.header())}), {}, parent.last_config}};
   std::vector<std::uint32_t> signed_places;
   std::vector<SignatureCheck> checks;
   for (std::uint32_t i = 0; i < envelopes.size(); ++i) {
     const auto glance = is_canonical_envelope(*envelopes[i]) ? glance_at(*envelopes[i]) : std::nullopt;
     const IdentityPtr writer = glance ? config.msps->identify(glance->signer.creator).value_or(nullptr) : nullptr;
-    bool is_taken = writer && has_one_header(*glance) && glance->channel.channel_id == config.id && config.check(writers_of(config), writer);
+    bool is_taken = writer && has_one_header(*glance) && glance->channel.channel_id == config.id &&
+                    config.check(writers_of(config), writer);
     if (is_taken && glance->channel.type == HeaderType::config)
       is_taken = envelopes.size() == 1 && (cut.next_config = config_in(*envelopes[i], config, cache)) != nullptr;
     else is_taken = is_taken && !config.is_in_maintenance;

@@ -35,9 +35,10 @@ struct CutBlock {
   ConfigPtr next_config;                // null: it stays
 };
 
-// An envelope is left out if its writer may not write, or if it is a configuration that does not follow from the present
-// one: both may have changed while it waited. Under Raft the signature that one consenter checked is believed.
-CutBlock cut_block(const ChannelConfig& config, const BlockSeal& parent, std::span<const EnvelopeBytes> envelopes, SignatureCache& cache);
+// An envelope is left out if its writer may not write, or if it is a configuration that does not follow from the
+// present one: both may have changed while it waited. Under Raft the signature that one consenter checked is believed.
+CutBlock cut_block(const ChannelConfig& config, const BlockSeal& parent, std::span<const EnvelopeBytes> envelopes,
+                   SignatureCache& cache);
 
 const char* writers_of(const ChannelConfig& config);  // the policy
 

@@ -70,14 +70,17 @@ Result<OrderedBlocks::Loaded> OrderedBlocks::load() {
   restored.config = group_config_of(**config, loaded.genesis);
   restored.head = {0, head->hash(), head->hash()};
   restored.begun_ms = beginning->time_ms;
-  const auto last = static_cast<BlockNumber>(head->number), span = static_cast<BlockNumber>(restored.config.block_limit_span);
+  const auto last = static_cast<BlockNumber>(head->number),
+             span = static_cast<BlockNumber>(restored.config.block_limit_span);
   const BlockNumber back = std::max(span, ordering::history_needed((*config)->consensus));
   for (BlockNumber number = std::max<BlockNumber>(1, last - back + 1); number <= last; ++number) {
     const auto one = ordered(number);
     if (!one) return pass(one);
     const ProposalHead& of = one->proposal.head;
-    restored.recent.push_back({number, of.epoch, of.first_view, group::hashes_of(number > last - span ? one->proposal.payload : Bytes())});
-    if (number == last) restored.head = {number, one->certificate.proposal, one->certificate.header, of.time_ms, one->certificate};
+    restored.recent.push_back(
+        {number, of.epoch, of.first_view, group::hashes_of(number > last - span ? one->proposal.payload : Bytes())});
+    if (number == last)
+      restored.head = {number, one->certificate.proposal, one->certificate.header, of.time_ms, one->certificate};
   }
   if (const auto read = load_records(loaded); !read) return pass(read);
   return loaded;
@@ -113,10 +116,13 @@ void OrderedBlocks::add_envelopes(kv::WriteBatch& batch, const ProposalKey& key,
   batch.put(numbered(kEnvelopesTag, key.first, key.second), tars::encode(all));
 }
 
-Result<void> OrderedBlocks::add_record(const group::Persist& persist, const BlockSeal& seal, const EnvelopeList& envelopes) {
+Result<void> OrderedBlocks::add_record(const group::Persist& persist, const BlockSeal& seal,
+                                       const EnvelopeList& envelopes) {
   kv::WriteBatch batch;
-  if (const Proposal* proposal = ordering::proposal_in(persist.record)) add_envelopes(batch, key_of(*proposal), envelopes);
-  log_.add(batch, {persist.position, ordering::number_of(persist.record), tars::encode(KeptRecord{persist.record, seal})});
+  if (const Proposal* proposal = ordering::proposal_in(persist.record))
+    add_envelopes(batch, key_of(*proposal), envelopes);
+  log_.add(batch,
+           {persist.position, ordering::number_of(persist.record), tars::encode(KeptRecord{persist.record, seal})});
   return store_.write(batch, false);
 }
 
@@ -134,7 +140,9 @@ Result<void> OrderedBlocks::add_block(const OrderedBlock& block, const EnvelopeL
   return store_.write(batch, false);
 }
 
-Result<OrderedBlock> OrderedBlocks::ordered(BlockNumber number) const { return read_row<OrderedBlock>(store_, numbered(kOrderedTag, number)); }
+Result<OrderedBlock> OrderedBlocks::ordered(BlockNumber number) const {
+  return read_row<OrderedBlock>(store_, numbered(kOrderedTag, number));
+}
 
 Result<std::vector<std::string>> OrderedBlocks::envelopes(const ProposalKey& key) const {
   return read_row<std::vector<std::string>>(store_, numbered(kEnvelopesTag, key.first, key.second));
@@ -152,6 +160,7 @@ Result<std::string> OrderedBlocks::block(std::uint64_t number) const {
   for (std::uint32_t i = 0; i < listed->size(); ++i)
     if (!std::ranges::binary_search(stored->left_out, i)) block.data->envelopes.push_back(std::move((*listed)[i]));
   block.metadata.slots[kSignaturesSlot] = std::move(stored->signatures);
+  block.metadata.slots[kLastConfigSlot] = encode(Metadata{encode(LastConfig{stored->seal.last_config})});
   return encode(block);
 }
 

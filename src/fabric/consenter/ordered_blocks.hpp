@@ -19,7 +19,8 @@ struct OrderedBlock {
   std::vector<std::uint32_t> left_out;
   std::string signatures;
   static void fields(auto& self, auto&& field) {
-    field(1, self.proposal), field(2, self.certificate), field(3, self.seal), field(4, self.left_out), field(5, self.signatures);
+    field(1, self.proposal), field(2, self.certificate), field(3, self.seal), field(4, self.left_out),
+        field(5, self.signatures);
   }
 };
 

@@ -17,7 +17,8 @@ struct CommitSignature {
 };
 
 std::optional<CommitSignature> commit_signature_of(BytesView bytes) {
-  const auto decoded = bytes.size() > RawSignature::kSize ? tars::decode_canonical<CommitSignature>(bytes) : fail(Code::bad_signature, "short");
+  const auto decoded = bytes.size() > RawSignature::kSize ? tars::decode_canonical<CommitSignature>(bytes)
+                                                          : fail(Code::bad_signature, "short");
   return decoded ? std::optional(*decoded) : std::nullopt;
 }
 
@@ -30,7 +31,8 @@ std::string identifier_header(std::uint32_t consenter_id, const Hash& commit_dig
 }
 
 Hash block_digest(std::uint32_t consenter_id, const Hash& commit_digest, const BlockSeal& seal) {
-  return sha256_of({signed_value(seal, as_text(commit_digest)), identifier_header(consenter_id, commit_digest), der_of(seal.header())});
+  return sha256_of({signed_value(seal, as_text(commit_digest)), identifier_header(consenter_id, commit_digest),
+                    der_of(seal.header())});
 }
 
 bool has_low_s(const RawSignature& signature) { return raw_signature_of(der_of(signature)).has_value(); }
@@ -41,7 +43,8 @@ bool has_seal(BytesView signature, const Hash& header) {
 }
 
 bool has_seals(const Certificate& certificate) {
-  return std::ranges::all_of(certificate.signatures, [&](const IndexedSignature& one) { return has_seal(one.signature, certificate.header); });
+  return std::ranges::all_of(certificate.signatures,
+                             [&](const IndexedSignature& one) { return has_seal(one.signature, certificate.header); });
 }
 
 }  // namespace
@@ -82,11 +85,13 @@ bool has_its_seals(const ConsenterMessage& message) {
       vote.message);
 }
 
-std::string signatures_by_quorum(const BlockSeal& seal, const Hash& commit_digest, const Certificate& certificate, const ChannelConfig& config) {
+std::string signatures_by_quorum(const BlockSeal& seal, const Hash& commit_digest, const Certificate& certificate,
+                                 const ChannelConfig& config) {
   Metadata metadata{signed_value(seal, as_text(commit_digest))};
   for (const IndexedSignature& one : certificate.signatures)
     if (const auto commit = commit_signature_of(one.signature))
-      metadata.signatures.push_back({"", der_of(commit->signature), identifier_header(config.consenters[one.node].id, commit_digest)});
+      metadata.signatures.push_back(
+          {"", der_of(commit->signature), identifier_header(config.consenters[one.node].id, commit_digest)});
   return encode(metadata);
 }
 

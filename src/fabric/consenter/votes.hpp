@@ -32,7 +32,8 @@ SignatureCheck vote_check(const NodeId& signer, std::uint32_t consenter_id, cons
 bool has_its_seals(const ConsenterMessage& message);
 
 // The first slot of a block's metadata.
-std::string signatures_by_quorum(const BlockSeal& seal, const Hash& commit_digest, const Certificate& certificate, const ChannelConfig& config);
+std::string signatures_by_quorum(const BlockSeal& seal, const Hash& commit_digest, const Certificate& certificate,
+                                 const ChannelConfig& config);
 std::string signature_by(const Signer& orderer, const BlockSeal& seal);
 
 }  // namespace hanse::fabric

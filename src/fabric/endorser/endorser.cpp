@@ -17,7 +17,8 @@ Result<std::string> chaincode_of(const OpenedProposal& proposal) {
   const auto extension = unmarshal<HeaderExtension>(proposal.channel.extension, "ChaincodeHeaderExtension");
   if (!extension) return pass(extension);
   if (!extension->chaincode) return fail(Code::bad_request, "ChaincodeHeaderExtension.ChaincodeId is nil");
-  if (extension->chaincode->name.empty()) return fail(Code::bad_request, "ChaincodeHeaderExtension.ChaincodeId.Name is empty");
+  if (extension->chaincode->name.empty())
+    return fail(Code::bad_request, "ChaincodeHeaderExtension.ChaincodeId.Name is empty");
   if (!proposal.spec) return fail(Code::bad_request, "chaincode invocation spec did not contain chaincode spec");
   if (!proposal.spec->input) return fail(Code::bad_request, "chaincode input did not contain any input");
   return extension->chaincode->name;
@@ -37,33 +38,38 @@ Result<void> check_header(const OpenedProposal& proposal) {
 }
 
 // The caller is told no more than Fabric tells it; the log says why.
-Result<void> check_creator(const OpenedProposal& proposal, const MspSet& msps, const IdentityPtr& signer, const Log& log) {
+Result<void> check_creator(const OpenedProposal& proposal, const MspSet& msps, const IdentityPtr& signer,
+                           const Log& log) {
   if (signer && signer->is_valid()) return {};
   const auto named = msps.identify(proposal.signer.creator);
   log.info("a proposal is refused: {}", !named ? named.error().text
-                                               : fmt::format("{} of {}: {}", (*named)->name, (*named)->msp_id, signer ? signer->problem : "the signature is wrong"));
-  return fail(Code::refused, "error validating proposal: access denied: channel [{}] creator org {}", proposal.channel.channel_id,
-              named ? "[" + (*named)->msp_id + "]" : "unknown, creator is malformed");
+                                               : fmt::format("{} of {}: {}", (*named)->name, (*named)->msp_id,
+                                                             signer ? signer->problem : "the signature is wrong"));
+  return fail(Code::refused, "error validating proposal: access denied: channel [{}] creator org {}",
+              proposal.channel.channel_id, named ? "[" + (*named)->msp_id + "]" : "unknown, creator is malformed");
 }
 
 Result<void> check_in_channel(const Invocation& invocation) {
   if (RowReader(*invocation.channel.view).place(invocation.tx_id()))
     return fail(Code::already_in_chain, "duplicate transaction found [{}]. Creator [{}]", invocation.tx_id(),
                 to_hex(as_bytes(invocation.proposal->signer.creator)));
-  return is_system_chaincode(invocation.chaincode) ? Result<void>()
-                                                   : invocation.channel.config->check_access("peer/Propose", kWriters, invocation.creator);
+  return is_system_chaincode(invocation.chaincode)
+             ? Result<void>()
+             : invocation.channel.config->check_access("peer/Propose", kWriters, invocation.creator);
 }
 
 // The transaction reads the definition's sequence, so that a later definition makes it invalid.
 Result<std::string> package_for(const Invocation& invocation, const Chaincodes& chaincodes) {
   const std::string& name = invocation.chaincode;
-  if (!invocation.simulation) return fail(Code::not_found, "the chaincode {:.200} is called without a channel", printable(name));
+  if (!invocation.simulation) return fail(Code::not_found, "could not get channel config for channel ''");
   static_cast<void>(invocation.simulation->value(sequence_key(name)));
   const Definition* definition = invocation.channel.definitions->find(name);
+  if (!definition) static_cast<void>(invocation.simulation->value(legacy_key(name)));
   if (!definition) return fail(Code::not_found, "chaincode {:.200} not found", printable(name));
   if (!definition->package_id)
-    return fail(Code::not_found, "chaincode definition for '{}' at sequence {} on channel '{}' has not yet been approved by this org", name,
-                definition->committed.sequence, invocation.channel.config->id);
+    return fail(Code::not_found,
+                "chaincode definition for '{}' at sequence {} on channel '{}' has not yet been approved by this org",
+                name, definition->committed.sequence, invocation.channel.config->id);
   if (!chaincodes.can_run(*definition->package_id))
     return fail(Code::not_found, "chaincode definition for '{}' exists, but chaincode is not installed", name);
   return *definition->package_id;
@@ -73,19 +79,25 @@ Result<void> check_init(const Invocation& invocation) {
   const DefinitionArgs& definition = invocation.channel.definitions->find(invocation.chaincode)->committed;
   const bool is_init = invocation.input.is_init;
   if (!definition.init_required)
-    return is_init ? fail(Code::bad_request, "chaincode '{}' does not require initialization but called as init", definition.name) : Result<void>();
+    return is_init ? fail(Code::bad_request, "chaincode '{}' does not require initialization but called as init",
+                          definition.name)
+                   : Result<void>();
   const StateKey key{{definition.name}, std::string(1, '\0') + "\U0010FFFFinitialized"};
   const bool is_initialised = invocation.simulation->value(key) == definition.version;
-  if (is_init && is_initialised) return fail(Code::bad_request, "chaincode '{}' is already initialized but called as init", definition.name);
+  if (is_init && is_initialised)
+    return fail(Code::bad_request, "chaincode '{}' is already initialized but called as init", definition.name);
   if (!is_init && !is_initialised)
-    return fail(Code::bad_request, "chaincode '{}' has not been initialized for this version, must call as init first", definition.name);
+    return fail(Code::bad_request, "chaincode '{}' has not been initialized for this version, must call as init first",
+                definition.name);
   return is_init ? invocation.simulation->put(key, definition.version) : Result<void>();
 }
 
 }  // namespace
 
 Endorser::Endorser(Peer& peer)
-    : peer_(peer), received_(peer.parts().around.metrics.counter("endorser_proposals_received", "Proposals that this Fabric peer was sent.")) {}
+    : peer_(peer),
+      received_(peer.parts().around.metrics.counter("endorser_proposals_received",
+                                                    "Proposals that this Fabric peer was sent.")) {}
 
 net::GrpcMethods Endorser::methods() {
   return {{kProcessProposal, net::with_request([this](const GrpcStreamPtr& stream, const std::string& request) {
@@ -102,10 +114,14 @@ net::GrpcMethods Endorser::methods() {
 void Endorser::serve(const GrpcStreamPtr& stream, SignedProposal proposal, std::uint64_t height) {
   auto opened = open_proposal(std::move(proposal));
   if (!opened) return stream->finish({GrpcCode::unknown, opened.error().text});
-  process(std::make_shared<const OpenedProposal>(std::move(*opened)), height, [stream](const Result<ProposalResponse>& response) {
-    if (response) net::answer(*stream, encode(*response));
-    else stream->finish({response.error().code == Code::rate_limited ? GrpcCode::resource_exhausted : GrpcCode::unknown, response.error().text});
-  });
+  process(std::make_shared<const OpenedProposal>(std::move(*opened)), height,
+          [stream](const Result<ProposalResponse>& response) {
+            if (response) net::answer(*stream, encode(*response));
+            else
+              stream->finish(
+                  {response.error().code == Code::rate_limited ? GrpcCode::resource_exhausted : GrpcCode::unknown,
+                   response.error().text});
+          });
 }
 
 void Endorser::process(const ProposalPtr& proposal, std::uint64_t height, Endorsed then) {
@@ -118,68 +134,97 @@ void Endorser::process(const ProposalPtr& proposal, std::uint64_t height, Endors
   if (const auto named = msps.identify(proposal->signer.creator); named && (*named)->has_expired(wall_ms()))
     return then(fail(Code::timeout, "proposal client identity expired"));
   if (!around.is_timely(proposal->channel))
-    return then(fail(Code::timeout, "request unauthorized due to incorrect timestamp {}, peer time {}, time_window_s {}: compare the clocks",
-                     proposal->channel.timestamp.value_or(Timestamp()).seconds, wall_ms() / 1000, around.time_window_ms / 1000));
+    return then(fail(
+        Code::timeout,
+        "request unauthorized due to incorrect timestamp {}, peer time {}, time_window_s {}: compare the clocks",
+        proposal->channel.timestamp.value_or(Timestamp()).seconds, wall_ms() / 1000, around.time_window_ms / 1000));
   auto name = chaincode_of(*proposal);
   if (!name) return then(pass(name));
-  if (!channel && !channel_id.empty()) return then(failure(fmt::format("channel '{:.300}' not found", printable(channel_id))));
+  if (!channel && !channel_id.empty())
+    return then(failure(fmt::format("channel '{:.300}' not found", printable(channel_id))));
   if (const auto good = check_header(*proposal); !good) return then(within("error validating proposal", good.error()));
-  if (running_count_ >= kRunningMax) return then(fail(Code::rate_limited, "this peer runs {} proposals already: try again", kRunningMax));
+  if (running_count_ >= kRunningMax)
+    return then(fail(Code::rate_limited, "this peer runs {} proposals already: try again", kRunningMax));
   ++running_count_;
-  Endorsed counted = [this, then = std::move(then)](Result<ProposalResponse> response) mutable { --running_count_, then(std::move(response)); };
+  Endorsed counted = [this, then = std::move(then)](Result<ProposalResponse> response) mutable {
+    --running_count_, then(std::move(response));
+  };
   const SignedProposal& sent = proposal->signed_proposal;
-  around.signatures.check(msps, proposal->signer.creator, {sent.proposal}, sent.signature,
-      [this, proposal, channel, config, &msps, height, name = std::move(*name), then = std::move(counted)](const IdentityPtr& creator) mutable {
-        if (const auto good = check_creator(*proposal, msps, creator, peer_.parts().around.log); !good) return then(pass(good));
+  around.signatures.check(
+      msps, proposal->signer.creator, {sent.proposal}, sent.signature,
+      [this, proposal, channel, config, &msps, height, name = std::move(*name),
+       then = std::move(counted)](const IdentityPtr& creator) mutable {
+        if (const auto good = check_creator(*proposal, msps, creator, peer_.parts().around.log); !good)
+          return then(pass(good));
         Invocation invocation{{}, nullptr, proposal, creator, std::move(name), *proposal->spec->input};
         if (!channel) return run(std::move(invocation), std::move(then));
-        channel->when_current(height, [this, channel, invocation = std::move(invocation), then = std::move(then)]() mutable {
-          invocation.channel = channel->state();
-          if (const auto good = check_in_channel(invocation); !good) return then(pass(good));
-          invocation.simulation = std::make_shared<Simulation>(invocation.channel.view, invocation.tx_id());
-          run(std::move(invocation), std::move(then));
-        });
+        channel->when_current(
+            height, [this, channel, invocation = std::move(invocation), then = std::move(then)]() mutable {
+              invocation.channel = channel->state();
+              if (const auto good = check_in_channel(invocation); !good) return then(pass(good));
+              invocation.simulation = std::make_shared<Simulation>(invocation.channel.view, invocation.tx_id());
+              run(std::move(invocation), std::move(then));
+            });
       });
 }
 
 void Endorser::run(Invocation invocation, Endorsed then) {
   if (!is_system_chaincode(invocation.chaincode))
     if (const auto package = package_for(invocation, peer_.parts().chaincodes); !package)
-      return then(failure(fmt::format("make sure the chaincode {:.200} has been successfully defined on channel {} and try again: {}",
-                                      printable(invocation.chaincode), invocation.proposal->channel.channel_id, package.error().text)));
-  Invocation own{invocation.channel, invocation.simulation, invocation.proposal, invocation.creator, invocation.chaincode};
-  invoke(std::move(invocation), [this, own = std::move(own), then = std::move(then)](Result<Completion> completion) mutable {
-    if (completion) endorse(own, std::move(*completion), std::move(then));
-    else then(failure("error in simulation: " + completion.error().text));
-  });
+      return then(failure(
+          fmt::format("make sure the chaincode {:.200} has been successfully defined on channel {} and try again: {}",
+                      printable(invocation.chaincode), invocation.proposal->channel.channel_id, package.error().text)));
+  Invocation own{invocation.channel, invocation.simulation, invocation.proposal, invocation.creator,
+                 invocation.chaincode};
+  invoke(std::move(invocation),
+         [this, own = std::move(own), then = std::move(then)](Result<Completion> completion) mutable {
+           if (completion) return endorse(own, std::move(*completion), std::move(then));
+           const auto& [code, text] = completion.error();
+           then(failure(fmt::format("error in simulation: {}: {}",
+                                    code == Code::execution_failed ? "transaction returned with failure"
+                                                                   : "failed to execute transaction " + own.tx_id(),
+                                    text)));
+         });
 }
 
 void Endorser::invoke(Invocation invocation, Completed completed) {
-  if (is_system_chaincode(invocation.chaincode)) return invoke_system_chaincode(peer_, invocation, std::move(completed));
+  if (is_system_chaincode(invocation.chaincode))
+    return invoke_system_chaincode(peer_, invocation, std::move(completed));
   Chaincodes& chaincodes = peer_.parts().chaincodes;
   const auto package = package_for(invocation, chaincodes);
-  const auto may = package ? check_init(invocation) : pass(package);
+  const auto may = package ? check_init(invocation)
+                           : within(fmt::format("[channel {}] failed to get chaincode container info for {:.200}",
+                                                invocation.channel.config->id, printable(invocation.chaincode)),
+                                    package.error());
   if (!may) return completed(within("invalid invocation", may.error()));
   chaincodes.invoke(*package, std::move(invocation), std::move(completed));
 }
 
 // On another channel it runs on a simulation of its own, of which only the response is kept.
-void Endorser::invoke_for(const Invocation& caller, const std::string& target, ChaincodeInput input, Completed completed) {
+void Endorser::invoke_for(const Invocation& caller, const std::string& target, ChaincodeInput input,
+                          Completed completed) {
   const std::size_t slash = target.find('/');
   const std::string name = target.substr(0, std::min(slash, target.find(':')));
-  const std::string channel_id = slash == target.npos || slash + 1 == target.size() ? caller.channel.config->id : target.substr(slash + 1);
+  const std::string channel_id =
+      slash == target.npos || slash + 1 == target.size() ? caller.channel.config->id : target.substr(slash + 1);
   Invocation callee{caller.channel, caller.simulation, caller.proposal, caller.creator, name, std::move(input), true};
   if (channel_id != caller.channel.config->id) {
     const PeerChannel* other = peer_.find(channel_id);
-    if (!other) return completed(fail(Code::not_found, "failed to find ledger for channel: {:.300}", printable(channel_id)));
+    if (!other)
+      return completed(
+          fail(Code::not_found, "Failed to get policy manager for channel [{:.300}]", printable(channel_id)));
     callee.channel = other->state();
     callee.simulation = std::make_shared<Simulation>(callee.channel.view, caller.tx_id());
     callee.creator = callee.channel.config->msps->identify(caller.creator->serialized).value_or(nullptr);
   }
   if (!is_system_chaincode(name))
-    if (const auto may = callee.channel.config->check_access("peer/ChaincodeToChaincode", kWriters, callee.creator); !may) return completed(pass(may));
+    if (const auto may = callee.channel.config->check_access("peer/ChaincodeToChaincode", kWriters, callee.creator);
+        !may)
+      return completed(pass(may));
   invoke(std::move(callee), [completed = std::move(completed)](Result<Completion> completion) mutable {
-    completed(completion ? std::move(completion) : within("execute failed", completion.error()));
+    completed(completion || completion.error().code == Code::execution_failed
+                  ? std::move(completion)
+                  : within("execute failed", completion.error()));
   });
 }
 
@@ -190,11 +235,15 @@ void Endorser::endorse(const Invocation& invocation, Completion completion, Endo
   ProposalResponse response{.response = std::move(completion.response)};
   if (status < kFailed && (status >= kRefused || !invocation.simulation)) return then(std::move(response));
   const bool is_system = is_system_chaincode(invocation.chaincode);
-  const ChaincodeId id{"", invocation.chaincode, is_system ? "syscc" : invocation.channel.definitions->find(invocation.chaincode)->committed.version};
+  const ChaincodeId id{
+      "", invocation.chaincode,
+      is_system ? "syscc" : invocation.channel.definitions->find(invocation.chaincode)->committed.version};
   const std::string event = completion.event && status < kRefused ? encode(*completion.event) : "";
-  response.payload = encode(ResponsePayload{proposal_hash_of(invocation.proposal->header, invocation.proposal->payload_without_transient),
-                                            encode(ChaincodeAction{std::move(simulated->results), event, response.response, id})});
-  if (invocation.simulation && invocation.chaincode != "qscc" && invocation.chaincode != "cscc") response.interest = std::move(simulated->interest);
+  response.payload = encode(
+      ResponsePayload{proposal_hash_of(invocation.proposal->header, invocation.proposal->payload_without_transient),
+                      encode(ChaincodeAction{std::move(simulated->results), event, response.response, id})});
+  if (invocation.simulation && invocation.chaincode != "qscc" && invocation.chaincode != "cscc")
+    response.interest = std::move(simulated->interest);
   if (status >= kFailed) return then(std::move(response));
   const PeerParts& parts = peer_.parts();
   const Identity& own = parts.signer.identity();
@@ -202,11 +251,16 @@ void Endorser::endorse(const Invocation& invocation, Completion completion, Endo
   response.endorsement = {own.serialized, parts.signer.sign({response.payload, own.serialized})};
   parts.around.signatures.cache().add({own, {response.payload, own.serialized}, response.endorsement->signature});
   if (simulated->private_values.empty()) return then(std::move(response));
-  peer_.find(invocation.channel.config->id)->private_data().spread(
-      simulated->private_values, *invocation.channel.definitions,
-      [response = std::move(response), then = std::move(then)](const Result<void>& spread) mutable {
-        then(spread ? std::move(response) : failure("error in simulation: " + spread.error().text));
-      });
+  peer_.find(invocation.channel.config->id)
+      ->private_data()
+      .spread(simulated->private_values, *invocation.channel.definitions,
+              [response = std::move(response), proposal = invocation.proposal,
+               then = std::move(then)](const Result<void>& spread) mutable {
+                if (spread) return then(std::move(response));
+                then(failure(
+                    fmt::format("error in simulation: failed to distribute private collection, txID {}, channel {}: {}",
+                                proposal->channel.tx_id, proposal->channel.channel_id, spread.error().text)));
+              });
 }
 
 }  // namespace hanse::fabric

@@ -12,7 +12,8 @@ namespace {
 constexpr std::size_t kProofBytesMax = 1u << 20;  // it is checked on the loop
 
 Result<std::string> check_group_proof(const std::string& genesis_text, const std::string& file) {
-  if (genesis_text.size() + file.size() > kProofBytesMax) return fail(Code::too_large, "a genesis and a proof have 1 MiB together at most");
+  if (genesis_text.size() + file.size() > kProofBytesMax)
+    return fail(Code::too_large, "a genesis and a proof have 1 MiB together at most");
   const auto genesis = Genesis::parse(genesis_text, "the genesis");
   const auto read = genesis ? proof::parse_proof(file) : pass(genesis);
   const auto proven = read ? proof::verify(*genesis, *read) : pass(read);
@@ -29,11 +30,13 @@ Result<std::string> signed_statement(const Peer& peer, const PeerChannel& channe
   if (!genesis) return genesis;
   const TxOutcome& tx = (*outcome)->transactions.at(place->version.tx);
   if (tx.code != ValidationCode::valid || tx.type != HeaderType::endorser_transaction)
-    return fail(Code::bad_request, "the transaction has no result: it is {}", tx.code == ValidationCode::valid ? "a configuration" : name_of(tx.code));
+    return fail(Code::bad_request, "the transaction has no result: it is {}",
+                tx.code == ValidationCode::valid ? "a configuration" : name_of(tx.code));
   const ChaincodeAction action = action_in(decode<Block>(*bytes)->data->envelopes.at(place->version.tx));
   const ChaincodeEvent event = tx.event.value_or(ChaincodeEvent());
-  const std::string statement = abi_encoded({hash_of(decode<Block>(*genesis)->header), tx_id, place->version.block, (*outcome)->commit_hash,
-                                             tx.chaincode, action.response.value_or(Response()).payload, event.name, event.payload});
+  const std::string statement =
+      abi_encoded({hash_of(decode<Block>(*genesis)->header), tx_id, place->version.block, (*outcome)->commit_hash,
+                   tx.chaincode, action.response.value_or(Response()).payload, event.name, event.payload});
   const Signer& own = peer.parts().signer;
   return encode(SignedStatement{statement, {own.identity().serialized, own.sign({statement})}, tx.chaincode});
 }
@@ -43,8 +46,11 @@ Result<std::string> signed_statement(const Peer& peer, const PeerChannel& channe
 Result<std::string> call_proofs(const Peer& peer, const Invocation& invocation) {
   const std::vector<std::string>& args = invocation.input.args;
   const std::string& channel_id = invocation.proposal->channel.channel_id;
-  const bool checks = args.size() == 3 && args[0] == "CheckGroupProof", states = args.size() == 2 && args[0] == "GetStatement" && !invocation.is_nested;
-  if (!checks && !states) return fail(Code::bad_request, "the functions are CheckGroupProof(genesis, proof) and, for clients, GetStatement(id)");
+  const bool checks = args.size() == 3 && args[0] == "CheckGroupProof",
+             states = args.size() == 2 && args[0] == "GetStatement" && !invocation.is_nested;
+  if (!checks && !states)
+    return fail(Code::bad_request,
+                "the functions are CheckGroupProof(genesis, proof) and, for clients, GetStatement(id)");
   if (const auto may = check_in(peer, channel_id, "_proofs/" + args[0], kReaders, invocation); !may) return pass(may);
   return checks ? check_group_proof(args[1], args[2]) : signed_statement(peer, *peer.find(channel_id), args[1]);
 }

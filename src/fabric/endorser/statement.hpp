@@ -19,7 +19,9 @@ struct SignedStatement {
   std::string statement;
   Endorsement endorsement;
   std::string chaincode;
-  static void fields(auto& self, auto&& field) { field(1, self.statement), field(2, self.endorsement), field(3, self.chaincode); }
+  static void fields(auto& self, auto&& field) {
+    field(1, self.statement), field(2, self.endorsement), field(3, self.chaincode);
+  }
 };
 
 }  // namespace hanse::fabric

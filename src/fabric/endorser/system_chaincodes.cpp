@@ -11,27 +11,29 @@ namespace {
 
 template <class... Args>
 std::unexpected<Error> refuse(fmt::format_string<Args...> text, Args&&... args) {
-  return std::unexpected(Error{Code::bad_request, printable(fmt::format(text, std::forward<Args>(args)...).substr(0, 2000))});
+  return std::unexpected(
+      Error{Code::bad_request, printable(fmt::format(text, std::forward<Args>(args)...).substr(0, 2000))});
 }
 
 Result<std::string> transaction_by_id(const PeerChannel& channel, const std::string& id, bool wants_block) {
-  if (id.empty()) return refuse("Transaction ID must not be nil.");
   const auto place = RowReader(*channel.state().view).place(id);
-  const auto bytes = place ? channel.block(place->version.block) : fail(Code::not_found, "no such transaction ID [{}] in index", id);
-  if (!bytes) return refuse("Failed to get {} {}, error {}", wants_block ? "block for txID" : "transaction with id", id, bytes.error().text);
+  const auto bytes =
+      place ? channel.block(place->version.block) : fail(Code::not_found, "no such transaction ID [{}] in index", id);
+  if (!bytes)
+    return refuse("Failed to get {} {}, error {}", wants_block ? "block for txID" : "transaction with id", id,
+                  bytes.error().text);
   if (wants_block) return bytes;
   return encode(ProcessedTransaction{decode<Block>(*bytes)->data->envelopes.at(place->version.tx), place->code});
 }
 
 Result<std::string> block_by(const PeerChannel& channel, const std::string& function, const std::string& key) {
   if (function == "GetBlockByHash") {
-    if (key.empty()) return refuse("Block hash must not be nil.");
-    if (const auto found = RowReader(*channel.state().view).row<Version>(row_key(RowTag::block_number, key))) return channel.block(found->block);
+    if (const auto found = RowReader(*channel.state().view).row<Version>(row_key(RowTag::block_number, key)))
+      return channel.block(found->block);
     return refuse("Failed to get block hash {}, error no such block hash [{}] in index", key, to_hex(as_bytes(key)));
   }
-  if (key.empty()) return refuse("Block number must not be nil.");
   const auto number = number_in(key, 0, ~0ull);
-  if (!number) return refuse("Failed to parse block number with error: '{}' is no number", key);
+  if (!number) return refuse("Failed to parse block number with error '{}' is no number", key);
   const auto block = channel.block(*number == ~0ull ? channel.height() - 1 : *number);
   return block ? block : refuse("Failed to get block number {}, error {}", *number, block.error().text);
 }
@@ -40,7 +42,10 @@ Result<std::string> call_qscc(const Peer& peer, const Invocation& invocation) {
   const std::vector<std::string>& args = invocation.input.args;
   if (args.size() < 2) return refuse("Incorrect number of arguments, {}", args.size());
   if (invocation.is_nested)
-    return refuse("Rejecting invoke of QSCC from another chaincode because of potential for deadlocks, original invocation for '{}'", invocation.proposal->spec->id.value_or(ChaincodeId()).name);
+    return refuse(
+        "Rejecting invoke of QSCC from another chaincode because of potential for deadlocks, original invocation for "
+        "'{}'",
+        invocation.proposal->spec->id.value_or(ChaincodeId()).name);
   const std::string& function = args[0];
   if (function != "GetChainInfo" && args.size() < 3) return refuse("missing 3rd argument for {}", function);
   const PeerChannel* channel = peer.find(args[1]);
@@ -49,24 +54,30 @@ Result<std::string> call_qscc(const Peer& peer, const Invocation& invocation) {
     return refuse("access denied for [{}][{}]: [{}]", function, args[1], may.error().text);
   const LedgerHead& head = channel->state().view->head;
   if (function == "GetChainInfo") return encode(BlockchainInfo{head.height, head.hash, head.previous_hash});
-  if (function == "GetTransactionByID" || function == "GetBlockByTxID") return transaction_by_id(*channel, args[2], function == "GetBlockByTxID");
+  if (function == "GetTransactionByID" || function == "GetBlockByTxID")
+    return transaction_by_id(*channel, args[2], function == "GetBlockByTxID");
   if (function == "GetBlockByNumber" || function == "GetBlockByHash") return block_by(*channel, function, args[2]);
-  return refuse("Requested function {} not found.", function);
+  return refuse("access denied for [{0}][{1}]: [Unmapped policy for qscc/{0}]", function, args[1]);
 }
 
 Result<std::string> join_chain(Peer& peer, const Invocation& invocation) {
-  if (invocation.input.args[1].empty()) return refuse("Cannot join the channel <nil> configuration block provided");
   const auto block = unmarshal<Block>(invocation.input.args[1], "Block");
   if (!block) return refuse("Failed to reconstruct the genesis block, {}", block.error().text);
-  const auto envelope = decode<Envelope>(block->data && !block->data->envelopes.empty() ? block->data->envelopes.front() : "");
+  const auto envelope = block->data && !block->data->envelopes.empty()
+                            ? decode<Envelope>(block->data->envelopes.front())
+                            : fail(Code::bad_request, "failed to retrieve channel id - block is empty");
   const auto payload = envelope ? open_payload(envelope->payload) : pass(envelope);
-  if (!payload) return refuse("\"JoinChain\" request failed to extract channel id from the block due to [{}]", payload.error().text);
+  if (!payload)
+    return refuse("\"JoinChain\" request failed to extract channel id from the block due to [{}]",
+                  payload.error().text);
   const std::string& id = payload->channel.channel_id;
-  if (const auto may = check_local(peer, invocation, Role::admin); !may) return refuse("access denied for [JoinChain][{}]: [{}]", id, may.error().text);
+  if (const auto may = check_local(peer, invocation, Role::admin); !may)
+    return refuse("access denied for [JoinChain][{}]: [{}]", id, may.error().text);
   const auto joined = peer.join(*block);
   if (joined) return "";
   if (joined.error().code == Code::in_use) return pass(joined);
-  return refuse("\"JoinChain\" for channelID = {} failed because of validation of configuration block, because of {}", id, joined.error().text);
+  return refuse("\"JoinChain\" for channelID = {} failed because of validation of configuration block, because of {}",
+                id, joined.error().text);
 }
 
 Result<std::string> call_cscc(Peer& peer, const Invocation& invocation) {
@@ -74,7 +85,8 @@ Result<std::string> call_cscc(Peer& peer, const Invocation& invocation) {
   if (args.empty() || (args.size() < 2 && args[0] != "GetChannels" && args[0] != "JoinBySnapshotStatus"))
     return refuse("Incorrect number of arguments, {}", args.size());
   if (invocation.is_nested)
-    return refuse("Rejecting invoke of CSCC from another chaincode, original invocation for '{}'", invocation.proposal->spec->id.value_or(ChaincodeId()).name);
+    return refuse("Rejecting invoke of CSCC from another chaincode, original invocation for '{}'",
+                  invocation.proposal->spec->id.value_or(ChaincodeId()).name);
   const std::string& function = args[0];
   if (function == "JoinChain") return join_chain(peer, invocation);
   if (function == "JoinChainBySnapshot") return refuse("a peer joins with block 0: Fabric's snapshots are not read");
@@ -85,12 +97,14 @@ Result<std::string> call_cscc(Peer& peer, const Invocation& invocation) {
     for (const auto& [id, channel] : peer.channels()) list.channels.push_back({id});
     return function == "GetChannels" ? encode(list) : "";
   }
-  if (function != "GetConfigBlock" && function != "GetChannelConfig") return refuse("Requested function {} not found.", function);
+  if (function != "GetConfigBlock" && function != "GetChannelConfig")
+    return refuse("Requested function {} not found.", function);
   if (args[1].empty() && function == "GetChannelConfig") return refuse("empty channel name provided");
   if (const auto may = check_in(peer, args[1], "cscc/" + function, kReaders, invocation); !may)
     return refuse("access denied for [{}][{}]: {}", function, args[1], may.error().text);
   const PeerChannel& channel = *peer.find(args[1]);
-  return function == "GetConfigBlock" ? channel.block(channel.state().view->head.last_config) : encode(channel.config()->tree);
+  return function == "GetConfigBlock" ? channel.block(channel.state().view->head.last_config)
+                                      : encode(channel.config()->tree);
 }
 
 }  // namespace
@@ -99,27 +113,40 @@ Result<void> check_local(const Peer& peer, const Invocation& invocation, Role ro
   const char* policy = role == Role::admin ? "Admins" : "Members";
   const auto own = peer.own_msp().identify(invocation.proposal->signer.creator);
   if (!own)
-    return refuse("Failed deserializing proposal creator during channelless check policy with policy [{}]: [expected MSP ID {}, received {}]", policy,
-                  peer.parts().msp_id(), decode<SerializedIdentity>(invocation.proposal->signer.creator)->msp_id);
+    return refuse(
+        "Failed deserializing proposal creator during channelless check policy with policy [{}]: [expected MSP ID {}, "
+        "received {}]",
+        policy, peer.parts().msp_id(), decode<SerializedIdentity>(invocation.proposal->signer.creator)->msp_id);
   if ((*own)->has(role)) return {};
-  return refuse("Failed verifying that proposal's creator satisfies local MSP principal during channelless check policy with policy [{}]: [{}]", policy,
-                (*own)->is_valid() ? "The identity is not an admin under this MSP [" + (*own)->msp_id + "]" : (*own)->problem);
+  return refuse(
+      "Failed verifying that proposal's creator satisfies local MSP principal during channelless check policy with "
+      "policy [{}]: [{}]",
+      policy,
+      (*own)->is_valid() ? fmt::format("The identity is not an admin under this MSP [{0}]: The identity does not "
+                                       "contain OU [ADMIN], MSP: [{0}]",
+                                       (*own)->msp_id)
+                         : (*own)->problem);
 }
 
-Result<void> check_in(const Peer& peer, const std::string& channel_id, const std::string& resource, const char* otherwise, const Invocation& invocation) {
+Result<void> check_in(const Peer& peer, const std::string& channel_id, const std::string& resource,
+                      const char* otherwise, const Invocation& invocation) {
   const PeerChannel* channel = peer.find(channel_id);
   if (!channel) return refuse("Failed to get policy manager for channel [{}]", channel_id);
   const ConfigPtr config = channel->config();
-  return config->check_access(resource, otherwise, config->msps->identify(invocation.proposal->signer.creator).value_or(nullptr));
+  return config->check_access(resource, otherwise,
+                              config->msps->identify(invocation.proposal->signer.creator).value_or(nullptr));
 }
 
-bool is_system_chaincode(std::string_view name) { return name == kLifecycle || name == "qscc" || name == "cscc" || name == "_proofs"; }
+bool is_system_chaincode(std::string_view name) {
+  return name == kLifecycle || name == "qscc" || name == "cscc" || name == "_proofs";
+}
 
 void invoke_system_chaincode(Peer& peer, const Invocation& invocation, Completed completed) {
   const bool is_lifecycle = invocation.chaincode == kLifecycle;
   auto respond = [is_lifecycle, completed = std::move(completed)](Result<std::string> result) mutable {
     if (result) return completed(Completion{{kOk, "", std::move(*result)}});
-    completed(Completion{{is_lifecycle && result.error().code == Code::not_found ? 404 : kFailed, std::move(result.error().text)}});
+    completed(Completion{
+        {is_lifecycle && result.error().code == Code::not_found ? 404 : kFailed, std::move(result.error().text)}});
   };
   if (is_lifecycle) call_lifecycle(peer, invocation, std::move(respond));
   else if (invocation.chaincode == "qscc") respond(call_qscc(peer, invocation));

@@ -22,12 +22,16 @@ struct EventFeed {
     if (next >= channel.height()) return false;
     const auto outcome = channel.outcome(next++);
     const auto may = channel.config() == config ? Result<void>() : authorise_again();
-    if (!outcome || !may) return stream.finish({may ? GrpcCode::aborted : GrpcCode::permission_denied, may ? outcome.error().text : may.error().text}), false;
+    if (!outcome || !may)
+      return stream.finish({may ? GrpcCode::aborted : GrpcCode::permission_denied,
+                            may ? outcome.error().text : may.error().text}),
+             false;
     EventsResponse response{.block_number = (*outcome)->number};
     for (const TxOutcome& tx : (*outcome)->transactions) {
       if (!request.after_tx_id.empty()) {
         if (tx.tx_id == request.after_tx_id) request.after_tx_id.clear();
-      } else if (tx.code == ValidationCode::valid && tx.event && tx.chaincode == request.chaincode && !tx.event->name.empty()) {
+      } else if (tx.code == ValidationCode::valid && tx.event && tx.chaincode == request.chaincode &&
+                 !tx.event->name.empty()) {
         response.events.push_back(*tx.event);
       }
     }
@@ -37,7 +41,8 @@ struct EventFeed {
 
   Result<void> authorise_again() {
     config = channel.config();
-    return config->check_access("gateway/ChaincodeEvents", kReaders, config->msps->identify(request.identity).value_or(nullptr));
+    return config->check_access("gateway/ChaincodeEvents", kReaders,
+                                config->msps->identify(request.identity).value_or(nullptr));
   }
 
   const PeerChannel& channel;
@@ -62,45 +67,60 @@ GrpcStatus with_details(GrpcCode code, const std::string& message, std::span<con
   if (details.empty()) return {code, message};
   const std::string part = message.substr(0, 4000);
   RpcStatus status{static_cast<std::int32_t>(code), is_utf8(part) ? part : printable(part)};
-  for (const ErrorDetail& one : details) status.details.push_back({"type.googleapis.com/gateway.ErrorDetail", encode(one)});
+  for (const ErrorDetail& one : details)
+    status.details.push_back({"type.googleapis.com/gateway.ErrorDetail", encode(one)});
   return {code, message, encode(status)};
 }
 
 net::GrpcMethods Gateway::methods() {
-  return {{kEndorse, taking<ProposalRequest>([this](const auto& stream, auto request) { endorse(stream, std::move(request), false); })},
-          {kEvaluate, taking<ProposalRequest>([this](const auto& stream, auto request) { endorse(stream, std::move(request), true); })},
-          {kSubmit, taking<SubmitRequest>([this](const auto& stream, auto request) { submit(stream, std::move(request)); })},
-          {kCommitStatus, taking<SignedRequest>([this](const auto& stream, const auto& request) { commit_status(stream, request); })},
-          {"/gateway.Gateway/ChaincodeEvents", taking<SignedRequest>([this](const auto& stream, const auto& request) { chaincode_events(stream, request); })}};
+  return {{kEndorse, taking<ProposalRequest>(
+                         [this](const auto& stream, auto request) { endorse(stream, std::move(request), false); })},
+          {kEvaluate, taking<ProposalRequest>(
+                          [this](const auto& stream, auto request) { endorse(stream, std::move(request), true); })},
+          {kSubmit,
+           taking<SubmitRequest>([this](const auto& stream, auto request) { submit(stream, std::move(request)); })},
+          {kCommitStatus,
+           taking<SignedRequest>([this](const auto& stream, const auto& request) { commit_status(stream, request); })},
+          {"/gateway.Gateway/ChaincodeEvents", taking<SignedRequest>([this](const auto& stream, const auto& request) {
+             chaincode_events(stream, request);
+           })}};
 }
 
 // The orderer of this node is believed. Of others under PBFT one more must take it than may lie.
 void Gateway::submit(const GrpcStreamPtr& stream, SubmitRequest request) {
   if (!request.transaction) return stream->finish({GrpcCode::invalid_argument, "a prepared transaction is required"});
-  if (request.transaction->signature.empty()) return stream->finish({GrpcCode::invalid_argument, "prepared transaction must be signed"});
+  if (request.transaction->signature.empty())
+    return stream->finish({GrpcCode::invalid_argument, "prepared transaction must be signed"});
   const PeerChannel* channel = peer_.find(request.channel_id);
   if (!channel)
-    return stream->finish({GrpcCode::failed_precondition, fmt::format("failed to get config for channel [{:.300}]: this peer has not joined it", printable(request.channel_id))});
-  const auto submission = std::make_shared<Submission>(Submission{stream, std::move(*request.transaction), channel->config()});
+    return stream->finish({GrpcCode::failed_precondition,
+                           fmt::format("failed to get config for channel [{:.300}]: this peer has not joined it",
+                                       printable(request.channel_id))});
+  const auto submission =
+      std::make_shared<Submission>(Submission{stream, std::move(*request.transaction), channel->config()});
   const ChannelConfig& config = *submission->config;
   auto& left = submission->left;
   for (const Organisation& one : config.orderers)
     for (const std::string& address : one.addresses) left.push_back({address, one.msp_id});
   if (!left.empty()) std::ranges::rotate(left, left.begin() + static_cast<std::ptrdiff_t>(turn_++ % left.size()));
-  if (config.consensus != ConsensusKind::raft) submission->lacking += faulty_weight_max(config.consensus, config.consenters.size());
+  if (config.consensus != ConsensusKind::raft)
+    submission->lacking += faulty_weight_max(config.consensus, config.consenters.size());
   if (peer_.parts().own_orderer(config.id)) left.push_back({});
   submit_to_next(submission);
 }
 
 void Gateway::submit_to_next(const std::shared_ptr<Submission>& submission) {
   if (submission->left.empty())
-    return submission->stream->finish(with_details(GrpcCode::unavailable, "no orderers could successfully process transaction", submission->details));
+    return submission->stream->finish(
+        with_details(GrpcCode::unavailable, "no orderers could successfully process transaction", submission->details));
   ErrorDetail orderer = std::move(submission->left.back());
   submission->left.pop_back();
   const bool is_own = orderer.address.empty();
   auto then = [this, submission, orderer, is_own](const BroadcastResponse& response) mutable {
-    if (response.status == Status::success && (is_own || --submission->lacking == 0)) return net::answer(*submission->stream, "");
-    orderer.message = printable(fmt::format("received unsuccessful response from orderer: status={}, info={}", name_of(response.status), response.info));
+    if (response.status == Status::success && (is_own || --submission->lacking == 0))
+      return net::answer(*submission->stream, "");
+    orderer.message = printable(fmt::format("received unsuccessful response from orderer: status={}, info={}",
+                                            name_of(response.status), response.info));
     const bool is_refusal = response.status >= Status::bad_request && response.status < Status::internal_server_error;
     if (is_refusal && (is_own || submission->config->consensus == ConsensusKind::raft || submission->left.empty()))
       return submission->stream->finish({GrpcCode::aborted, orderer.message});
@@ -108,16 +128,21 @@ void Gateway::submit_to_next(const std::shared_ptr<Submission>& submission) {
     submit_to_next(submission);
   };
   if (is_own) return to_own_orderer_(submission->envelope, std::move(then));
-  const auto client = peer_.parts().dialer.client(orderer.address, submission->config->tls_authorities(submission->config->orderers));
+  const auto client =
+      peer_.parts().dialer.client(orderer.address, submission->config->tls_authorities(submission->config->orderers));
   if (client) broadcast_to(**client, submission->envelope, std::move(then));
   else then({Status::service_unavailable, client.error().text});
 }
 
-void Gateway::authorise(const GrpcStreamPtr& stream, const SignedRequest& request, const std::string& channel_id, const std::string& identity,
-                        const char* resource, std::move_only_function<void(PeerChannel&)> then) {
+void Gateway::authorise(const GrpcStreamPtr& stream, const SignedRequest& request, const std::string& channel_id,
+                        const std::string& identity, const char* resource,
+                        std::move_only_function<void(PeerChannel&)> then) {
   PeerChannel* channel = peer_.find(channel_id);
-  if (!channel) return stream->finish({GrpcCode::permission_denied, fmt::format("Failed to get policy manager for channel [{:.300}]", printable(channel_id))});
-  peer_.parts().around.signatures.check(*channel->config()->msps, identity, {request.request}, request.signature,
+  if (!channel)
+    return stream->finish({GrpcCode::permission_denied,
+                           fmt::format("Failed to get policy manager for channel [{:.300}]", printable(channel_id))});
+  peer_.parts().around.signatures.check(
+      *channel->config()->msps, identity, {request.request}, request.signature,
       [stream, channel, resource, then = std::move(then)](const IdentityPtr& signer) mutable {
         const auto may = channel->config()->check_access(resource, kReaders, signer);
         if (!may) stream->finish({GrpcCode::permission_denied, may.error().text});
@@ -140,16 +165,26 @@ void Gateway::commit_status(const GrpcStreamPtr& stream, const SignedRequest& re
 }
 
 void Gateway::chaincode_events(const GrpcStreamPtr& stream, const SignedRequest& request) {
-  if (request.request.empty()) return stream->finish({GrpcCode::invalid_argument, "a chaincode events request is required"});
+  if (request.request.empty())
+    return stream->finish({GrpcCode::invalid_argument, "a chaincode events request is required"});
   const auto asked = decode<EventsRequest>(request.request);
-  if (!asked) return stream->finish({GrpcCode::invalid_argument, "invalid chaincode events request: " + asked.error().text});
-  authorise(stream, request, asked->channel_id, asked->identity, "gateway/ChaincodeEvents", [this, stream, asked = *asked](PeerChannel& channel) {
-    const auto after = asked.after_tx_id.empty() ? std::nullopt : RowReader(*channel.state().view).place(asked.after_tx_id);
-    if (!after && (asked.start.newest || asked.start.oldest))
-      return stream->finish({GrpcCode::invalid_argument, "invalid start position type: it is a block number or the next commit"});
-    const std::uint64_t first = after ? after->version.block : asked.start.specified ? asked.start.specified->number : channel.height();
-    feed(peer_.parts().around.loop, stream, channel, [events = EventFeed{channel, *stream, channel.config(), asked, first}]() mutable { return events.send_next(); });
-  });
+  if (!asked)
+    return stream->finish({GrpcCode::invalid_argument, "invalid chaincode events request: " + asked.error().text});
+  authorise(stream, request, asked->channel_id, asked->identity, "gateway/ChaincodeEvents",
+            [this, stream, asked = *asked](PeerChannel& channel) {
+              const auto after =
+                  asked.after_tx_id.empty() ? std::nullopt : RowReader(*channel.state().view).place(asked.after_tx_id);
+              if (!after && (asked.start.newest || asked.start.oldest))
+                return stream->finish({GrpcCode::invalid_argument,
+                                       "invalid start position type: it is a block number or the next commit"});
+              const std::uint64_t first = after                   ? after->version.block
+                                          : asked.start.specified ? asked.start.specified->number
+                                                                  : channel.height();
+              feed(peer_.parts().around.loop, stream, channel,
+                   [events = EventFeed{channel, *stream, channel.config(), asked, first}]() mutable {
+                     return events.send_next();
+                   });
+            });
 }
 
 }  // namespace hanse::fabric

@@ -28,8 +28,8 @@ class Gateway {
   void submit_to_next(const std::shared_ptr<Submission>& submission);
   void commit_status(const GrpcStreamPtr& stream, const SignedRequest& request);
   void chaincode_events(const GrpcStreamPtr& stream, const SignedRequest& request);
-  void authorise(const GrpcStreamPtr& stream, const SignedRequest& request, const std::string& channel_id, const std::string& identity,
-                 const char* resource, std::move_only_function<void(PeerChannel&)> then);
+  void authorise(const GrpcStreamPtr& stream, const SignedRequest& request, const std::string& channel_id,
+                 const std::string& identity, const char* resource, std::move_only_function<void(PeerChannel&)> then);
 
   Peer& peer_;
   Endorser& endorser_;

@@ -9,7 +9,8 @@
 
 namespace hanse::fabric {
 
-Result<Requirement> requirement_of(const ChaincodeInterest& interest, const Definitions& definitions, bool protects_transient) {
+Result<Requirement> requirement_of(const ChaincodeInterest& interest, const Definitions& definitions,
+                                   bool protects_transient) {
   Requirement needs;
   for (const ChaincodeCall& call : interest.calls) {
     const Definition* definition = definitions.find(call.name);
@@ -17,7 +18,9 @@ Result<Requirement> requirement_of(const ChaincodeInterest& interest, const Defi
     if (call.name != kLifecycle) needs.chaincodes.insert(call.name);
     for (const std::string& name : call.collections) {
       const Collection* collection = definitions.find(Scope{call.name, name});
-      if (!collection) return fail(Code::not_found, "collection {:.200} doesn't exist in collection config for chaincode {}", printable(name), call.name);
+      if (!collection)
+        return fail(Code::not_found, "collection {:.200} doesn't exist in collection config for chaincode {}",
+                    printable(name), call.name);
       needs.policies.push_back(collection->endorsement.value_or(definition->endorsement));
       if (protects_transient || !call.no_private_reads) needs.collections.push_back(collection);
     }
@@ -31,14 +34,16 @@ Result<Requirement> requirement_of(const ChaincodeInterest& interest, const Defi
   return needs;
 }
 
-std::optional<std::vector<std::size_t>> choose_endorsers(std::span<const IdentityPtr> candidates, std::span<const PolicyPtr> policies) {
+std::optional<std::vector<std::size_t>> choose_endorsers(std::span<const IdentityPtr> candidates,
+                                                         std::span<const PolicyPtr> policies) {
   std::vector<std::size_t> chosen(candidates.size());
   std::iota(chosen.begin(), chosen.end(), 0);
   const auto holds_without = [&](std::size_t left_out) {
     Signers signers;
     for (const std::size_t one : chosen)
       if (one != left_out) signers.add(candidates[one]);
-    return !signers.all().empty() && std::ranges::all_of(policies, [&](const PolicyPtr& policy) { return policy && policy->holds(signers); });
+    return !signers.all().empty() &&
+           std::ranges::all_of(policies, [&](const PolicyPtr& policy) { return policy && policy->holds(signers); });
   };
   if (!holds_without(candidates.size())) return std::nullopt;
   for (std::size_t one = candidates.size(); one-- > 0;)

@@ -32,7 +32,7 @@ void RangeDigest::add_leaf() {
 
 void RangeDigest::finish(RangeQuery& into) && {
   if (levels_.empty()) {
-    into.reads = std::move(pending_);
+    if (!pending_.reads.empty()) into.reads = std::move(pending_);
     return;
   }
   if (!pending_.reads.empty()) add_leaf();

@@ -55,7 +55,9 @@ std::string history_key(const StateKey& key, const Version& version) {
   return out;
 }
 
-std::string index_id(const Index& index) { return digest_of(encode(Index{index.scope, index.field_names})).substr(0, 12); }
+std::string index_id(const Index& index) {
+  return digest_of(encode(Index{index.scope, index.field_names})).substr(0, 12);
+}
 
 std::string end_of(std::string prefix) {
   while (prefix.back() == '\xff') prefix.pop_back();
@@ -64,7 +66,11 @@ std::string end_of(std::string prefix) {
 }
 
 PrivateRef ref_of(const PrivateValue& value) {
-  return {value.tx_id, {}, value.scope, digest_of(value.write.key), value.write.is_delete ? "" : digest_of(value.write.value)};
+  return {value.tx_id,
+          {},
+          value.scope,
+          digest_of(value.write.key),
+          value.write.is_delete ? "" : digest_of(value.write.value)};
 }
 
 std::string_view key_policy_of(const std::optional<StateRow>& row) {

@@ -128,8 +128,9 @@ struct Index {
 std::string row_key(RowTag tag, std::string_view rest = {});
 std::string row_key(RowTag tag, std::uint64_t number);
 std::string row_key(RowTag tag, const Scope& scope, std::string_view key = {});
-std::string versions_key(RowTag tag, const Scope& scope, std::string_view key);  // what all versions of a key begin with
-std::string row_key(RowTag tag, const PrivateRef& ref);                          // transient, private_write, missing
+std::string versions_key(RowTag tag, const Scope& scope,
+                         std::string_view key);          // what all versions of a key begin with
+std::string row_key(RowTag tag, const PrivateRef& ref);  // transient, private_write, missing
 std::string history_key(const StateKey& key, const Version& version);
 std::string index_id(const Index& index);
 std::string end_of(std::string prefix);  // the first key that does not begin with it

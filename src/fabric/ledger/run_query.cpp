@@ -32,8 +32,9 @@ Scan choose_scan(const LedgerView& view, const Scope& scope, const RichQuery& qu
 
 }  // namespace
 
-Result<QueryResults> run_query(const LedgerView& view, const Scope& scope, const RichQuery& query, std::size_t count_max,
-                               const std::string& bookmark, const std::function<bool()>& gives_up) {
+Result<QueryResults> run_query(const LedgerView& view, const Scope& scope, const RichQuery& query,
+                               std::size_t count_max, const std::string& bookmark,
+                               const std::function<bool()>& gives_up) {
   const std::string values = row_key(scope.is_private() ? RowTag::private_state : RowTag::state, scope);
   Scan scan = choose_scan(view, scope, query, values);
   const std::string kind = scan.is_in_order ? scan.prefix : "sorted";  // a bookmark begins with it
@@ -42,14 +43,17 @@ Result<QueryResults> run_query(const LedgerView& view, const Scope& scope, const
     return fail(Code::bad_request, "the bookmark is not of this query, or an index has been added since");
   const std::string after(as_text(*marked).substr(marked->empty() ? 0 : kind.size()));
   if (scan.is_in_order && !after.empty()) scan.first = std::max(scan.first, scan.prefix + after + '\0');
-  const auto is_before = [&](const std::string& a, const std::string& b) { return query.is_descending() ? b < a : a < b; };
+  const auto is_before = [&](const std::string& a, const std::string& b) {
+    return query.is_descending() ? b < a : a < b;
+  };
   std::map<std::string, KeyValue, decltype(is_before)> found(is_before);
   QueryResults results;
   Result<void> ended;
   std::size_t bytes = 0;
   RowReader reader(view);
   reader.scan(scan.first, scan.last, [&](std::string_view place, std::string_view value) {
-    if (++results.examined_count % 256 == 0 && gives_up()) return ended = fail(Code::timeout, "the query takes too long"), false;
+    if (++results.examined_count % 256 == 0 && gives_up())
+      return ended = fail(Code::timeout, "the query takes too long"), false;
     place.remove_prefix(scan.prefix.size());
     std::string key(scan.is_index ? value : place);
     const auto row = scan.is_index ? reader.row<StateRow>(values + key) : reader.decoded<StateRow>(value);

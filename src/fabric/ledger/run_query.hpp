@@ -15,7 +15,8 @@ struct QueryResults {
 };
 
 // Errors: bad_request (the bookmark), too_large (more than 256 MiB), timeout (`gives_up` said so), the store's.
-Result<QueryResults> run_query(const LedgerView& view, const Scope& scope, const RichQuery& query, std::size_t count_max,
-                               const std::string& bookmark, const std::function<bool()>& gives_up);
+Result<QueryResults> run_query(const LedgerView& view, const Scope& scope, const RichQuery& query,
+                               std::size_t count_max, const std::string& bookmark,
+                               const std::function<bool()>& gives_up);
 
 }  // namespace hanse::fabric

@@ -13,7 +13,9 @@ constexpr std::size_t kRowsAtOnce = 128;
 
 StateKey as_stored(const StateKey& key) { return {key.scope, key.scope.is_private() ? digest_of(key.key) : key.key}; }
 
-std::string values_of(const Scope& scope) { return row_key(scope.is_private() ? RowTag::private_state : RowTag::state, scope); }
+std::string values_of(const Scope& scope) {
+  return row_key(scope.is_private() ? RowTag::private_state : RowTag::state, scope);
+}
 
 }  // namespace
 
@@ -28,10 +30,11 @@ Result<std::string> Simulation::value(const StateKey& key) {
   if (key.scope.is_private()) touched_[key.scope].has_private_reads = true;
   if (!row || !key.scope.is_private()) return row ? std::move(row->value) : std::string();
   if (auto held = reader_.row<StateRow>(values_of(key.scope) + key.key)) return std::move(held->value);
-  return fail(Code::not_found,
-              "private data matching public hash version is not available. Public hash version = {{BlockNum: {}, TxNum: {}}}, "
-              "Private data version = <nil>",
-              row->version.block, row->version.tx);
+  return fail(
+      Code::not_found,
+      "private data matching public hash version is not available. Public hash version = {{BlockNum: {}, TxNum: {}}}, "
+      "Private data version = <nil>",
+      row->version.block, row->version.tx);
 }
 
 std::string Simulation::value_hash(const StateKey& key) { return read(key).value_or(StateRow()).value; }
@@ -40,9 +43,11 @@ std::vector<MetadataEntry> Simulation::metadata(const StateKey& key) { return re
 
 Result<void> Simulation::note_write(std::size_t bytes) {
   if (forbids_writes_)
-    return fail(Code::bad_request, "txid [{}]: unsuppored transaction. Transaction has already performed {}. Writes are not allowed",
+    return fail(Code::bad_request,
+                "txid [{}]: unsuppored transaction. Transaction has already performed {}. Writes are not allowed",
                 tx_id_, forbids_writes_);
-  if ((written_bytes_ += bytes + sizeof(KeyWrite)) > kWrittenBytesMax) return fail(Code::too_large, "a transaction writes 100 MiB at most");
+  if ((written_bytes_ += bytes + sizeof(KeyWrite)) > kWrittenBytesMax)
+    return fail(Code::too_large, "a transaction writes 100 MiB at most");
   has_written_ = true;
   return {};
 }
@@ -50,14 +55,15 @@ Result<void> Simulation::note_write(std::size_t bytes) {
 Result<void> Simulation::note_query(const Scope& scope, bool is_paginated) {
   if (!scope.is_private() && !is_paginated) return {};
   if (has_written_)
-    return fail(Code::bad_request, "txid [{}]: unsuppored transaction. {} supported only in a read-only transaction", tx_id_,
-                scope.is_private() ? "Queries on pvt data is" : "Paginated queries are");
+    return fail(Code::bad_request, "txid [{}]: unsuppored transaction. {} supported only in a read-only transaction",
+                tx_id_, scope.is_private() ? "Queries on pvt data is" : "Paginated queries are");
   forbids_writes_ = scope.is_private() ? "queries on pvt data" : "a paginated query";
   return {};
 }
 
 Result<void> Simulation::put(const StateKey& key, std::string value, bool is_purge) {
-  if (key.key.empty()) return fail(Code::bad_request, "invalid key. Empty string is not supported as a key");
+  if (key.key.empty() && key.scope.is_private())
+    return fail(Code::bad_request, "invalid key. Empty string is not supported as a key");
   auto allowed = note_write(key.key.size() + value.size());
   if (allowed) touched_[key.scope].writes[key.key] = {key.key, value.empty(), std::move(value), is_purge};
   return allowed;
@@ -70,7 +76,8 @@ Result<void> Simulation::put_metadata(const StateKey& key, MetadataEntry entry) 
 }
 
 std::function<std::optional<Simulation::Row>()> Simulation::rows_between(std::string first, std::string last) {
-  return [this, first = std::move(first), last = std::move(last), rows = std::deque<Row>()]() mutable -> std::optional<Row> {
+  return [this, first = std::move(first), last = std::move(last),
+          rows = std::deque<Row>()]() mutable -> std::optional<Row> {
     if (rows.empty()) {
       reader_.scan(first, last, [&](std::string_view key, std::string_view value) {
         return rows.emplace_back(key, value), rows.size() < kRowsAtOnce;
@@ -86,9 +93,11 @@ std::function<std::optional<Simulation::Row>()> Simulation::rows_between(std::st
 
 Cursor Simulation::range(const Scope& scope, const std::string& start, const std::string& end) {
   const std::string prefix = values_of(scope);
-  Range* const noted = scope.is_private() ? nullptr : &touched_[scope].ranges.emplace_back(Range{{start}, RangeDigest()});
+  Range* const noted =
+      scope.is_private() ? nullptr : &touched_[scope].ranges.emplace_back(Range{{start}, RangeDigest()});
   return [this, scope, end, noted, size = prefix.size(),
-          next = rows_between(prefix + start, end.empty() ? end_of(prefix) : prefix + end)]() -> std::optional<std::string> {
+          next = rows_between(prefix + start,
+                              end.empty() ? end_of(prefix) : prefix + end)]() -> std::optional<std::string> {
     const auto found = next();
     if (!found) {
       if (noted) noted->query.end_key = end, noted->query.is_exhausted = true;
@@ -104,9 +113,8 @@ Cursor Simulation::range(const Scope& scope, const std::string& start, const std
 std::string Simulation::key_after(const Scope& scope, const std::string& key, const std::string& end) {
   const std::string prefix = values_of(scope);
   std::string next;
-  reader_.scan(prefix + key + '\0', end.empty() ? end_of(prefix) : prefix + end, [&](std::string_view place, std::string_view) {
-    return next = place.substr(prefix.size()), false;
-  });
+  reader_.scan(prefix + key + '\0', end.empty() ? end_of(prefix) : prefix + end,
+               [&](std::string_view place, std::string_view) { return next = place.substr(prefix.size()), false; });
   return next;
 }
 
@@ -123,7 +131,8 @@ CollectionSet Simulation::hashed_set(const Scope& scope, const Touched& touched,
   KeySet plain;
   for (const auto& [key, version] : touched.reads) hashed.reads.push_back({digest_of(key), version});
   for (const auto& [key, write] : touched.writes) {
-    const PrivateRef ref = ref_of(out.private_values.emplace_back(PrivateValue{tx_id_, scope, {key, write.is_delete, write.value}}));
+    const PrivateRef ref =
+        ref_of(out.private_values.emplace_back(PrivateValue{tx_id_, scope, {key, write.is_delete, write.value}}));
     hashed.writes.push_back({ref.key_hash, write.is_delete, ref.value_hash, write.is_purge});
     plain.writes.push_back(out.private_values.back().write);
   }
@@ -146,10 +155,15 @@ ChaincodeInterest Simulation::interest() {
     for (const auto& one : touched.metadata) written.insert(one.first);
     bool has_plain_key = false;
     for (const std::string& key : written) {
-      ChaincodeCall& call = of_chaincode.try_emplace(scope.chaincode, ChaincodeCall{.name = scope.chaincode, .disregard_namespace_policy = true}).first->second;
+      ChaincodeCall& call =
+          of_chaincode
+              .try_emplace(scope.chaincode, ChaincodeCall{.name = scope.chaincode, .disregard_namespace_policy = true})
+              .first->second;
       const auto row = reader_.state(as_stored({scope, key}));
       if (key_policy_of(row).empty()) has_plain_key = true;
-      else call.key_policies.push_back(decode<SignaturePolicyEnvelope>(key_policy_of(row)).value_or(SignaturePolicyEnvelope()));
+      else
+        call.key_policies.push_back(
+            decode<SignaturePolicyEnvelope>(key_policy_of(row)).value_or(SignaturePolicyEnvelope()));
       if (has_plain_key && !scope.is_private()) call.disregard_namespace_policy = false;
     }
     if (scope.is_private() && (has_plain_key || touched.has_private_reads))
@@ -168,7 +182,8 @@ Result<Simulated> Simulation::finish() {
   Simulated out{.interest = interest()};
   ReadWriteSet all;
   for (auto& [scope, touched] : touched_) {
-    if (all.namespaces.empty() || all.namespaces.back().name != scope.chaincode) all.namespaces.push_back({scope.chaincode});
+    if (all.namespaces.empty() || all.namespaces.back().name != scope.chaincode)
+      all.namespaces.push_back({scope.chaincode});
     if (scope.is_private()) {
       all.namespaces.back().collections.push_back(hashed_set(scope, touched, out));
       continue;

@@ -28,9 +28,8 @@ std::optional<std::string> RowReader::bytes(std::string_view key) {
 
 void RowReader::scan(std::string_view first, std::string_view last, const Visit& visit) {
   if (first >= last) return;
-  const auto scanned = rows_.scan(as_bytes(first), as_bytes(last), [&](BytesView key, BytesView value) {
-    return visit(as_text(key), as_text(value));
-  });
+  const auto scanned = rows_.scan(as_bytes(first), as_bytes(last),
+                                  [&](BytesView key, BytesView value) { return visit(as_text(key), as_text(value)); });
   if (status_) status_ = scanned;
 }
 

@@ -12,7 +12,8 @@ namespace hanse::fabric {
 
 struct LedgerView {
   // Errors: io, corrupt.
-  static Result<std::shared_ptr<const LedgerView>> of(std::shared_ptr<kv::KvStore> store, const LedgerView* same_indexes = nullptr);
+  static Result<std::shared_ptr<const LedgerView>> of(std::shared_ptr<kv::KvStore> store,
+                                                      const LedgerView* same_indexes = nullptr);
 
   std::shared_ptr<kv::KvStore> store;  // shared with the committer, which a view may outlive
   std::unique_ptr<kv::Snapshot> rows;
@@ -47,10 +48,14 @@ class RowReader {
     return value ? std::optional(decoded<T>(*value)) : std::nullopt;
   }
 
-  std::optional<StateRow> state(const StateKey& key) { return row<StateRow>(row_key(RowTag::state, key.scope, key.key)); }
+  std::optional<StateRow> state(const StateKey& key) {
+    return row<StateRow>(row_key(RowTag::state, key.scope, key.key));
+  }
   std::optional<TxPlace> place(std::string_view tx_id) { return row<TxPlace>(row_key(RowTag::tx_place, tx_id)); }
   std::optional<std::string> block(std::uint64_t number) { return bytes(row_key(RowTag::block, number)); }
-  std::optional<BlockOutcome> outcome(std::uint64_t number) { return row<BlockOutcome>(row_key(RowTag::outcome, number)); }
+  std::optional<BlockOutcome> outcome(std::uint64_t number) {
+    return row<BlockOutcome>(row_key(RowTag::outcome, number));
+  }
   std::optional<KeyWrite> private_write(const PrivateRef& ref);  // committed, or still transient
 
   const Result<void>& status() const { return status_; }

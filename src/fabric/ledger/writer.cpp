@@ -23,7 +23,8 @@ std::optional<T> LedgerWriter::row(const std::string& key) {
 }
 
 void LedgerWriter::erase_all(const std::string& prefix) {
-  for (auto at = changed_.lower_bound(prefix); at != changed_.end() && at->first.starts_with(prefix); ++at) at->second.reset();
+  for (auto at = changed_.lower_bound(prefix); at != changed_.end() && at->first.starts_with(prefix); ++at)
+    at->second.reset();
   reader_.scan(prefix, [this](std::string_view key, std::string_view) { return erase(std::string(key)), true; });
 }
 
@@ -37,19 +38,26 @@ void LedgerWriter::set_value(RowTag tag, const StateKey& key, const std::optiona
   changed_[std::move(place)] = next ? std::optional(encode(*next)) : std::nullopt;
 }
 
-void LedgerWriter::set_public(const StateKey& key, const std::optional<StateRow>& row) { set_value(RowTag::state, key, row); }
+void LedgerWriter::set_public(const StateKey& key, const std::optional<StateRow>& row) {
+  set_value(RowTag::state, key, row);
+}
 
-void LedgerWriter::set_hashed(const PrivateRef& ref, std::optional<StateRow> next, bool writes_value, bool is_purge) {
+void LedgerWriter::set_hashed(const PrivateRef& ref, std::optional<StateRow> next, bool writes_value, bool is_purge,
+                              bool is_member) {
+  if (!is_member) erase(row_key(RowTag::transient, ref));
   const std::string place = row_key(RowTag::state, ref.scope, ref.key_hash);
   std::string private_key = row<StateRow>(place).value_or(StateRow()).private_key;
-  if (writes_value && !private_key.empty()) set_value(RowTag::private_state, {ref.scope, std::exchange(private_key, {})}, {});
+  if (writes_value && !private_key.empty())
+    set_value(RowTag::private_state, {ref.scope, std::exchange(private_key, {})}, {});
   if (is_purge) {
     for (const RowTag tag : {RowTag::transient, RowTag::private_write, RowTag::missing})
       erase_all(versions_key(tag, ref.scope, ref.key_hash));
   } else if (const auto held = writes_value ? row<TransientRow>(row_key(RowTag::transient, ref)) : std::nullopt) {
     erase(row_key(RowTag::transient, ref));
     put(row_key(RowTag::private_write, ref), encode(held->write));
-    if (next) set_value(RowTag::private_state, {ref.scope, private_key = held->write.key}, StateRow{.value = held->write.value});
+    if (next)
+      set_value(RowTag::private_state, {ref.scope, private_key = held->write.key},
+                StateRow{.value = held->write.value});
   } else if (writes_value && next) {
     put(row_key(RowTag::missing, ref), encode(ref));
   }
@@ -94,12 +102,13 @@ void LedgerWriter::drop_transient(std::int64_t before_ms) {
 bool LedgerWriter::build_more(Index index, std::size_t row_count) {
   const std::string prefix = row_key(index.scope.is_private() ? RowTag::private_state : RowTag::state, index.scope);
   index.is_ready = true;
-  reader_.scan(prefix + std::exchange(index.built_up_to, {}), end_of(prefix), [&](std::string_view key, std::string_view value) {
-    key.remove_prefix(prefix.size());
-    if (row_count-- == 0) return index.built_up_to = key, index.is_ready = false;
-    if (const auto entry = entry_key(index, key, reader_.decoded<StateRow>(value))) add(*entry, key);
-    return true;
-  });
+  reader_.scan(prefix + std::exchange(index.built_up_to, {}), end_of(prefix),
+               [&](std::string_view key, std::string_view value) {
+                 key.remove_prefix(prefix.size());
+                 if (row_count-- == 0) return index.built_up_to = key, index.is_ready = false;
+                 if (const auto entry = entry_key(index, key, reader_.decoded<StateRow>(value))) add(*entry, key);
+                 return true;
+               });
   put(row_key(RowTag::index, index_id(index)), encode(index));
   return index.is_ready;
 }

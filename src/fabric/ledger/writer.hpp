@@ -12,11 +12,14 @@ class LedgerWriter {
 
   void put(std::string key, std::string value) { changed_[std::move(key)] = std::move(value); }
   void erase(std::string key) { changed_[std::move(key)] = std::nullopt; }
-  void add(std::string_view key, std::string_view value) { batch_.put(as_bytes(key), as_bytes(value)); }  // is not read here
+  void add(std::string_view key, std::string_view value) {
+    batch_.put(as_bytes(key), as_bytes(value));
+  }  // is not read here
   void set_public(const StateKey& key, const std::optional<StateRow>& row);
 
-  // A write to a collection. Its value is taken from the transient rows, or noted as missing.
-  void set_hashed(const PrivateRef& ref, std::optional<StateRow> row, bool writes_value, bool is_purge);
+  // A write to a collection. Its value is taken from the transient rows, or noted as missing. A peer that is no member
+  // keeps no value, not even one that it has endorsed.
+  void set_hashed(const PrivateRef& ref, std::optional<StateRow> row, bool writes_value, bool is_purge, bool is_member);
   void expire_at(std::uint64_t block, const PrivateRef& ref);
   void expire(std::uint64_t block);
   void add_missing(const PrivateRef& ref, const KeyWrite& write);  // that fits the hashes

@@ -22,8 +22,9 @@ std::unexpected<Error> refuse(fmt::format_string<Args...> text, Args&&... args) 
 
 bool is_chaincode_name(const std::string& name) {
   const auto is_separator = [](char c) { return c == '-' || c == '_'; };
-  return is_made_of(name, "-_") && !is_separator(name.back()) &&
-         std::ranges::adjacent_find(name, [&](char a, char b) { return is_separator(a) && is_separator(b); }) == name.end();
+  return is_made_of(name, "-_") && !is_separator(name.back()) && std::ranges::adjacent_find(name, [&](char a, char b) {
+                                                                   return is_separator(a) && is_separator(b);
+                                                                 }) == name.end();
 }
 
 Result<void> check_is_any_of(const SignaturePolicy& rule) {
@@ -37,12 +38,15 @@ Result<void> check_is_any_of(const SignaturePolicy& rule) {
 Result<void> check_collection(const StaticCollection& collection, const ChannelConfig& config) {
   const std::string& name = collection.name;
   if (name.empty() || name.front() == '_' || !is_made_of("a" + name, "-_"))
-    return refuse("invalid collection name '{}'. Names can only consist of alphanumerics, '_', and '-' and cannot begin with '_'", name);
+    return refuse(
+        "invalid collection name '{}'. Names can only consist of alphanumerics, '_', and '-' and cannot begin with '_'",
+        name);
   if (collection.maximum_peer_count < collection.required_peer_count)
-    return refuse("collection-name: {} -- maximum peer count ({}) cannot be less than the required peer count ({})", name,
-                  collection.maximum_peer_count, collection.required_peer_count);
+    return refuse("collection-name: {} -- maximum peer count ({}) cannot be less than the required peer count ({})",
+                  name, collection.maximum_peer_count, collection.required_peer_count);
   if (collection.required_peer_count < 0)
-    return refuse("collection-name: {} -- requiredPeerCount ({}) cannot be less than zero", name, collection.required_peer_count);
+    return refuse("collection-name: {} -- requiredPeerCount ({}) cannot be less than zero", name,
+                  collection.required_peer_count);
   if (!collection.members) return refuse("collection member policy is not set for collection '{}'", name);
   const auto& envelope = collection.members->signature_policy;
   if (!envelope) return refuse("collection member org policy is empty for collection '{}'", name);
@@ -59,7 +63,7 @@ Result<void> check_collection(const StaticCollection& collection, const ChannelC
 Result<void> check_collections(const DefinitionArgs& definition, const LifecycleCall& call) {
   std::map<std::string, std::uint64_t> lives;
   for (const CollectionConfig& one : definition.collections->configs) {
-    if (!one.collection) return refuse("collection configuration is empty");
+    if (!one.collection) return refuse("collection config contains unexpected payload type: none");
     if (auto good = check_collection(*one.collection, *call.channel.config); !good) return good;
     if (!lives.emplace(one.collection->name, one.collection->block_to_live).second)
       return refuse("collection-name: {} -- found duplicate in collection configuration", one.collection->name);
@@ -68,9 +72,11 @@ Result<void> check_collections(const DefinitionArgs& definition, const Lifecycle
   if (!present || present->collections.empty()) return {};
   if (lives.empty()) return refuse("the proposed collection config does not contain previously defined collections");
   for (const auto& [name, old] : present->collections) {
-    if (!lives.contains(name)) return refuse("existing collection [{}] missing in the proposed collection configuration", name);
+    if (!lives.contains(name))
+      return refuse("existing collection [{}] missing in the proposed collection configuration", name);
     if (lives[name] != old.config.block_to_live)
-      return refuse("the BlockToLive in an existing collection [{}] modified. Existing value [{}]", name, old.config.block_to_live);
+      return refuse("the BlockToLive in an existing collection [{}] modified. Existing value [{}]", name,
+                    old.config.block_to_live);
   }
   return {};
 }
@@ -78,12 +84,16 @@ Result<void> check_collections(const DefinitionArgs& definition, const Lifecycle
 Result<void> check_definition(const DefinitionArgs& definition, const LifecycleCall& call) {
   const std::string& name = definition.name;
   if (!is_chaincode_name(name))
-    return refuse("invalid chaincode name '{}'. Names can only consist of alphanumerics, '_', and '-' and can only begin with alphanumerics", name);
+    return refuse(
+        "invalid chaincode name '{}'. Names can only consist of alphanumerics, '_', and '-' and can only begin with "
+        "alphanumerics",
+        name);
   if (name == "cscc" || name == "escc" || name == "lscc" || name == "qscc" || name == "vscc")
     return refuse("chaincode name '{}' is the name of a system chaincode", name);
   if (definition.version.empty() || !is_made_of("a" + definition.version, "_.+-"))
-    return refuse("invalid chaincode version '{}'. Versions can only consist of alphanumerics, '_', '-', '+', and '.'", definition.version);
-  call.records.committed(name);  // the transaction depends on it
+    return refuse("invalid chaincode version '{}'. Versions can only consist of alphanumerics, '_', '-', '+', and '.'",
+                  definition.version);
+  call.records.depend_on(name);
   return check_collections(definition, call);
 }
 
@@ -97,7 +107,8 @@ Result<DefinitionArgs> definition_in(const LifecycleCall& call, bool is_checked)
   if (definition->validation_plugin.empty()) definition->validation_plugin = "vscc";
   if (!definition->validation_parameter.empty()) return definition;
   if (!call.channel.config->policy(kDefaultPolicy))
-    return refuse("policy '{}' must be defined for channel '{}' before chaincode operations can be attempted", kDefaultPolicy, call.channel.config->id);
+    return refuse("policy '{}' must be defined for channel '{}' before chaincode operations can be attempted",
+                  kDefaultPolicy, call.channel.config->id);
   definition->validation_parameter = encode(ApplicationPolicy{.reference = kDefaultPolicy});
   return definition;
 }
@@ -111,7 +122,8 @@ std::string difference(const DefinitionArgs& old, const DefinitionArgs& next) {
       {"ValidationPlugin", old.validation_plugin, next.validation_plugin},
       {"ValidationParameter", to_hex(as_bytes(old.validation_parameter)), to_hex(as_bytes(next.validation_parameter))}};
   for (const auto& [name, expected, passed] : parts)
-    if (expected != passed) return fmt::format("expected {0} '{1}' does not match passed {0} '{2}'", name, expected, passed);
+    if (expected != passed)
+      return fmt::format("expected {0} '{1}' does not match passed {0} '{2}'", name, expected, passed);
   return old.collections == next.collections ? "" : "Collections do not match";
 }
 
@@ -119,26 +131,35 @@ CommitReadiness approvals_of(const DefinitionArgs& definition, const LifecycleCa
   CommitReadiness readiness;
   for (const Organisation& one : call.channel.config->peers) {
     auto differing = call.records.mismatches(one.msp_id, definition);
-    if (!(readiness.approvals[one.msp_id] = differing.empty())) readiness.mismatches[one.msp_id] = {std::move(differing)};
+    if (!(readiness.approvals[one.msp_id] = differing.empty()))
+      readiness.mismatches[one.msp_id] = {std::move(differing)};
   }
   return readiness;
 }
 
 Result<CommitReadiness> readiness_of(const DefinitionArgs& definition, const LifecycleCall& call) {
   const std::int64_t next = call.records.sequence(definition.name) + 1;
-  if (definition.sequence != next) return refuse("requested sequence is {}, but new definition must be sequence {}", definition.sequence, next);
+  if (definition.sequence != next)
+    return refuse("requested sequence is {}, but new definition must be sequence {}", definition.sequence, next);
   return approvals_of(definition, call);
 }
 
 template <class Last>
 std::string queried(const DefinitionArgs& of, Last last) {
-  return encode(QueriedDefinition<Last>{of.sequence, of.version, of.endorsement_plugin, of.validation_plugin, of.validation_parameter,
-                                        of.collections, of.init_required, std::move(last)});
+  return encode(QueriedDefinition<Last>{of.sequence, of.version, of.endorsement_plugin, of.validation_plugin,
+                                        of.validation_parameter, of.collections, of.init_required, std::move(last)});
 }
 
 ListedDefinition listed(const DefinitionArgs& of) {
-  return {of.name, of.sequence, of.version, of.endorsement_plugin, of.validation_plugin, of.validation_parameter, of.collections,
-          of.init_required, of.source};
+  return {of.name,
+          of.sequence,
+          of.version,
+          of.endorsement_plugin,
+          of.validation_plugin,
+          of.validation_parameter,
+          of.collections,
+          of.init_required,
+          of.source};
 }
 
 }  // namespace
@@ -149,15 +170,22 @@ Result<std::string> approve_definition(const LifecycleCall& call) {
   const std::string& name = definition->name;
   const std::int64_t wanted = definition->sequence, present = call.records.sequence(name);
   if (wanted == 0 && present == 0) return refuse("requested sequence is 0, but first definable sequence number is 1");
-  if (wanted < present) return refuse("currently defined sequence {} is larger than requested sequence {}", present, wanted);
-  if (wanted > present + 1) return refuse("requested sequence {} is larger than the next available sequence number {}", wanted, present + 1);
+  if (wanted < present)
+    return refuse("currently defined sequence {} is larger than requested sequence {}", present, wanted);
+  if (wanted > present + 1)
+    return refuse("requested sequence {} is larger than the next available sequence number {}", wanted, present + 1);
   if (wanted == present)
-    if (const std::string why = difference(call.records.committed(name).value_or(DefinitionArgs()), *definition); !why.empty())
-      return refuse("attempted to redefine the current committed sequence ({}) for namespace {} with different parameters: {}", wanted, name, why);
+    if (const std::string why = difference(call.records.committed(name).value_or(DefinitionArgs()), *definition);
+        !why.empty())
+      return refuse(
+          "attempted to redefine the current committed sequence ({}) for namespace {} with different parameters: {}",
+          wanted, name, why);
   const auto old = call.records.approved(call.own_msp_id, name, wanted);
   if (old && difference(*old, *definition).empty() && package_id_of(*old) == package_id_of(*definition))
-    return wanted == present ? refuse("attempted to redefine the current committed sequence ({}) for namespace {}", wanted, name)
-                             : refuse("attempted to redefine uncommitted sequence ({}) for namespace {} with unchanged content", wanted, name);
+    return wanted == present
+               ? refuse("attempted to redefine the current committed sequence ({}) for namespace {}", wanted, name)
+               : refuse("attempted to redefine uncommitted sequence ({}) for namespace {} with unchanged content",
+                        wanted, name);
   call.records.approve(call.own_msp_id, *definition);
   return "";
 }
@@ -173,7 +201,8 @@ Result<std::string> commit_definition(const LifecycleCall& call) {
   const auto definition = definition_in(call, true);
   auto readiness = definition ? readiness_of(*definition, call) : pass(definition);
   if (!readiness) return pass(readiness);
-  if (!readiness->approvals[call.own_msp_id]) return refuse("chaincode definition not agreed to by this org ({})", call.own_msp_id);
+  if (!readiness->approvals[call.own_msp_id])
+    return refuse("chaincode definition not agreed to by this org ({})", call.own_msp_id);
   call.records.commit(*definition);
   return "";
 }
@@ -185,9 +214,10 @@ Result<std::string> query_approved(const LifecycleCall& call) {
     asked->sequence = call.records.sequence(asked->name);
     if (call.records.approved(call.own_msp_id, asked->name, asked->sequence + 1)) ++asked->sequence;
   }
-  if (const auto approval = call.records.approved(call.own_msp_id, asked->name, asked->sequence)) return queried(*approval, approval->source);
-  return refuse("could not fetch approved chaincode definition (name: '{}', sequence: '{}') on channel '{}'", asked->name, asked->sequence,
-                call.channel.config->id);
+  if (const auto approval = call.records.approved(call.own_msp_id, asked->name, asked->sequence))
+    return queried(*approval, approval->source);
+  return refuse("could not fetch approved chaincode definition (name: '{}', sequence: '{}') on channel '{}'",
+                asked->name, asked->sequence, call.channel.config->id);
 }
 
 Result<std::string> query_all_approved(const LifecycleCall& call) {
@@ -195,7 +225,8 @@ Result<std::string> query_all_approved(const LifecycleCall& call) {
   for (const std::string& name : call.records.names(implicit_scope(call.own_msp_id))) {
     const std::size_t mark = name.rfind('#');
     const auto sequence = static_cast<std::int64_t>(number_in(name.substr(mark + 1), 0, 1ull << 62).value_or(0));
-    if (const auto approval = call.records.approved(call.own_msp_id, name.substr(0, mark), sequence)) all.definitions.push_back(listed(*approval));
+    if (const auto approval = call.records.approved(call.own_msp_id, name.substr(0, mark), sequence))
+      all.definitions.push_back(listed(*approval));
   }
   return encode(all);
 }

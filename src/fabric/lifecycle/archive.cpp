@@ -32,7 +32,8 @@ Result<std::string> gunzip(std::string_view packed) {
   }
   inflateEnd(&stream);
   if (status == Z_OK) return fail(Code::too_large, "it unpacks to more than 512 MiB");
-  if (status != Z_STREAM_END) return fail(Code::bad_encoding, "error reading as gzip stream: it is no .tar.gz, or is cut off");
+  if (status != Z_STREAM_END)
+    return fail(Code::bad_encoding, "error reading as gzip stream: it is no .tar.gz, or is cut off");
   return out;
 }
 
@@ -58,7 +59,8 @@ Result<Files> unpack(std::string_view archive) {
   for (std::string_view rest = *tar; rest.size() >= kBlock && rest.front() != 0;) {
     const std::string octal(trimmed(text_at(rest, kSizeAt, 12)));
     std::size_t size = 0;
-    if (std::from_chars(octal.data(), octal.data() + octal.size(), size, 8).ec != std::errc() || size > rest.size() - kBlock)
+    if (std::from_chars(octal.data(), octal.data() + octal.size(), size, 8).ec != std::errc() ||
+        size > rest.size() - kBlock)
       return fail(Code::bad_encoding, "error inspecting next tar header: it is no .tar.gz, or is cut off");
     const char type = rest[kTypeAt];
     const std::string_view content = rest.substr(kBlock, size);

@@ -12,9 +12,11 @@ PolicyPtr shared_policy(const SignaturePolicyEnvelope& envelope) {
 
 Collection collection_of(const StaticCollection& wire, const ChannelConfig& config) {
   Collection collection{wire};
-  if (wire.members && wire.members->signature_policy) collection.members = shared_policy(*wire.members->signature_policy);
+  if (wire.members && wire.members->signature_policy)
+    collection.members = shared_policy(*wire.members->signature_policy);
   if (collection.members)
-    for (const Principal& principal : collection.members->principals()) collection.organisations.insert(principal.msp_id);
+    for (const Principal& principal : collection.members->principals())
+      collection.organisations.insert(principal.msp_id);
   if (wire.endorsement_policy) collection.endorsement = policy_of(*wire.endorsement_policy, config);
   return collection;
 }
@@ -24,8 +26,8 @@ void add_system_definitions(const ChannelConfig& config, Definitions& all) {
   for (const Organisation& one : config.peers) {
     members.push_back(principal_of(one.msp_id, Role::member));
     const std::string name = implicit_scope(one.msp_id).collection;
-    Collection& collection = all.implicit[name] =
-        collection_of({.name = name, .members = MemberPolicy{n_out_of(1, {members.back()})}, .maximum_peer_count = 1}, config);
+    Collection& collection = all.implicit[name] = collection_of(
+        {.name = name, .members = MemberPolicy{n_out_of(1, {members.back()})}, .maximum_peer_count = 1}, config);
     const PolicyPtr own = config.policy("/Channel/Application/" + one.group + "/Endorsement");
     collection.endorsement = own ? own : collection.members;
   }
@@ -40,7 +42,8 @@ PolicyPtr policy_of(const ApplicationPolicy& policy, const ChannelConfig& config
   return policy.reference ? config.policy(*policy.reference) : nullptr;
 }
 
-Result<std::shared_ptr<const Definitions>> Definitions::read(ViewPtr view, const ChannelConfig& config, const std::string& own_msp_id) {
+Result<std::shared_ptr<const Definitions>> Definitions::read(ViewPtr view, const ChannelConfig& config,
+                                                             const std::string& own_msp_id) {
   const auto all = std::make_shared<Definitions>();
   add_system_definitions(config, *all);
   Simulation simulation(std::move(view), "");
@@ -49,14 +52,16 @@ Result<std::shared_ptr<const Definitions>> Definitions::read(ViewPtr view, const
     const auto committed = records.committed(name);
     if (!committed) continue;
     Definition& definition = all->chaincodes[name] = {*committed};
-    if (const auto policy = decode<ApplicationPolicy>(committed->validation_parameter)) definition.endorsement = policy_of(*policy, config);
+    if (const auto policy = decode<ApplicationPolicy>(committed->validation_parameter))
+      definition.endorsement = policy_of(*policy, config);
     for (const CollectionConfig& one : committed->collections->configs) {
       if (!one.collection) continue;
       definition.collections[one.collection->name] = collection_of(*one.collection, config);
       all->has_expiry |= one.collection->block_to_live != 0;
     }
     if (records.mismatches(own_msp_id, *committed).empty())
-      definition.package_id = package_id_of(records.approved(own_msp_id, name, committed->sequence).value_or(DefinitionArgs()));
+      definition.package_id =
+          package_id_of(records.approved(own_msp_id, name, committed->sequence).value_or(DefinitionArgs()));
   }
   if (const auto read = simulation.finish(); !read) return pass(read);
   return all;

@@ -13,8 +13,8 @@ PolicyPtr policy_of(const ApplicationPolicy& policy, const ChannelConfig& config
 
 struct Collection {
   StaticCollection config;
-  PolicyPtr members;                    // null: nobody
-  std::set<std::string> organisations;  // their peers hold its data
+  PolicyPtr members;                     // null: nobody
+  std::set<std::string> organisations;   // their peers hold its data
   std::optional<PolicyPtr> endorsement;  // none: the chaincode's counts
 
   bool admits(const IdentityPtr& client) const { return members && members->holds(Signers(client)); }
@@ -29,7 +29,8 @@ struct Definition {
 
 struct Definitions {
   // Errors: those of the store.
-  static Result<std::shared_ptr<const Definitions>> read(ViewPtr view, const ChannelConfig& config, const std::string& own_msp_id);
+  static Result<std::shared_ptr<const Definitions>> read(ViewPtr view, const ChannelConfig& config,
+                                                         const std::string& own_msp_id);
 
   const Definition* find(const std::string& name) const;  // also `_lifecycle`
   const Collection* find(const Scope& scope) const;       // also implicit ones

@@ -22,7 +22,7 @@ Result<Json> json_in(const Files& files, const std::string& name) {
   const auto text = decode_text(file->second, name);
   if (!text) return pass(text);
   auto object = parse_object(*text);
-  if (!object) return fail(Code::bad_request, "could not unmarshal {} as json", name);
+  if (!object) return fail(Code::bad_request, "could not unmarshal {} as json: it is no JSON object", name);
   return Result<Json>(std::in_place, std::move(*object));
 }
 
@@ -44,16 +44,24 @@ Result<ServiceAddress> service_in(const Files& code, const std::map<std::string,
   const auto text = [&](std::string_view name) {
     std::string value = text_in(*json, name);
     for (const auto& [variable, meaning] : variables)
-      if (const std::size_t at = value.find("{{." + variable + "}}"); at != value.npos) value.replace(at, variable.size() + 5, meaning);
+      if (const std::size_t at = value.find("{{." + variable + "}}"); at != value.npos)
+        value.replace(at, variable.size() + 5, meaning);
     return value;
   };
   const Json* tls = member_of(*json, "tls_required");
-  ServiceAddress service{std::string(trimmed(text("address"))), text("domain"), text("root_cert"), text("client_cert"), text("client_key"), tls && *tls == true};
+  ServiceAddress service{std::string(trimmed(text("address"))),
+                         text("domain"),
+                         text("root_cert"),
+                         text("client_cert"),
+                         text("client_key"),
+                         tls && *tls == true};
   if (service.address.empty()) return fail(Code::bad_request, "connection.json has no address");
   if (service.address.contains("{{"))
-    return fail(Code::bad_request, "connection.json has the address {:.200}: give its variable a value under [variables] in fabric.ini",
+    return fail(Code::bad_request,
+                "connection.json has the address {:.200}: give its variable a value under [variables] in fabric.ini",
                 printable(service.address));
-  if (service.needs_tls && service.root_cert.empty()) return fail(Code::bad_request, "connection.json asks for TLS and has no root_cert");
+  if (service.needs_tls && service.root_cert.empty())
+    return fail(Code::bad_request, "connection.json asks for TLS and has no root_cert");
   return service;
 }
 
@@ -61,7 +69,8 @@ Result<std::vector<Index>> indexes_in(const Files& code) {
   constexpr std::string_view kFolder = "META-INF/statedb/couchdb/", kCollections = "collections/";
   std::vector<Index> indexes;
   for (const auto& [name, saved] : code) {
-    if (!name.starts_with(kFolder) || !name.ends_with(".json") || !name.contains("/indexes/") || name.contains("/._")) continue;
+    if (!name.starts_with(kFolder) || !name.ends_with(".json") || !name.contains("/indexes/") || name.contains("/._"))
+      continue;
     const auto text = decode_text(saved, name);
     const auto fields = text ? parse_index(*text) : pass(text);
     if (!fields) return within(printable(name), fields.error());
@@ -76,20 +85,25 @@ Result<std::vector<Index>> indexes_in(const Files& code) {
 
 bool is_made_of(std::string_view name, std::string_view others) {
   const auto is_plain = [](char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0; };
-  return !name.empty() && is_plain(name.front()) && std::ranges::all_of(name, [&](char c) { return is_plain(c) || others.contains(c); });
+  return !name.empty() && is_plain(name.front()) &&
+         std::ranges::all_of(name, [&](char c) { return is_plain(c) || others.contains(c); });
 }
 
 Result<OpenedPackage> open_package(std::string_view bytes, const std::map<std::string, std::string>& variables) {
   auto outer = unpack(bytes);
   if (!outer) return pass(outer);
   if (!outer->contains("code.tar.gz")) return fail(Code::bad_request, "did not find a code package inside the package");
-  if (!outer->contains("metadata.json")) return fail(Code::bad_request, "did not find any package metadata (missing metadata.json)");
+  if (!outer->contains("metadata.json"))
+    return fail(Code::bad_request, "did not find any package metadata (missing metadata.json)");
   const auto metadata = json_in(*outer, "metadata.json");
   if (!metadata) return pass(metadata);
-  Package package{.label = text_in(*metadata, "label"), .type = in_lower_case(text_in(*metadata, "type")), .path = text_in(*metadata, "path")};
+  Package package{.label = text_in(*metadata, "label"),
+                  .type = in_lower_case(text_in(*metadata, "type")),
+                  .path = text_in(*metadata, "path")};
   if (!is_made_of(package.label, ".+-_") || package.label.size() > kLabelSizeMax)
     return fail(Code::bad_request,
-                "invalid label '{:.200}'. Label must be non-empty, can only consist of alphanumerics, symbols from '.+-_', and can only "
+                "invalid label '{:.200}'. Label must be non-empty, can only consist of alphanumerics, symbols from "
+                "'.+-_', and can only "
                 "begin with alphanumerics",
                 printable(package.label));
   package.id = package.label + ":" + to_hex(sha256_of({bytes}));

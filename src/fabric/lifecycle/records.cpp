@@ -9,13 +9,17 @@ namespace {
 
 constexpr const char *kNamespaces = "namespaces", *kSources = "chaincode-sources", *kParameters = "ChaincodeParameters";
 
-std::string private_name(const std::string& name, std::int64_t sequence) { return fmt::format("{}#{}", name, sequence); }
+std::string private_name(const std::string& name, std::int64_t sequence) {
+  return fmt::format("{}#{}", name, sequence);
+}
 
 }  // namespace
 
 Scope implicit_scope(const std::string& msp_id) { return {kLifecycle, std::string(kImplicitCollection) + msp_id}; }
 
-StateKey sequence_key(const std::string& chaincode) { return {{kLifecycle}, "namespaces/fields/" + chaincode + "/Sequence"}; }
+StateKey sequence_key(const std::string& chaincode) {
+  return {{kLifecycle}, "namespaces/fields/" + chaincode + "/Sequence"};
+}
 
 std::string package_id_of(const DefinitionArgs& approval) {
   return approval.source && approval.source->package_id ? approval.source->package_id->text : "";
@@ -49,8 +53,14 @@ std::optional<DefinitionArgs> LifecycleRecords::parameters(const Place& place) {
   const auto validation = decode<ValidationInfo>(data(place, "ValidationInfo").bytes.value_or(""));
   const auto collections = decode<CollectionConfigs>(data(place, "Collections").bytes.value_or(""));
   if (!endorsement || !validation || !collections) return std::nullopt;
-  return DefinitionArgs{0, place.name, endorsement->version, endorsement->plugin, validation->plugin, validation->parameter,
-                        *collections, endorsement->init_required};
+  return DefinitionArgs{0,
+                        place.name,
+                        endorsement->version,
+                        endorsement->plugin,
+                        validation->plugin,
+                        validation->parameter,
+                        *collections,
+                        endorsement->init_required};
 }
 
 std::int64_t LifecycleRecords::sequence(const std::string& name) {
@@ -63,7 +73,12 @@ std::optional<DefinitionArgs> LifecycleRecords::committed(const std::string& nam
   return definition;
 }
 
-std::optional<DefinitionArgs> LifecycleRecords::approved(const std::string& msp_id, const std::string& name, std::int64_t sequence) {
+void LifecycleRecords::depend_on(const std::string& name) {
+  if (!committed(name)) value(legacy_key(name));
+}
+
+std::optional<DefinitionArgs> LifecycleRecords::approved(const std::string& msp_id, const std::string& name,
+                                                         std::int64_t sequence) {
   auto approval = parameters({implicit_scope(msp_id), kNamespaces, private_name(name, sequence)});
   if (!approval) return std::nullopt;
   const Place source{implicit_scope(msp_id), kSources, approval->name};
@@ -97,7 +112,8 @@ void LifecycleRecords::write(const Place& place, const std::string& datatype, co
   const auto put = [&](const StateKey& key, const std::string& old, std::string next) {
     if (old != next && status_) status_ = simulation_.put(key, std::move(next));
   };
-  for (const auto& [name, next] : fields) put(place.field(name), old_metadata.empty() ? "" : value(place.field(name)), encode(next));
+  for (const auto& [name, next] : fields)
+    put(place.field(name), old_metadata.empty() ? "" : value(place.field(name)), encode(next));
   put(place.metadata(), old_metadata, metadata_of(datatype, fields));
 }
 
@@ -110,7 +126,8 @@ void LifecycleRecords::commit(const DefinitionArgs& definition) {
 void LifecycleRecords::approve(const std::string& msp_id, const DefinitionArgs& definition) {
   const std::string name = private_name(definition.name, definition.sequence);
   write({implicit_scope(msp_id), kNamespaces, name}, kParameters, parameters_of(definition));
-  write({implicit_scope(msp_id), kSources, name}, "ChaincodeLocalPackage", {{"PackageID", {.text = package_id_of(definition)}}});
+  write({implicit_scope(msp_id), kSources, name}, "ChaincodeLocalPackage",
+        {{"PackageID", {.text = package_id_of(definition)}}});
 }
 
 }  // namespace hanse::fabric

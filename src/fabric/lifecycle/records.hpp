@@ -13,6 +13,8 @@ inline constexpr std::string_view kImplicitCollection = "_implicit_org_";
 
 Scope implicit_scope(const std::string& msp_id);  // of `_lifecycle`
 StateKey sequence_key(const std::string& chaincode);
+// Where Fabric 1 defined a chaincode. Its peers still look there for one that is not defined, and note that they did.
+inline StateKey legacy_key(const std::string& chaincode) { return {{"lscc"}, chaincode}; }
 
 // The first error is kept, and what could not be read counts as absent.
 class LifecycleRecords {
@@ -21,6 +23,7 @@ class LifecycleRecords {
 
   std::int64_t sequence(const std::string& name);  // 0: it is not defined
   std::optional<DefinitionArgs> committed(const std::string& name);
+  void depend_on(const std::string& name);
   std::optional<DefinitionArgs> approved(const std::string& msp_id, const std::string& name, std::int64_t sequence);
   std::vector<std::string> names(const Scope& scope);  // in a collection "name#sequence"
   // The fields in which that organisation's approval differs; none: it has approved.

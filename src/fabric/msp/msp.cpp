@@ -50,7 +50,8 @@ Result<Msp> Msp::from(FabricMspConfig config) {
     return fail(Code::bad_config, "the MSP {}: {}: {}", printable(config.name), what, why.text);
   };
   if (config.name.empty() || config.root_certs.empty())
-    return fail(Code::bad_config, "the MSP {}: expected a name and at least one CA certificate", printable(config.name));
+    return fail(Code::bad_config, "the MSP {}: expected a name and at least one CA certificate",
+                printable(config.name));
   if (config.crypto && !config.crypto->signature_hash_family.empty() && config.crypto->signature_hash_family != "SHA2")
     return fail(Code::bad_config, "the MSP {}: only the hash family SHA2 is known", printable(config.name));
   msp.roots_.reset(X509_STORE_new());
@@ -63,7 +64,8 @@ Result<Msp> Msp::from(FabricMspConfig config) {
       else msp.intermediates_.push_back(std::move(*authority));
     }
   for (const auto& authority : msp.intermediates_)
-    if (const auto chain = msp.chain_of(authority.get()); !chain) return refuse("an intermediate authority", chain.error());
+    if (const auto chain = msp.chain_of(authority.get()); !chain)
+      return refuse("an intermediate authority", chain.error());
   for (const std::string& pem : config.revocation_lists) {
     auto lists = x509::read_revocation_lists(pem);
     if (!lists) return refuse("a revocation list", lists.error());
@@ -80,8 +82,10 @@ Result<Msp> Msp::from(FabricMspConfig config) {
     msp.units_.push_back(*unit);
   }
   const NodeUnits nodes = config.node_units.value_or(NodeUnits());
-  for (const auto& [role, identifier] : {std::pair(Role::client, nodes.client), {Role::peer, nodes.peer},
-                                         {Role::admin, nodes.admin}, {Role::orderer, nodes.orderer}}) {
+  for (const auto& [role, identifier] : {std::pair(Role::client, nodes.client),
+                                         {Role::peer, nodes.peer},
+                                         {Role::admin, nodes.admin},
+                                         {Role::orderer, nodes.orderer}}) {
     if (!nodes.enable || !identifier || identifier->unit.empty()) continue;
     const auto unit = identifier->certificate.empty() ? Unit{identifier->unit} : msp.unit_of(*identifier);
     if (!unit) return refuse("NodeOUs", unit.error());
@@ -98,6 +102,10 @@ Result<Msp::Chain> Msp::chain_of(X509* certificate) const {
   const OpensslHandle<X509_STORE_CTX, X509_STORE_CTX_free> check(X509_STORE_CTX_new());
   CHECK(check && X509_STORE_CTX_init(check.get(), roots_.get(), certificate, others.get()) == 1);
   X509_STORE_CTX_set_time(check.get(), 0, x509::seconds_of(X509_get0_notBefore(certificate)) + 1);
+  X509_STORE_CTX_set_verify_cb(check.get(), [](int is_good, X509_STORE_CTX* at) {
+    return int{is_good != 0 || (X509_STORE_CTX_get_error_depth(at) == 0 &&
+                                X509_STORE_CTX_get_error(at) == X509_V_ERR_CERT_HAS_EXPIRED)};
+  });
   if (X509_verify_cert(check.get()) != 1) {
     ERR_clear_error();
     return fail(Code::bad_certificate, "the supplied identity is not valid: x509: {}",
@@ -131,7 +139,8 @@ Result<void> Msp::judge(X509* certificate, Identity& identity) const {
   const auto refuse = [&](std::string why) { return identity.problem = std::move(why), Result<void>(); };
   if (X509_check_ca(certificate) == 1 || chain->size() < 2) return refuse("a CA certificate cannot be an identity");
   X509* const issuer = (*chain)[1].get();
-  if (std::ranges::any_of(intermediates_, [&](const auto& one) { return X509_check_issued(issuer, one.get()) == X509_V_OK; }))
+  if (std::ranges::any_of(intermediates_,
+                          [&](const auto& one) { return X509_check_issued(issuer, one.get()) == X509_V_OK; }))
     return refuse("its issuer has intermediate authorities, and only those issue identities");
   for (std::size_t i = 0; i + 1 < chain->size(); ++i)
     if (is_revoked((*chain)[i].get(), (*chain)[i + 1].get())) return refuse("the certificate has been revoked");

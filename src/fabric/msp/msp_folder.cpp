@@ -50,8 +50,10 @@ Result<void> read_units(const fs::path& folder, FabricMspConfig& config) try {
   const YAML::Node nodes = root["NodeOUs"];
   if (!nodes || !nodes["Enable"].as<bool>(false)) return {};
   NodeUnits& units = config.node_units.emplace(NodeUnits{.enable = true});
-  for (const auto& [key, into] : {std::pair("ClientOUIdentifier", &units.client), {"PeerOUIdentifier", &units.peer},
-                                  {"AdminOUIdentifier", &units.admin}, {"OrdererOUIdentifier", &units.orderer}}) {
+  for (const auto& [key, into] : {std::pair("ClientOUIdentifier", &units.client),
+                                  {"PeerOUIdentifier", &units.peer},
+                                  {"AdminOUIdentifier", &units.admin},
+                                  {"OrdererOUIdentifier", &units.orderer}}) {
     if (!nodes[key]) continue;
     const auto unit = unit_in(nodes[key], folder);
     if (!unit) return pass(unit);
@@ -66,11 +68,15 @@ Result<void> read_units(const fs::path& folder, FabricMspConfig& config) try {
 
 Result<FabricMspConfig> read_msp_folder(const std::string& msp_id, const std::string& folder) {
   FabricMspConfig config{.name = msp_id, .crypto = CryptoConfig{"SHA2", "SHA256"}};
-  for (const auto& [name, into] : {std::pair("cacerts", &config.root_certs), {"intermediatecerts", &config.intermediate_certs},
-        {"admincerts", &config.admins}, {"crls", &config.revocation_lists}, {"tlscacerts", &config.tls_root_certs},
-        {"tlsintermediatecerts", &config.tls_intermediate_certs}})
+  for (const auto& [name, into] : {std::pair("cacerts", &config.root_certs),
+                                   {"intermediatecerts", &config.intermediate_certs},
+                                   {"admincerts", &config.admins},
+                                   {"crls", &config.revocation_lists},
+                                   {"tlscacerts", &config.tls_root_certs},
+                                   {"tlsintermediatecerts", &config.tls_intermediate_certs}})
     if (const auto read = read_all(fs::path(folder) / name, *into); !read) return pass(read);
-  if (config.root_certs.empty()) return fail(Code::bad_config, "{} is no MSP folder: it has no certificate in cacerts/", folder);
+  if (config.root_certs.empty())
+    return fail(Code::bad_config, "{} is no MSP folder: it has no certificate in cacerts/", folder);
   std::error_code absent;
   if (fs::exists(fs::path(folder) / "config.yaml", absent))
     if (const auto read = read_units(folder, config); !read) return pass(read);

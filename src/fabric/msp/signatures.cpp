@@ -60,7 +60,8 @@ bool holds_by_openssl(EVP_PKEY* key, MessageParts message, std::string_view sign
   const bool holds =
       (is_edwards || (!signature.empty() && with_low_s(key, signature) == signature)) &&
       EVP_DigestVerifyInit(context.get(), nullptr, is_edwards ? nullptr : EVP_sha256(), nullptr, key) == 1 &&
-      EVP_DigestVerify(context.get(), as_bytes(signature).data(), signature.size(), as_bytes(all).data(), all.size()) == 1;
+      EVP_DigestVerify(context.get(), as_bytes(signature).data(), signature.size(), as_bytes(all).data(), all.size()) ==
+          1;
   ERR_clear_error();
   return holds;
 }
@@ -152,7 +153,8 @@ Result<Signer> Signer::from(const std::string& msp_id, std::string_view certific
   if (!keys) return pass(keys);
   EVP_PKEY* const own = keys->front().get();
   if (EVP_PKEY_eq(own, identity->key.get()) != 1) return fail(Code::bad_key, "the key is not that of the certificate");
-  if (!is_ed25519(own) && EVP_PKEY_get_base_id(own) != EVP_PKEY_EC) return fail(Code::bad_key, "the key is neither ECDSA nor Ed25519");
+  if (!is_ed25519(own) && EVP_PKEY_get_base_id(own) != EVP_PKEY_EC)
+    return fail(Code::bad_key, "the key is neither ECDSA nor Ed25519");
   Signer signer;
   signer.identity_ = std::make_shared<const Identity>(std::move(*identity));
   signer.key_ = std::move(keys->front());

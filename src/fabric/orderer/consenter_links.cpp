@@ -63,12 +63,14 @@ void ConsenterLinks::dial(Link& link) {
 }
 
 void ConsenterLinks::note_problem(Link& link, const std::string& problem) {
-  if (std::exchange(link.problem, problem) != problem) log_.warn("the consenter {} is not reached: {}", link.entry.address, problem);
+  if (std::exchange(link.problem, problem) != problem)
+    log_.warn("the consenter {} is not reached: {}", link.entry.address, problem);
 }
 
 void ConsenterLinks::send(const std::optional<NodeId>& to, BytesView message) {
   for (const auto& [id, link] : links_)
-    if ((!to || *to == id) && link.is_connected && link.stream->queued_bytes() < kQueuedBytesMax) link.stream->send(as_text(message));
+    if ((!to || *to == id) && link.is_connected && link.stream->queued_bytes() < kQueuedBytesMax)
+      link.stream->send(as_text(message));
 }
 
 // The SubjectPublicKeyInfo of P-256 has 91 bytes, and ends with the point.
@@ -84,7 +86,8 @@ std::optional<NodeId> ConsenterLinks::consenter_with(const net::TlsPeer& peer) c
 void ConsenterLinks::dial_soon(const NodeId& consenter) { links_.at(consenter).due_ms = 0; }
 
 std::size_t ConsenterLinks::connected_count() const {
-  return static_cast<std::size_t>(std::ranges::count_if(links_, [](const auto& one) { return one.second.is_connected; }));
+  return static_cast<std::size_t>(
+      std::ranges::count_if(links_, [](const auto& one) { return one.second.is_connected; }));
 }
 
 }  // namespace hanse::fabric

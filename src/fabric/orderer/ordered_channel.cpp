@@ -16,7 +16,10 @@ constexpr TimeMs kOpenAgainMs = 5'000, kAskAgainMs = 1'000, kNoQuorumPatienceMs 
 }  // namespace
 
 OrderedChannel::OrderedChannel(OrdererParts& parts, std::string id)
-    : parts_(parts), id_(std::move(id)), log_(parts.around.log.with("orderer", id_)), clock_(parts.runtime.steady_ms(), parts.runtime.wall_ms()) {}
+    : parts_(parts),
+      id_(std::move(id)),
+      log_(parts.around.log.with("orderer", id_)),
+      clock_(parts.runtime.steady_ms(), parts.runtime.wall_ms()) {}
 
 Result<void> OrderedChannel::open(const Block* joined_with) {
   auto store = open_channel_store(parts_.folder, id_);
@@ -38,12 +41,14 @@ Result<void> OrderedChannel::open(const Block* joined_with) {
 }
 
 Result<void> OrderedChannel::start_consenter() {
-  const ConsenterRoutes routes{[this](const std::optional<NodeId>& to, BytesView message) { links_->send(to, message); },
-                               [this](SyncPoint point) { syncs_->push_answer(SyncPoint(point)); }, [this] { wake_followers(); }};
+  const ConsenterRoutes routes{
+      [this](const std::optional<NodeId>& to, BytesView message) { links_->send(to, message); },
+      [this](SyncPoint point) { syncs_->push_answer(SyncPoint(point)); }, [this] { wake_followers(); }};
   auto opened = Consenter::open(*store_, parts_.keys, parts_.around.signatures.cache(), {}, routes, log_);
   if (!opened) return pass(opened);
   consenter_ = std::move(*opened);
-  links_.emplace(parts_.dialer, log_, [this](const NodeId& peer, bool is_connected) { consenter_->on_peer(peer, is_connected); });
+  links_.emplace(parts_.dialer, log_,
+                 [this](const NodeId& peer, bool is_connected) { consenter_->on_peer(peer, is_connected); });
   syncs_.emplace(0).start(parts_.runtime, node::StrandKind::sync, [this] { return sync_turn(); });
   had_quorum_ms_ = parts_.runtime.steady_ms();
   log_.info("the channel has {} block(s), and is ordered by {}", height(), config()->consensus_in_words());
@@ -60,12 +65,14 @@ void OrderedChannel::close() {
   ++life_;
   links_.reset(), syncs_.reset(), consenter_.reset(), store_.reset();
   for (const auto& known : std::exchange(incoming_, {}))
-    if (const GrpcStreamPtr stream = known.lock()) stream->finish({GrpcCode::unavailable, "it has stopped the channel"});
+    if (const GrpcStreamPtr stream = known.lock())
+      stream->finish({GrpcCode::unavailable, "it has stopped the channel"});
   wake_followers();
 }
 
 void OrderedChannel::fail_with(const Error& error) {
-  if (std::exchange(failure_, error.text) != error.text) log_.error("the channel stops, and is tried again: {}", error.text);
+  if (std::exchange(failure_, error.text) != error.text)
+    log_.error("the channel stops, and is tried again: {}", error.text);
   close();
   due_ms_ = parts_.runtime.steady_ms() + kOpenAgainMs;
 }
@@ -74,10 +81,11 @@ std::chrono::milliseconds OrderedChannel::sync_turn() {
   std::vector<SyncPoint> points;
   syncs_->take_all(points);
   if (points.empty()) return node::kUntilWoken;
-  parts_.around.loop.post([weak = weak_from_this(), life = life_, point = points.back(), synced = store_->write({}, true)] {
-    const auto self = weak.lock();
-    if (self && self->life_ == life) synced ? self->consenter_->on_synced(point) : self->fail_with(synced.error());
-  });
+  parts_.around.loop.post(
+      [weak = weak_from_this(), life = life_, point = points.back(), synced = store_->write({}, true)] {
+        const auto self = weak.lock();
+        if (self && self->life_ == life) synced ? self->consenter_->on_synced(point) : self->fail_with(synced.error());
+      });
   return node::kAtOnce;
 }
 
@@ -96,14 +104,16 @@ void OrderedChannel::tick() {
     const auto header = own ? decode<Block>(*own) : pass(own);
     if (!header) return fail_with(header.error());
     if (hash_of(header->header) != hash_of(joined_with_->header))
-      return fail_with({Code::wrong_genesis, "its blocks are not those of the block that it joined with: remove it, and join again"});
+      return fail_with({Code::wrong_genesis,
+                        "its blocks are not those of the block that it joined with: remove it, and join again"});
     joined_config_.reset();
   }
   failure_.clear();
   std::vector configs{config()};
   if (joined_config_) configs.push_back(joined_config_);
   links_->keep(configs, consenter_->self(), steady_ms);
-  if (links_->connected_count() + 1 >= quorum_weight(config()->consensus, config()->consenters.size())) had_quorum_ms_ = steady_ms;
+  if (links_->connected_count() + 1 >= quorum_weight(config()->consensus, config()->consenters.size()))
+    had_quorum_ms_ = steady_ms;
   const TimeMs now_ms = clock_.now(steady_ms, parts_.runtime.wall_ms());
   consenter_->on_tick(now_ms, clock_.overshoot());
 }
@@ -114,28 +124,32 @@ void OrderedChannel::ask_for_genesis() {
   const auto client = parts_.dialer.client(address, joined_config_->tls_authorities(joined_config_->orderers));
   if (!client) return void(failure_ = client.error().text);
   const Envelope seek = seek_envelope(parts_.keys.identity, id_, parts_.dialer.certificate_hash(), 0, 0);
-  (*client)->call(kOrdererDeliver, encode(seek), 10s, [weak = weak_from_this(), life = life_, address](const net::GrpcAnswer& answer) {
-    const auto self = weak.lock();
-    if (!self || self->life_ != life || self->consenter_) return;
-    const auto response = answer ? decode<DeliverResponse>(*answer) : fail(Code::unreachable, "{}", answer.error().message);
-    const auto genesis = response ? decode<Block>(response->block.value_or("")) : pass(response);
-    const auto config = genesis ? ChannelConfig::from(*genesis) : pass(genesis);
-    if (!config || (*config)->id != self->id_ || genesis->header.number != 0)
-      return void(self->failure_ = fmt::format("{} does not give block 0: {}", address,
-                                               response ? name_of(response->status.value_or(Status())) : response.error().text));
-    auto begun = OrderedBlocks::begin(*self->store_, *genesis, self->parts_.runtime.wall_ms());
-    if (begun) begun = self->start_consenter();
-    if (!begun) self->fail_with(begun.error());
-  });
+  (*client)->call(kOrdererDeliver, encode(seek), 10s,
+                  [weak = weak_from_this(), life = life_, address](const net::GrpcAnswer& answer) {
+                    const auto self = weak.lock();
+                    if (!self || self->life_ != life || self->consenter_) return;
+                    const auto response = answer ? decode<DeliverResponse>(*answer)
+                                                 : fail(Code::unreachable, "{}", answer.error().message);
+                    const auto genesis = response ? decode<Block>(response->block.value_or("")) : pass(response);
+                    const auto config = genesis ? ChannelConfig::from(*genesis) : pass(genesis);
+                    if (!config || (*config)->id != self->id_ || genesis->header.number != 0)
+                      return void(self->failure_ = fmt::format(
+                                      "{} does not give block 0: {}", address,
+                                      response ? name_of(response->status.value_or(Status())) : response.error().text));
+                    auto begun = OrderedBlocks::begin(*self->store_, *genesis, self->parts_.runtime.wall_ms());
+                    if (begun) begun = self->start_consenter();
+                    if (!begun) self->fail_with(begun.error());
+                  });
 }
 
 Result<std::string> OrderedChannel::block(std::uint64_t number) const {
-  if (number >= height()) return fail(Code::not_found, "there is no block {}", number);
+  if (number >= height()) return fail(Code::not_found, "no such block number [{}] in index", number);
   return consenter_->blocks().block(number);
 }
 
 bool OrderedChannel::is_ordering() const {
-  return consenter_ && !joined_config_ && parts_.runtime.steady_ms() - had_quorum_ms_ < kNoQuorumPatienceMs && parts_.keys.votes_in(*config());
+  return consenter_ && !joined_config_ && parts_.runtime.steady_ms() - had_quorum_ms_ < kNoQuorumPatienceMs &&
+         parts_.keys.votes_in(*config());
 }
 
 OrderingStatus OrderedChannel::status() const {
@@ -144,11 +158,14 @@ OrderingStatus OrderedChannel::status() const {
   const bool is_consenter = parts_.keys.votes_in(*known);
   const std::string relation = is_consenter ? "consenter" : "follower";
   if (!store_) return {relation, "failed", failure_};
-  if (!is_consenter) return {relation, "inactive", "the configuration does not name this orderer's certificate as a consenter's"};
+  if (!is_consenter)
+    return {relation, "inactive", "the configuration does not name this orderer's certificate as a consenter's"};
   if (joined_config_) return {relation, "onboarding", failure_};
   if (const std::string halted = consenter_->status().halt_reason; !halted.empty()) return {relation, "failed", halted};
-  return {relation, "active", is_ordering() ? "" : fmt::format("only {} of its {} consenters are connected, which is no quorum",
-                                                               links_->connected_count() + 1, known->consenters.size())};
+  return {relation, "active",
+          is_ordering() ? ""
+                        : fmt::format("only {} of its {} consenters are connected, which is no quorum",
+                                      links_->connected_count() + 1, known->consenters.size())};
 }
 
 // Those of one turn of the loop are passed on together.
@@ -159,13 +176,16 @@ void OrderedChannel::submit(Consenter::Submission submission) {
     auto all = std::exchange(self->submissions_, {});
     if (self->is_ordering()) return self->consenter_->submit(std::move(all));
     const OrderingStatus status = self->status();
-    for (auto& one : all) one.reply(fail(Code::unreachable, "the channel is {} at this orderer: {}", status.status, status.problem));
+    for (auto& one : all)
+      one.reply(fail(Code::unreachable, "the channel is {} at this orderer: {}", status.status, status.problem));
   });
 }
 
 void OrderedChannel::take_link(const GrpcStreamPtr& stream) {
   const auto from = links_ ? links_->consenter_with(stream->peer()) : std::nullopt;
-  if (!from) return stream->finish({GrpcCode::permission_denied, "it does not know this orderer's TLS certificate as a consenter's"});
+  if (!from)
+    return stream->finish(
+        {GrpcCode::permission_denied, "it does not know this orderer's TLS certificate as a consenter's"});
   links_->dial_soon(*from);
   std::erase_if(incoming_, [](const auto& one) { return one.expired(); });
   incoming_.push_back(stream);

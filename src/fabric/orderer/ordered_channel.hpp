@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A channel at an orderer: its consenter with a store, a clock and links. A strand syncs the store. After a failed write
-// the consenter begins again from what is durable.
+// A channel at an orderer: its consenter with a store, a clock and links. A strand syncs the store. After a failed
+// write the consenter begins again from what is durable.
 //
 // An orderer that joins with a later configuration than the first asks the consenters named there for block 0, and
 // fetches all blocks with their certificates. It orders nothing before they have led to the block that it was given.
@@ -23,8 +23,9 @@ struct OrdererParts {
 };
 
 struct OrderingStatus {
-  std::string relation, status;  // as osnadmin shows them: consenter or follower; active, onboarding, inactive or failed
-  std::string problem;           // for people; empty: there is none
+  std::string relation,
+      status;           // as osnadmin shows them: consenter or follower; active, onboarding, inactive or failed
+  std::string problem;  // for people; empty: there is none
 };
 
 class OrderedChannel final : public BlockSource, public std::enable_shared_from_this<OrderedChannel> {

@@ -21,9 +21,11 @@ BroadcastResponse response_to(const Result<void>& taken) {
 Result<void> check_writer(const ChannelConfig& config, const Envelope& envelope, const IdentityPtr& writer) {
   const std::size_t size = envelope.payload.size() + envelope.signature.size();
   const std::size_t size_max = std::min<std::size_t>(config.batch.absolute_max_bytes, kEnvelopeBytesMax - 16);
-  if (size > size_max) return fail(Code::too_large, "message payload is {} bytes and exceeds maximum allowed {} bytes", size, size_max);
+  if (size > size_max)
+    return fail(Code::too_large, "message payload is {} bytes and exceeds maximum allowed {} bytes", size, size_max);
   if (writer && writer->has_expired(wall_ms())) return fail(Code::bad_request, "broadcast client identity expired");
-  if (const auto may = config.check(writers_of(config), writer); !may) return fail(Code::refused, "{}: permission denied", may.error().text);
+  if (const auto may = config.check(writers_of(config), writer); !may)
+    return fail(Code::refused, "{}: permission denied", may.error().text);
   return {};
 }
 
@@ -75,24 +77,30 @@ std::shared_ptr<OrderedChannel> Orderer::find(const std::string& channel_id) con
 }
 
 // An update is ordered as the configuration that it leads to, which this orderer signs.
-Result<std::string> Orderer::admit(const ChannelConfig& config, const Envelope& envelope, const OpenedPayload& payload, const IdentityPtr& writer) {
+Result<std::string> Orderer::admit(const ChannelConfig& config, const Envelope& envelope, const OpenedPayload& payload,
+                                   const IdentityPtr& writer) {
   const HeaderType type = payload.channel.type;
   const auto may = check_writer(config, envelope, writer);
-  if (type != HeaderType::config_update && type != HeaderType::config) {
+  if (type == HeaderType::config)
+    return fail(Code::bad_request, "message is of type that cannot be processed directly");
+  if (type == HeaderType::orderer_transaction)
+    return fail(Code::bad_request, "message is of type that is no longer supported");
+  if (type != HeaderType::config_update) {
     if (config.is_in_maintenance) return fail(Code::unreachable, "normal transactions are rejected: maintenance mode");
     if (may && encode(Payload{payload.header, payload.data}) != envelope.payload)
       return fail(Code::bad_request, "the payload has fields beside its header and data");
     return may ? Result<std::string>(encode(envelope)) : pass(may);
   }
   if (!may) return within("config update for existing channel did not pass initial checks", may.error());
-  const Envelope update = type == HeaderType::config_update
-                              ? envelope
-                              : decode<ConfigEnvelope>(payload.data).value_or(ConfigEnvelope()).last_update.value_or(Envelope());
-  const auto next = apply_update(config, update, parts_.around.signatures.cache());
-  if (!next) return fail(Code::bad_request, "error applying config update to existing channel '{}': {}", config.id, next.error().text);
+  const auto next = apply_update(config, envelope, parts_.around.signatures.cache());
+  if (!next)
+    return fail(Code::bad_request, "error applying config update to existing channel '{}': {}", config.id,
+                next.error().text);
   const Signer& own = parts_.keys.identity;
-  const Envelope made = own.envelope({HeaderType::config, 0, timestamp_at(wall_ms()), config.id}, encode(ConfigEnvelope{(*next)->tree, update}));
-  if (const auto fits = check_writer(config, made, config.msps->identify(own.identity().serialized).value_or(nullptr)); !fits)
+  const Envelope made = own.envelope({HeaderType::config, 0, timestamp_at(wall_ms()), config.id},
+                                     encode(ConfigEnvelope{(*next)->tree, envelope}));
+  if (const auto fits = check_writer(config, made, config.msps->identify(own.identity().serialized).value_or(nullptr));
+      !fits)
     return within("config update for existing channel did not pass final checks", fits.error());
   return encode(made);
 }
@@ -103,14 +111,17 @@ void Orderer::broadcast(Envelope envelope, std::move_only_function<void(Broadcas
   const auto channel = find(payload->channel.channel_id);
   if (!channel) return reply({Status::bad_request, "channel does not exist"});
   const ConfigPtr config = channel->config();
-  if (!config) return reply({Status::service_unavailable, "the channel does not run at this orderer: " + channel->status().problem});
+  if (!config)
+    return reply(
+        {Status::service_unavailable, "the channel does not run at this orderer: " + channel->status().problem});
   const auto opened = std::make_shared<std::pair<Envelope, OpenedPayload>>(std::move(envelope), std::move(*payload));
   parts_.around.signatures.check(
       *config->msps, opened->second.signer.creator, {opened->first.payload}, opened->first.signature,
       [this, channel, config, opened, reply = std::move(reply)](const IdentityPtr& writer) mutable {
         auto admitted = admit(*config, opened->first, opened->second, writer);
         if (!admitted) return reply(response_to(pass(admitted)));
-        channel->submit({std::move(*admitted), [reply = std::move(reply)](const Result<void>& taken) mutable { reply(response_to(taken)); }});
+        channel->submit({std::move(*admitted),
+                         [reply = std::move(reply)](const Result<void>& taken) mutable { reply(response_to(taken)); }});
       });
 }
 
@@ -152,9 +163,10 @@ net::GrpcMethods Orderer::methods() {
   const auto admits = [](const ChannelConfig& config, const IdentityPtr& reader) {
     return config.check(config.is_in_maintenance ? "/Channel/Orderer/Readers" : "/Channel/Readers", reader);
   };
-  return {{kBroadcast, [this](const GrpcStreamPtr& stream) { serve_broadcast(stream); }},
-          {kOrdererDeliver, deliver_method(parts_.around, {[this](const std::string& id) { return find(id); }, admits})},
-          {kStep, serve_step}};
+  return {
+      {kBroadcast, [this](const GrpcStreamPtr& stream) { serve_broadcast(stream); }},
+      {kOrdererDeliver, deliver_method(parts_.around, {[this](const std::string& id) { return find(id); }, admits})},
+      {kStep, serve_step}};
 }
 
 }  // namespace hanse::fabric

@@ -28,7 +28,8 @@ class Orderer {
 
  private:
   void tick();
-  Result<std::string> admit(const ChannelConfig& config, const Envelope& envelope, const OpenedPayload& payload, const IdentityPtr& writer);
+  Result<std::string> admit(const ChannelConfig& config, const Envelope& envelope, const OpenedPayload& payload,
+                            const IdentityPtr& writer);
   void serve_broadcast(const GrpcStreamPtr& stream);
 
   OrdererParts parts_;
@@ -37,7 +38,8 @@ class Orderer {
 };
 
 // The REST calls of osnadmin, below /participation/v1/.
-void answer_participation(Orderer& orderer, const net::HttpRequest& request, std::move_only_function<void(net::HttpResponse)> reply);
+void answer_participation(Orderer& orderer, const net::HttpRequest& request,
+                          std::move_only_function<void(net::HttpResponse)> reply);
 
 std::optional<std::map<std::string, std::string>> parts_of_form(std::string_view content_type, std::string_view body);
 

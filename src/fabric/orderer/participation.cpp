@@ -29,7 +29,9 @@ net::HttpResponse info_of(const std::string& id, const OrderedChannel& channel, 
   JsonWriter json;
   json.begin_object().key("name").text(id).key("url").text(url_of(id)).key("consensusRelation").text(status.relation);
   json.key("status").text(status.status).key("height").number(channel.height()).end_object();
-  return {.status = http_status, .fields = {http_status == 200 ? net::HttpField{"Cache-Control", "no-store"} : net::HttpField{"Location", url_of(id)}},
+  return {.status = http_status,
+          .fields = {http_status == 200 ? net::HttpField{"Cache-Control", "no-store"}
+                                        : net::HttpField{"Location", url_of(id)}},
           .body = json.take()};
 }
 
@@ -38,7 +40,8 @@ net::HttpResponse list(const Orderer& orderer) {
   json.begin_object().key("systemChannel").null().key("channels");
   if (orderer.channels().empty()) json.null();
   else json.begin_array();
-  for (const auto& [id, channel] : orderer.channels()) json.begin_object().key("name").text(id).key("url").text(url_of(id)).end_object();
+  for (const auto& [id, channel] : orderer.channels())
+    json.begin_object().key("name").text(id).key("url").text(url_of(id)).end_object();
   if (!orderer.channels().empty()) json.end_array();
   return {.fields = {{"Cache-Control", "no-store"}}, .body = json.end_object().take()};
 }
@@ -48,7 +51,7 @@ Result<T> only_part(const net::HttpRequest& request, const std::string& name, st
   const std::string_view type = request.field("Content-Type");
   if (!type.starts_with("multipart/form-data")) return fail(Code::bad_request, "unsupported Content-Type: [{}]", type);
   const auto parts = parts_of_form(type, request.body);
-  if (!parts) return fail(Code::bad_request, "cannot read form from request body");
+  if (!parts) return fail(Code::bad_request, "cannot read form from request body: it is malformed, or cut off");
   if (!parts->contains(name)) return fail(Code::bad_request, "form does not contains part key: {}", name);
   if (parts->size() > 1) return fail(Code::bad_request, "form contains too many parts");
   auto message = decode<T>(parts->at(name));
@@ -76,20 +79,28 @@ void update(Orderer& orderer, const net::HttpRequest& request, std::move_only_fu
   if (!envelope) return reply(refusal(400, envelope.error().text));
   const auto payload = open_payload(envelope->payload);
   if (!payload || payload->channel.type != HeaderType::config_update)
-    return reply(refusal(400, payload ? "invalid config update envelope: bad type" : "invalid config update envelope: bad payload"));
+    return reply(refusal(
+        400, payload ? "invalid config update envelope: bad type" : "invalid config update envelope: bad payload"));
   const std::string& id = payload->channel.channel_id;
   const auto channel = orderer.find(id);
   if (!channel) return reply(refusal(405, "cannot update: channel does not exist"));
-  orderer.broadcast(std::move(*envelope), [id, channel, reply = std::move(reply)](const BroadcastResponse& response) mutable {
-    reply(response.status == Status::success ? info_of(id, *channel, 201) : refusal(400, "cannot update: " + response.info));
+  orderer.broadcast(std::move(*envelope), [id, channel,
+                                           reply = std::move(reply)](const BroadcastResponse& response) mutable {
+    reply(response.status == Status::success
+              ? info_of(id, *channel, 201)
+              : refusal(400, fmt::format("cannot update: failed update config of channel {}: {}", id, response.info)));
   });
 }
 
 net::HttpResponse fetch(const OrderedChannel& channel, std::string_view which) {
-  auto number = which == "oldest" ? 0 : which == "newest" || which == "config" ? channel.height() - 1 : number_in(which, 0, ~0ull);
-  if (!number) return refusal(400, fmt::format("invalid block ID: '{}' not equal <newest|oldest|config|(number)>", which));
+  auto number = which == "oldest"                        ? 0
+                : which == "newest" || which == "config" ? channel.height() - 1
+                                                         : number_in(which, 0, ~0ull);
+  if (!number)
+    return refusal(400, fmt::format("invalid block ID: '{}' not equal <newest|oldest|config|(number)>", which));
   auto block = channel.block(*number);
-  if (block && which == "config") block = channel.block(last_config_of(decode<Block>(*block).value_or(Block())).value_or(0));
+  if (block && which == "config")
+    block = channel.block(last_config_of(decode<Block>(*block).value_or(Block())).value_or(0));
   if (!block) return refusal(404, block.error().text);
   return {.content_type = "application/octet-stream", .body = std::move(*block)};
 }
@@ -99,7 +110,8 @@ net::HttpResponse of_channel(Orderer& orderer, const net::HttpRequest& request, 
   const std::string id(path.substr(0, path.find('/')));
   path.remove_prefix(id.size());
   if (!path.empty() && !path.starts_with("/blocks/")) return refusal(404, "there is no such path");
-  if (request.method != "GET" && (request.method != "DELETE" || !path.empty())) return not_allowed(request, path.empty() ? "GET, DELETE" : "GET");
+  if (request.method != "GET" && (request.method != "DELETE" || !path.empty()))
+    return not_allowed(request, path.empty() ? "GET, DELETE" : "GET");
   if (!is_channel_id(id)) return refusal(400, fmt::format("invalid channel ID: '{}' contains illegal characters", id));
   if (request.method == "DELETE") {
     const auto removed = orderer.remove(id);
@@ -133,15 +145,20 @@ std::optional<std::map<std::string, std::string>> parts_of_form(std::string_view
   return parts;
 }
 
-void answer_participation(Orderer& orderer, const net::HttpRequest& request, std::move_only_function<void(net::HttpResponse)> reply) {
-  const std::string_view path = std::string_view(request.target).substr(0, request.target.find('?')), accepts = request.field("Accept");
+void answer_participation(Orderer& orderer, const net::HttpRequest& request,
+                          std::move_only_function<void(net::HttpResponse)> reply) {
+  const std::string_view path = std::string_view(request.target).substr(0, request.target.find('?')),
+                         accepts = request.field("Accept");
   if (path == "/participation/v1/") return reply({.status = 302, .fields = {{"Location", std::string(kChannels)}}});
-  if (!path.starts_with(kChannels) || (path != kChannels && path[kChannels.size()] != '/')) return reply(refusal(404, "there is no such path"));
+  if (!path.starts_with(kChannels) || (path != kChannels && path[kChannels.size()] != '/'))
+    return reply(refusal(404, "there is no such path"));
   if (!accepts.empty() && !accepts.contains("application/json") && !accepts.contains("/*"))
     return reply(refusal(406, "response Content-Type is application/json only"));
   if (path != kChannels) return reply(of_channel(orderer, request, path.substr(kChannels.size() + 1)));
   if (request.method == "PUT") return update(orderer, request, std::move(reply));
-  reply(request.method == "GET" ? list(orderer) : request.method == "POST" ? join(orderer, request) : not_allowed(request, "GET, POST"));
+  reply(request.method == "GET"    ? list(orderer)
+        : request.method == "POST" ? join(orderer, request)
+                                   : not_allowed(request, "GET, POST, PUT"));
 }
 
 }  // namespace hanse::fabric

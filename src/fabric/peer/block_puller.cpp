@@ -19,8 +19,10 @@ void BlockPuller::tick() {
   const auto is_ahead = [this](const Neighbour& one) { return one.standing.height > next_; };
   if (!is_waiting || (own_ && std::ranges::none_of(neighbours_.alive(), is_ahead))) heard_ms_ = now_ms;
   if (own_ && own_ != own) give_up_source("it orders the channel no more");
-  else if (stream_ && own && own->height() >= next_ && now_ms - heard_ms_ < kWithheldAfterMs) give_up_source(""), turn_ = 0;
-  else if (now_ms - heard_ms_ > kWithheldAfterMs && std::ranges::any_of(neighbours_.alive(), is_ahead)) give_up_source("other peers have later blocks");
+  else if (stream_ && own && own->height() >= next_ && now_ms - heard_ms_ < kWithheldAfterMs)
+    give_up_source(""), turn_ = 0;
+  else if (now_ms - heard_ms_ > kWithheldAfterMs && std::ranges::any_of(neighbours_.alive(), is_ahead))
+    give_up_source("other peers have later blocks");
   else if (now_ms - heard_ms_ > kSilentAfterMs) give_up_source("");
   if (!own_ && !stream_) choose_source();
   pull();
@@ -31,7 +33,8 @@ void BlockPuller::choose_source() {
   heard_ms_ = parts_.runtime.steady_ms();
   if (SourcePtr own = parts_.own_orderer(config.id); own && (turn_ == 0 || own->height() > next_)) {
     own_ = std::move(own), source_ = "the orderer of this node";
-    if (std::exchange(followed_, own_) != own_) own_->follow([this, known = own_.get()] { return pull(), followed_.get() == known; });
+    if (std::exchange(followed_, own_) != own_)
+      own_->follow([this, known = own_.get()] { return pull(), followed_.get() == known; });
     return;
   }
   std::vector<std::pair<std::string, ClientPtr>> sources;
@@ -52,12 +55,14 @@ void BlockPuller::choose_source() {
   stream_->on_message = [this](const std::string& message) {
     const auto response = decode<DeliverResponse>(message).value_or(DeliverResponse());
     if (response.block && next_ < asked_up_to_) take(*response.block, false);
-    else if (response.status != Status::success) give_up_source(fmt::format("it answers {}", name_of(response.status.value_or(Status()))));
+    else if (response.status != Status::success)
+      give_up_source(fmt::format("it answers {}", name_of(response.status.value_or(Status()))));
   };
 }
 
 void BlockPuller::give_up_source(const std::string& why) {
-  if (const std::string problem = fmt::format("no blocks come from {}: {}", source_, why); !why.empty() && problem_.empty())
+  if (const std::string problem = fmt::format("no blocks come from {}: {}", source_, why);
+      !why.empty() && problem_.empty())
     log_.warn("{}", problem_ = problem);
   if (stream_) std::exchange(stream_, nullptr)->cancel();
   own_ = nullptr, ++turn_;
@@ -71,13 +76,15 @@ void BlockPuller::pull() {
     else give_up_source(block.error().text);
   }
   if (!stream_ || asked_up_to_ > room_up_to) return;
-  stream_->send(encode(seek_envelope(parts_.signer, state_.config->id, parts_.dialer.certificate_hash(), asked_up_to_, asked_up_to_ + kAhead - 1)));
+  stream_->send(encode(seek_envelope(parts_.signer, state_.config->id, parts_.dialer.certificate_hash(), asked_up_to_,
+                                     asked_up_to_ + kAhead - 1)));
   asked_up_to_ += kAhead;
 }
 
 void BlockPuller::take(std::string_view bytes, bool is_trusted) {
   auto block = decode<Block>(bytes);
-  if (!block || !block->data || block->header.number != next_) return give_up_source(fmt::format("it sends something else than block {}", next_));
+  if (!block || !block->data || block->header.number != next_)
+    return give_up_source(fmt::format("it sends something else than block {}", next_));
   ++next_, heard_ms_ = parts_.runtime.steady_ms();
   problem_.clear();
   committer_.push(Committer::NextBlock{std::move(*block), is_trusted});

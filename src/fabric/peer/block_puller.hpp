@@ -12,7 +12,12 @@ class BlockPuller {
  public:
   // All of them outlive it; `state` is the channel's latest.
   BlockPuller(PeerParts& parts, const ChannelState& state, Neighbours& neighbours, Committer& committer, Log log)
-      : parts_(parts), state_(state), neighbours_(neighbours), committer_(committer), log_(std::move(log)), next_(state.view->head.height) {}
+      : parts_(parts),
+        state_(state),
+        neighbours_(neighbours),
+        committer_(committer),
+        log_(std::move(log)),
+        next_(state.view->head.height) {}
 
   void tick();
   void pull();  // as much as the committer has room for

@@ -27,7 +27,9 @@ void Neighbours::set_config(ConfigPtr config) {
 }
 
 void Neighbours::learn(const std::string& address) {
-  if (address == parts_.address || address.size() > kAddressBytesMax || (contacts_.size() >= kContactsMax && !contacts_.contains(address))) return;
+  if (address == parts_.address || address.size() > kAddressBytesMax ||
+      (contacts_.size() >= kContactsMax && !contacts_.contains(address)))
+    return;
   const auto [contact, is_new] = contacts_.try_emplace(address);
   contact->second.heard_of_ms = parts_.runtime.steady_ms();
   if (is_new) meet(address, contact->second);
@@ -36,7 +38,8 @@ void Neighbours::learn(const std::string& address) {
 void Neighbours::meet_all(std::function<void()> then) {
   const TimeMs now_ms = parts_.runtime.steady_ms();
   std::erase_if(contacts_, [&](const auto& one) {
-    return one.second.question_count == 0 && !seeds_.contains(one.first) && now_ms - one.second.heard_of_ms > kForgetAfterMs;
+    return one.second.question_count == 0 && !seeds_.contains(one.first) &&
+           now_ms - one.second.heard_of_ms > kForgetAfterMs;
   });
   const auto left = std::make_shared<std::size_t>(1);
   const auto count_down = [left, then] {
@@ -51,7 +54,8 @@ void Neighbours::meet_all(std::function<void()> then) {
 
 void Neighbours::meet(const std::string& address, Contact& contact, const std::function<void()>& then) {
   if (contact.is_self || (!then && contact.question_count > 0)) return then ? then() : void();
-  const auto end = [this, address, then](const IdentityPtr& peer, const std::string& standing, const std::string& problem) {
+  const auto end = [this, address, then](const IdentityPtr& peer, const std::string& standing,
+                                         const std::string& problem) {
     note(address, peer, standing, problem);
     if (then) then();
   };
@@ -69,13 +73,15 @@ void Neighbours::meet(const std::string& address, Contact& contact, const std::f
   });
 }
 
-void Neighbours::note(const std::string& address, const IdentityPtr& peer, std::string_view standing, const std::string& problem) {
+void Neighbours::note(const std::string& address, const IdentityPtr& peer, std::string_view standing,
+                      const std::string& problem) {
   Contact& contact = contacts_.at(address);
   const Standing told = decode<Standing>(standing).value_or(Standing());
   --contact.question_count;
   contact.is_self = peer && peer->fingerprint == parts_.signer.identity().fingerprint && told.address == parts_.address;
   const bool is_there = peer && !contact.is_self && told.address == address;
-  if (is_there && !contact.neighbour.identity) log_.info("the peer {} of {} is at {}", peer->name, peer->msp_id, address);
+  if (is_there && !contact.neighbour.identity)
+    log_.info("the peer {} of {} is at {}", peer->name, peer->msp_id, address);
   if (!peer && contact.problem != problem) log_.warn("the peer at {} is not reached: {}", address, problem);
   contact.problem = peer ? "" : problem;
   contact.neighbour.identity = is_there ? peer : nullptr, contact.neighbour.standing = told;
@@ -103,7 +109,9 @@ std::vector<Neighbour> Neighbours::alive() const {
 }
 
 std::string Neighbours::signed_message(std::string data) const {
-  return encode(parts_.signer.envelope({.type = kPeerMessage, .timestamp = timestamp_at(wall_ms()), .channel_id = config_->id,
+  return encode(parts_.signer.envelope({.type = kPeerMessage,
+                                        .timestamp = timestamp_at(wall_ms()),
+                                        .channel_id = config_->id,
                                         .tls_cert_hash = parts_.dialer.certificate_hash()},
                                        std::move(data)));
 }
@@ -114,7 +122,8 @@ void Neighbours::open(std::string_view message, const Hash* shown, Opened then) 
   auto payload = envelope ? open_payload(envelope->payload) : pass(envelope);
   const bool needs_binding = shown && !parts_.dialer.certificate_hash().empty();
   if (!payload || payload->channel.type != kPeerMessage || payload->channel.channel_id != config_->id ||
-      !parts_.around.is_timely(payload->channel) || (needs_binding && payload->channel.tls_cert_hash != as_text(*shown)) || (needs_binding && shown->is_zero()))
+      !parts_.around.is_timely(payload->channel) ||
+      (needs_binding && payload->channel.tls_cert_hash != as_text(*shown)) || (needs_binding && shown->is_zero()))
     return then(nullptr, "");
   parts_.around.signatures.check(
       *config_->msps, payload->signer.creator, {envelope->payload}, envelope->signature,

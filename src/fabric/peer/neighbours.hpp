@@ -33,7 +33,8 @@ struct Neighbour {
 
 class Neighbours {
  public:
-  Neighbours(PeerParts& parts, Log log, std::function<Standing()> own) : parts_(parts), log_(std::move(log)), own_(std::move(own)) {}
+  Neighbours(PeerParts& parts, Log log, std::function<Standing()> own)
+      : parts_(parts), log_(std::move(log)), own_(std::move(own)) {}
 
   void set_config(ConfigPtr config);
   // `then` comes when all have answered or failed. They answer once they have as many blocks as this peer.
@@ -50,7 +51,7 @@ class Neighbours {
 
  private:
   struct Contact {
-    Neighbour neighbour;  // without an identity while it does not answer
+    Neighbour neighbour;          // without an identity while it does not answer
     unsigned question_count = 0;  // that are open
     bool is_self = false;
     TimeMs heard_of_ms = 0;

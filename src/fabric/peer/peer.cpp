@@ -21,22 +21,25 @@ Result<DeliverResponse> filtered_block(const BlockSource& source, std::uint64_t 
   for (const TxOutcome& tx : (*outcome)->transactions) {
     FilteredTransaction& shown = block.transactions.emplace_back(FilteredTransaction{tx.tx_id, tx.type, tx.code});
     if (tx.type == HeaderType::endorser_transaction) shown.actions = FilteredActions();
-    if (tx.event) shown.actions->actions.push_back({ChaincodeEvent{tx.event->chaincode, tx.event->tx_id, tx.event->name}});
+    if (tx.event)
+      shown.actions->actions.push_back({ChaincodeEvent{tx.event->chaincode, tx.event->tx_id, tx.event->name}});
   }
   return DeliverResponse{.filtered = std::move(block)};
 }
 
-PrivateSet private_set(const ReadWriteSet& results, const Version& version, const ChannelState& state, const IdentityPtr& client, RowReader& reader) {
+PrivateSet private_set(const ReadWriteSet& results, const Version& version, const ChannelState& state,
+                       const IdentityPtr& client, RowReader& reader) {
   PrivateSet all;
   for (const NamespaceSet& one : results.namespaces) {
     PrivateNamespaceSet of_chaincode{one.name};
     for (const CollectionSet& hashes : one.collections) {
       const Scope scope{one.name, hashes.collection};
       const Collection* collection = state.definitions->find(scope);
-      if (!collection || !collection->admits(client)) continue;
+      if (!collection || (collection->config.member_only_read && !collection->admits(client))) continue;
       KeySet set;
       for (const KeyWrite& hashed : decode<HashedSet>(hashes.set).value_or(HashedSet()).writes)
-        if (auto write = reader.private_write({"", version, scope, hashed.key})) set.writes.push_back(std::move(*write));
+        if (auto write = reader.private_write({"", version, scope, hashed.key}))
+          set.writes.push_back(std::move(*write));
       if (!set.writes.empty()) of_chaincode.collections.push_back({hashes.collection, encode(set)});
     }
     if (!of_chaincode.collections.empty()) all.namespaces.push_back(std::move(of_chaincode));
@@ -44,7 +47,8 @@ PrivateSet private_set(const ReadWriteSet& results, const Version& version, cons
   return all;
 }
 
-Result<DeliverResponse> block_with_private_data(const BlockSource& source, std::uint64_t number, const IdentityPtr& client) {
+Result<DeliverResponse> block_with_private_data(const BlockSource& source, std::uint64_t number,
+                                                const IdentityPtr& client) {
   const auto& channel = static_cast<const PeerChannel&>(source);
   auto bytes = channel.block(number);
   const auto block = bytes ? decode<Block>(*bytes) : pass(bytes);
@@ -55,7 +59,8 @@ Result<DeliverResponse> block_with_private_data(const BlockSource& source, std::
   for (std::size_t i = 0; i < (*outcome)->transactions.size(); ++i) {
     const TxOutcome& tx = (*outcome)->transactions[i];
     if (tx.code != ValidationCode::valid || tx.type != HeaderType::endorser_transaction) continue;
-    PrivateSet set = private_set(*decode<ReadWriteSet>(action_in(block->data->envelopes[i]).results), {number, i}, channel.state(), client, reader);
+    PrivateSet set = private_set(*decode<ReadWriteSet>(action_in(block->data->envelopes[i]).results), {number, i},
+                                 channel.state(), client, reader);
     if (!set.namespaces.empty()) all.private_data[i] = std::move(set);
   }
   if (!reader.status()) return pass(reader.status());
@@ -96,8 +101,11 @@ Result<void> Peer::join(const Block& genesis) {
   const auto config = ChannelConfig::from(genesis);
   if (!config) return pass(config);
   const std::string& id = (*config)->id;
-  if (channels_.contains(id)) return fail(Code::in_use, "cannot create ledger from genesis block: ledger [{}] already exists with state [ACTIVE]", id);
-  if (genesis.header.number != 0) return fail(Code::bad_config, "a peer joins with block 0, and this is block {}", genesis.header.number);
+  if (channels_.contains(id))
+    return fail(Code::in_use, "cannot create ledger from genesis block: ledger [{}] already exists with state [ACTIVE]",
+                id);
+  if (genesis.header.number != 0)
+    return fail(Code::bad_config, "a peer joins with block 0, and this is block {}", genesis.header.number);
   return open(id, &genesis);
 }
 
@@ -112,34 +120,47 @@ net::GrpcHandler Peer::for_peers(FromPeer handle) {
     const auto payload = envelope ? open_payload(envelope->payload) : pass(envelope);
     PeerChannel* channel = payload ? find(payload->channel.channel_id) : nullptr;
     if (!channel) return stream->finish({GrpcCode::not_found, "it has not joined the channel"});
-    channel->neighbours().open(request, &stream->peer().certificate_hash, [&handle, channel, stream](const IdentityPtr& peer, const std::string& data) {
-      if (peer) handle(*channel, peer, data, stream);
-      else stream->finish({GrpcCode::permission_denied, "it does not take this one for a peer of the channel, or the clocks differ"});
-    });
+    channel->neighbours().open(
+        request, &stream->peer().certificate_hash,
+        [&handle, channel, stream](const IdentityPtr& peer, const std::string& data) {
+          if (peer) handle(*channel, peer, data, stream);
+          else
+            stream->finish({GrpcCode::permission_denied,
+                            "it does not take this one for a peer of the channel, or the clocks differ"});
+        });
   });
 }
 
 net::GrpcMethods Peer::methods() {
   const auto deliver = [this](const std::string& resource, decltype(DeliverRules::render) render) {
-    return deliver_method(parts_.around, {[this](const std::string& id) { return channels_.contains(id) ? channels_.at(id) : nullptr; },
-                                          [resource](const ChannelConfig& config, const IdentityPtr& reader) { return config.check_access(resource, kReaders, reader); },
-                                          std::move(render)});
+    return deliver_method(
+        parts_.around, {[this](const std::string& id) { return channels_.contains(id) ? channels_.at(id) : nullptr; },
+                        [resource](const ChannelConfig& config, const IdentityPtr& reader) {
+                          return config.check_access(resource, kReaders, reader);
+                        },
+                        std::move(render)});
   };
-  return {{kPeerDeliver, deliver("event/Block", nullptr)},
-          {"/protos.Deliver/DeliverFiltered", deliver("event/FilteredBlock", filtered_block)},
-          {"/protos.Deliver/DeliverWithPrivateData", deliver("event/Block", block_with_private_data)},
-          {kMeet, for_peers([](PeerChannel& channel, const IdentityPtr& peer, const std::string& data, const GrpcStreamPtr& stream) {
-             const Standing told = decode<Standing>(data).value_or(Standing());
-             channel.when_current(told.waits ? told.height : 0, [&channel, peer, told, stream] { net::answer(*stream, channel.neighbours().answer(peer, told)); });
-           })},
-          {kFetchPrivate, for_peers([](PeerChannel& channel, const IdentityPtr& peer, const std::string& data, const GrpcStreamPtr& stream) {
-             net::answer(*stream, channel.private_data().give(*peer, data));
-           })},
-          {kKeepPrivate, for_peers([](PeerChannel& channel, const IdentityPtr&, const std::string& data, const GrpcStreamPtr& stream) {
-             channel.private_data().keep(data, [stream](const Result<void>& kept) {
-               net::answer(*stream, kept ? net::GrpcAnswer() : grpc_failure(GrpcCode::failed_precondition, kept.error().text));
-             });
-           })}};
+  return {
+      {kPeerDeliver, deliver("event/Block", nullptr)},
+      {"/protos.Deliver/DeliverFiltered", deliver("event/FilteredBlock", filtered_block)},
+      {"/protos.Deliver/DeliverWithPrivateData", deliver("event/Block", block_with_private_data)},
+      {kMeet, for_peers([](PeerChannel& channel, const IdentityPtr& peer, const std::string& data,
+                           const GrpcStreamPtr& stream) {
+         const Standing told = decode<Standing>(data).value_or(Standing());
+         channel.when_current(told.waits ? told.height : 0, [&channel, peer, told, stream] {
+           net::answer(*stream, channel.neighbours().answer(peer, told));
+         });
+       })},
+      {kFetchPrivate,
+       for_peers([](PeerChannel& channel, const IdentityPtr& peer, const std::string& data,
+                    const GrpcStreamPtr& stream) { net::answer(*stream, channel.private_data().give(*peer, data)); })},
+      {kKeepPrivate,
+       for_peers([](PeerChannel& channel, const IdentityPtr&, const std::string& data, const GrpcStreamPtr& stream) {
+         channel.private_data().keep(data, [stream](const Result<void>& kept) {
+           net::answer(*stream,
+                       kept ? net::GrpcAnswer() : grpc_failure(GrpcCode::failed_precondition, kept.error().text));
+         });
+       })}};
 }
 
 }  // namespace hanse::fabric

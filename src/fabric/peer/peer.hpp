@@ -25,7 +25,8 @@ class Peer {
   const MspSet& own_msp() const { return own_msp_; }
 
  private:
-  using FromPeer = std::function<void(PeerChannel&, const IdentityPtr& peer, const std::string& data, const GrpcStreamPtr&)>;
+  using FromPeer =
+      std::function<void(PeerChannel&, const IdentityPtr& peer, const std::string& data, const GrpcStreamPtr&)>;
 
   Result<void> open(const std::string& channel_id, const Block* genesis);
   void tick();

@@ -17,7 +17,8 @@ PeerChannel::PeerChannel(PeerParts& parts, ChannelState state)
     : parts_(parts),
       log_(parts.around.log.with("peer", state.config->id)),
       state_(std::move(state)),
-      height_gauge_(parts.around.metrics.gauge("ledger_blockchain_height", "Blocks of a Fabric channel at this peer.", {{"channel", state_.config->id}})),
+      height_gauge_(parts.around.metrics.gauge("ledger_blockchain_height", "Blocks of a Fabric channel at this peer.",
+                                               {{"channel", state_.config->id}})),
       neighbours_(parts, log_, [this] { return standing(); }),
       committer_(state_, parts.msp_id(), parts.around.signatures.cache(), parts.runtime, routes()),
       private_data_(parts, state_, neighbours_, committer_),
@@ -31,24 +32,28 @@ PeerChannel::PeerChannel(PeerParts& parts, ChannelState state)
 
 CommitterRoutes PeerChannel::routes() {
   net::IoLoop* const loop = &parts_.around.loop;
-  return {[this, loop](ChannelState state, std::vector<OutcomePtr> outcomes) {
-            loop->post([this, state = std::move(state), outcomes = std::move(outcomes)] { on_published(state, outcomes); });
-          },
-          [this, loop](std::vector<PrivateRef> refs) {
-            loop->post([this, refs = std::move(refs)]() mutable { private_data_.fetch_for_block(std::move(refs)); });
-          },
-          [this, loop](const Error& why) { loop->post([this, why] { puller_.on_refused(why); }); },
-          [this, loop](std::string problem) {
-            loop->post([this, problem = std::move(problem)] {
-              if (std::exchange(store_problem_, problem) != problem && !problem.empty()) log_.error("blocks cannot be committed: {}", problem);
-            });
-          }};
+  return {
+      [this, loop](ChannelState state, std::vector<OutcomePtr> outcomes) {
+        loop->post([this, state = std::move(state), outcomes = std::move(outcomes)] { on_published(state, outcomes); });
+      },
+      [this, loop](std::vector<PrivateRef> refs) {
+        loop->post([this, refs = std::move(refs)]() mutable { private_data_.fetch_for_block(std::move(refs)); });
+      },
+      [this, loop](const Error& why) { loop->post([this, why] { puller_.on_refused(why); }); },
+      [this, loop](std::string problem) {
+        loop->post([this, problem = std::move(problem)] {
+          if (std::exchange(store_problem_, problem) != problem && !problem.empty())
+            log_.error("blocks cannot be committed: {}", problem);
+        });
+      }};
 }
 
 void PeerChannel::on_published(ChannelState state, const std::vector<OutcomePtr>& outcomes) {
   const ChannelState before = std::exchange(state_, std::move(state));
   height_gauge_.set(static_cast<double>(height()));
-  if (before.config != state_.config) neighbours_.set_config(state_.config), log_.info("the configuration is at sequence {}", state_.config->tree.sequence);
+  if (before.config != state_.config)
+    neighbours_.set_config(state_.config),
+        log_.info("the configuration is at sequence {}", state_.config->tree.sequence);
   if (before.definitions != state_.definitions) on_packages_changed();
   for (const OutcomePtr& outcome : outcomes) {
     recent_.push_back(outcome);
@@ -56,13 +61,16 @@ void PeerChannel::on_published(ChannelState state, const std::vector<OutcomePtr>
     for (const TxOutcome& tx : outcome->transactions) {
       Counter*& counter = transaction_counters_[tx.code];
       if (!counter)
-        counter = &parts_.around.metrics.counter("ledger_transaction_count", "Transactions of a Fabric channel that this peer has committed.",
-                                                 {{"channel", state_.config->id}, {"validation_code", std::string(name_of(tx.code))}});
+        counter = &parts_.around.metrics.counter(
+            "ledger_transaction_count", "Transactions of a Fabric channel that this peer has committed.",
+            {{"channel", state_.config->id}, {"validation_code", std::string(name_of(tx.code))}});
       counter->add();
-      if (tx.code != ValidationCode::valid) log_.debug("transaction {} is {}: {}", tx.tx_id, name_of(tx.code), tx.reason);
+      if (tx.code != ValidationCode::valid)
+        log_.debug("transaction {} is {}: {}", tx.tx_id, name_of(tx.code), tx.reason);
       for (std::size_t count = status_streams_.count(tx.tx_id); count > 0; --count) {
         const GrpcStreamPtr stream = status_streams_.extract(tx.tx_id).mapped();
-        if (tx.code == ValidationCode::valid) net::answer(*stream, encode(CommitStatusResponse{tx.code, outcome->number}));
+        if (tx.code == ValidationCode::valid)
+          net::answer(*stream, encode(CommitStatusResponse{tx.code, outcome->number}));
         else tell_status(tx.tx_id, stream);  // another one of the block may have its id
       }
     }
@@ -77,7 +85,8 @@ void PeerChannel::on_packages_changed() {
   for (const auto& [name, definition] : state_.definitions->chaincodes) {
     const auto package = parts_.chaincodes.packages().find(definition.package_id.value_or(""));
     if (package == parts_.chaincodes.packages().end()) continue;
-    for (Index index : package->second.indexes) index.scope.chaincode = name, wanted.indexes.push_back(std::move(index));
+    for (Index index : package->second.indexes)
+      index.scope.chaincode = name, wanted.indexes.push_back(std::move(index));
   }
   if (!wanted.indexes.empty()) committer_.push(std::move(wanted));
   neighbours_.meet_all();
@@ -125,7 +134,8 @@ Result<std::string> PeerChannel::block(std::uint64_t number) const {
 }
 
 Result<OutcomePtr> PeerChannel::outcome(std::uint64_t number) const {
-  if (!recent_.empty() && number >= recent_.front()->number && number <= recent_.back()->number) return recent_[number - recent_.front()->number];
+  if (!recent_.empty() && number >= recent_.front()->number && number <= recent_.back()->number)
+    return recent_[number - recent_.front()->number];
   RowReader reader(*state_.view);
   auto found = number < height() ? reader.outcome(number) : std::nullopt;
   if (!reader.status()) return pass(reader.status());
@@ -145,7 +155,8 @@ std::vector<std::string> PeerChannel::problems() const {
   if (!store_problem_.empty()) all.push_back("blocks cannot be committed: " + store_problem_);
   if (!puller_.problem().empty()) all.push_back(puller_.problem());
   if (private_data_.missing_count() > 0)
-    all.push_back(fmt::format("{} or more private values are missing, which no connected peer has given yet", private_data_.missing_count()));
+    all.push_back(fmt::format("{} or more private values are missing, which no connected peer has given yet",
+                              private_data_.missing_count()));
   return all;
 }
 

@@ -14,8 +14,8 @@ struct PeerParts {
   Chaincodes& chaincodes;
   Signer signer;
   std::string folder;
-  std::string address;                 // at which other peers reach this one
-  std::vector<std::string> bootstrap;  // of other peers, beside the anchor peers
+  std::string address;                                                  // at which other peers reach this one
+  std::vector<std::string> bootstrap;                                   // of other peers, beside the anchor peers
   std::function<SourcePtr(const std::string& channel_id)> own_orderer;  // null: none in this node has the channel
 
   const std::string& msp_id() const { return signer.identity().msp_id; }

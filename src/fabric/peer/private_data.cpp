@@ -49,9 +49,10 @@ bool PrivateData::is_member(const Scope& scope, const std::string& msp_id) const
 }
 
 void PrivateData::store(std::vector<PrivateValue> values, Done done) {
-  committer_.push(Committer::Transient{std::move(values), [&loop = parts_.around.loop, done = std::move(done)](const Result<void>& stored) mutable {
-                                         loop.post([stored, done = std::move(done)]() mutable { done(stored); });
-                                       }});
+  committer_.push(Committer::Transient{
+      std::move(values), [&loop = parts_.around.loop, done = std::move(done)](const Result<void>& stored) mutable {
+        loop.post([stored, done = std::move(done)]() mutable { done(stored); });
+      }});
 }
 
 void PrivateData::spread(const std::vector<PrivateValue>& values, const Definitions& definitions, Done done) {
@@ -65,18 +66,22 @@ void PrivateData::spread(const std::vector<PrivateValue>& values, const Definiti
     const std::int64_t required = collection->config.required_peer_count;
     if (std::ssize(peers) < required)
       return all->end_one(fail(Code::unreachable,
-                               "could not build dissemination plan for chaincode {} and collection {}: required to disseminate to at "
+                               "could not build private data dissemination plan for chaincode {} and collection {}: "
+                               "required to disseminate to at "
                                "least {} peers, but know of only {} eligible peers",
                                scope.chaincode, scope.collection, required, peers.size()));
     all->left += required > 0 ? 1 : 0;
-    const auto counts = std::make_shared<std::pair<std::int64_t, std::int64_t>>(required, std::ssize(peers) - required);  // lacking, spare
+    const auto counts = std::make_shared<std::pair<std::int64_t, std::int64_t>>(
+        required, std::ssize(peers) - required);  // lacking, spare
     const std::string message = peers.empty() ? "" : neighbours_.signed_message(encode(part));
     for (const Neighbour& peer : peers)
-      peer.client->call(kKeepPrivate, message, 3s, [all, counts, address = peer.standing.address](const net::GrpcAnswer& answer) {
-        if (answer && --counts->first == 0) all->end_one({});
-        if (!answer && --counts->second < 0)
-          all->end_one(fail(Code::unreachable, "Failed disseminating private data to {}: {}", address, answer.error().message));
-      });
+      peer.client->call(kKeepPrivate, message, 3s,
+                        [all, counts, address = peer.standing.address](const net::GrpcAnswer& answer) {
+                          if (answer && --counts->first == 0) all->end_one({});
+                          if (!answer && --counts->second < 0)
+                            all->end_one(fail(Code::unreachable, "Failed disseminating private data to {}: {}", address,
+                                              answer.error().message));
+                        });
   }
   store(values, [all](const Result<void>& stored) { all->end_one(stored); });
 }
@@ -84,7 +89,8 @@ void PrivateData::spread(const std::vector<PrivateValue>& values, const Definiti
 void PrivateData::keep(std::string_view values, Done done) {
   auto told = decode<PrivateValues>(values);
   if (!told) return done(pass(told));
-  if (!std::ranges::all_of(told->values, [this](const PrivateValue& one) { return is_member(one.scope, parts_.msp_id()); }))
+  if (!std::ranges::all_of(told->values,
+                           [this](const PrivateValue& one) { return is_member(one.scope, parts_.msp_id()); }))
     return done(fail(Code::refused, "this peer's organisation is no member of the collection"));
   store(std::move(told->values), std::move(done));
 }
@@ -94,8 +100,10 @@ std::string PrivateData::give(const Identity& peer, std::string_view refs) const
   RowReader reader(*state_.view);
   std::size_t bytes = 0;
   for (const PrivateRef& ref : decode<PrivateRefs>(refs).value_or(PrivateRefs()).refs) {
-    auto write = is_member(ref.scope, peer.msp_id) && bytes < kAnswerBytesMax ? reader.private_write(ref) : std::nullopt;
-    if (write) bytes += answer.values.emplace_back(PrivateValue{ref.tx_id, ref.scope, std::move(*write)}).write.value.size();
+    auto write =
+        is_member(ref.scope, peer.msp_id) && bytes < kAnswerBytesMax ? reader.private_write(ref) : std::nullopt;
+    if (write)
+      bytes += answer.values.emplace_back(PrivateValue{ref.tx_id, ref.scope, std::move(*write)}).write.value.size();
   }
   return encode(answer);
 }
@@ -106,12 +114,14 @@ void PrivateData::ask(const std::shared_ptr<Search>& search, const Neighbour& ne
     if (is_member(ref.scope, neighbour.identity->msp_id)) asked.refs.push_back(ref);
   if (asked.refs.empty()) return;
   ++search->unanswered;
-  neighbour.client->call(kFetchPrivate, neighbours_.signed_message(encode(asked)), 10s, [search](const net::GrpcAnswer& answer) {
-    for (const PrivateValue& value : decode<PrivateValues>(answer.value_or("")).value_or(PrivateValues()).values)
-      while (auto wanted = search->open.extract(row_key(RowTag::transient, ref_of(value))))
-        search->found.writes.emplace_back(std::move(wanted.mapped()), KeyWrite{value.write.key, false, value.write.value});
-    search->end_one();
-  });
+  neighbour.client->call(
+      kFetchPrivate, neighbours_.signed_message(encode(asked)), 10s, [search](const net::GrpcAnswer& answer) {
+        for (const PrivateValue& value : decode<PrivateValues>(answer.value_or("")).value_or(PrivateValues()).values)
+          while (auto wanted = search->open.extract(row_key(RowTag::transient, ref_of(value))))
+            search->found.writes.emplace_back(std::move(wanted.mapped()),
+                                              KeyWrite{value.write.key, false, value.write.value});
+        search->end_one();
+      });
 }
 
 void PrivateData::search(std::vector<PrivateRef> refs, std::function<void(Committer::Reconciled)> then) {

@@ -20,7 +20,8 @@ Principal read_principal(const MspPrincipal& wire, unsigned depth = 0) {
   Principal out{.kind = wire.kind};
   if (wire.kind == PrincipalKind::role) {
     const auto role = decode<MspRole>(wire.principal);
-    if (role && static_cast<std::uint32_t>(role->role) < std::size(kRoleNames)) out.msp_id = role->msp_id, out.role = role->role;
+    if (role && static_cast<std::uint32_t>(role->role) < std::size(kRoleNames))
+      out.msp_id = role->msp_id, out.role = role->role;
   } else if (wire.kind == PrincipalKind::unit) {
     if (const auto unit = decode<OrganizationUnit>(wire.principal))
       out.msp_id = unit->msp_id, out.unit = {unit->unit, unit->certifiers};
@@ -39,7 +40,8 @@ Result<void> check_rule(const SignaturePolicy& rule, std::size_t principal_count
   if (rule.signed_by.has_value() == rule.n_out_of.has_value())
     return fail(Code::bad_config, "a rule is either signed_by or n_out_of");
   if (rule.signed_by && static_cast<std::uint32_t>(*rule.signed_by) >= principal_count)
-    return fail(Code::bad_config, "identity index out of range, requested {}, but identities length is {}", *rule.signed_by, principal_count);
+    return fail(Code::bad_config, "identity index out of range, requested {}, but identities length is {}",
+                *rule.signed_by, principal_count);
   if (rule.n_out_of)
     for (const SignaturePolicy& below : rule.n_out_of->rules)
       if (auto good = check_rule(below, principal_count); !good) return good;
@@ -48,7 +50,8 @@ Result<void> check_rule(const SignaturePolicy& rule, std::size_t principal_count
 
 // Greedy and in order, as in Fabric: a rule takes the first signer that fits, and all rules are tried even when enough
 // hold. A better search would accept transactions that other peers refuse.
-bool satisfies(const SignaturePolicy& rule, std::span<const Principal> principals, std::span<const IdentityPtr> signers, Used& used) {
+bool satisfies(const SignaturePolicy& rule, std::span<const Principal> principals, std::span<const IdentityPtr> signers,
+               Used& used) {
   if (rule.signed_by) {
     for (std::size_t i = 0; i < signers.size(); ++i)
       if (!used[i] && principals[*rule.signed_by].is(*signers[i])) return used.set(i), true;
@@ -80,7 +83,8 @@ std::string gate_text(std::int64_t n, const auto& items, const auto& text_of_ite
 
 std::string text_of(const SignaturePolicy& rule, std::span<const Principal> principals) {
   if (rule.signed_by) return text_of(principals[*rule.signed_by]);
-  return gate_text(rule.n_out_of->n, rule.n_out_of->rules, [&](const SignaturePolicy& one) { return text_of(one, principals); });
+  return gate_text(rule.n_out_of->n, rule.n_out_of->rules,
+                   [&](const SignaturePolicy& one) { return text_of(one, principals); });
 }
 
 }  // namespace
@@ -90,7 +94,8 @@ bool Principal::is(const Identity& identity) const {
     return !all.empty() && std::ranges::all_of(all, [&](const Principal& one) { return one.is(identity); });
   if (identity.msp_id != msp_id || !identity.is_valid()) return false;
   if (kind == PrincipalKind::role) return identity.has(role);
-  return kind == PrincipalKind::unit ? std::ranges::count(identity.units, unit) > 0 : identity.fingerprint == fingerprint;
+  return kind == PrincipalKind::unit ? std::ranges::count(identity.units, unit) > 0
+                                     : identity.fingerprint == fingerprint;
 }
 
 void Signers::add(IdentityPtr identity) {
@@ -102,7 +107,8 @@ void Signers::add(IdentityPtr identity) {
 }
 
 Result<Policy> Policy::from(const SignaturePolicyEnvelope& envelope) {
-  if (envelope.version != 0) return fail(Code::bad_config, "a signature policy of version {} is not known", envelope.version);
+  if (envelope.version != 0)
+    return fail(Code::bad_config, "a signature policy of version {} is not known", envelope.version);
   if (!envelope.rule) return fail(Code::bad_config, "the signature policy has no rule");
   if (const auto good = check_rule(*envelope.rule, envelope.identities.size()); !good) return pass(good);
   Policy policy;
@@ -112,10 +118,13 @@ Result<Policy> Policy::from(const SignaturePolicyEnvelope& envelope) {
 }
 
 Result<Policy> Policy::from(const ImplicitMetaPolicy& meta, std::vector<PolicyPtr> below) {
-  if (meta.rule < kAny || meta.rule > kMajority) return fail(Code::bad_config, "the implicit rule {} is not known", meta.rule);
+  if (meta.rule < kAny || meta.rule > kMajority)
+    return fail(Code::bad_config, "the implicit rule {} is not known", meta.rule);
   Policy policy;
   policy.sub_policy_ = meta.sub_policy;
-  policy.threshold_ = std::min(below.size(), meta.rule == kAny ? 1 : meta.rule == kAll ? below.size() : below.size() / 2 + 1);
+  policy.threshold_ = std::min(below.size(), meta.rule == kAny   ? 1
+                                             : meta.rule == kAll ? below.size()
+                                                                 : below.size() / 2 + 1);
   policy.below_ = std::move(below);
   return policy;
 }
@@ -143,10 +152,13 @@ Result<void> Policy::check(const Signers& signers) const {
 
 std::string Policy::text() const {
   if (rule_) return text_of(*rule_, principals_);
-  return gate_text(static_cast<std::int64_t>(threshold_), below_, [](const PolicyPtr& one) { return one ? one->text() : "nobody"; });
+  return gate_text(static_cast<std::int64_t>(threshold_), below_,
+                   [](const PolicyPtr& one) { return one ? one->text() : "nobody"; });
 }
 
-MspPrincipal principal_of(const std::string& msp_id, Role role) { return {PrincipalKind::role, encode(MspRole{msp_id, role})}; }
+MspPrincipal principal_of(const std::string& msp_id, Role role) {
+  return {PrincipalKind::role, encode(MspRole{msp_id, role})};
+}
 
 SignaturePolicyEnvelope n_out_of(std::size_t n, std::vector<MspPrincipal> principals) {
   NOutOf gate{.n = static_cast<std::int32_t>(n)};

@@ -38,7 +38,9 @@ struct PolicyReader {
     for (const char quote : {'\'', '"'})
       if (take(quote)) return principal(word_before(quote));
     const std::string gate = in_lower_case(word_before('('));
-    const auto count = gate == "outof" ? number_in(word_before(','), 0, kSignersMax) : gate == "or" || gate == "and" ? std::optional<std::uint64_t>(1) : std::nullopt;
+    const auto count = gate == "outof"                 ? number_in(word_before(','), 0, kSignersMax)
+                       : gate == "or" || gate == "and" ? std::optional<std::uint64_t>(1)
+                                                       : std::nullopt;
     if (!count || depth >= kNestingMax) return std::nullopt;
     NOutOf all{static_cast<std::int32_t>(*count)};
     do {
@@ -60,8 +62,11 @@ struct PolicyReader {
 Result<SignaturePolicyEnvelope> parse_policy(std::string_view text) {
   PolicyReader reader{text};
   auto rule = reader.rule(0);
-  if (rule && trimmed(reader.rest).empty()) return SignaturePolicyEnvelope{0, std::move(rule), std::move(reader.principals)};
-  return fail(Code::bad_config, "the policy cannot be read before \"{:.30}\": write AND, OR or OutOf(n, …) over such as 'Org1MSP.peer', {} deep at most",
+  if (rule && trimmed(reader.rest).empty())
+    return SignaturePolicyEnvelope{0, std::move(rule), std::move(reader.principals)};
+  return fail(Code::bad_config,
+              "the policy cannot be read before \"{:.30}\": write AND, OR or OutOf(n, …) over such as 'Org1MSP.peer', "
+              "{} deep at most",
               printable(reader.rest), kNestingMax);
 }
 

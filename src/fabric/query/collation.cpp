@@ -34,14 +34,16 @@ void append_number(std::string& out, const Json& number) {
   bits = nearest < 0 ? ~bits : bits | 1ull << 63;
   __int128 rest = 0;
   if (number.is_number_integer())
-    rest = (number.is_number_unsigned() ? __int128{number.get<std::uint64_t>()} : __int128{number.get<std::int64_t>()}) -
-           static_cast<__int128>(nearest);
+    rest =
+        (number.is_number_unsigned() ? __int128{number.get<std::uint64_t>()} : __int128{number.get<std::int64_t>()}) -
+        static_cast<__int128>(nearest);
   for (int shift = 56; shift >= 0; shift -= 8) out.push_back(static_cast<char>(bits >> shift));
   out.push_back(static_cast<char>((rest + 0x8000) >> 8)), out.push_back(static_cast<char>(rest));
 }
 
 void append_key(std::string& out, const Json& value) {
-  if (value.is_null() || value.is_boolean()) return out.push_back(static_cast<char>(value.is_null() ? 1 : value.get<bool>() ? 3 : 2));
+  if (value.is_null() || value.is_boolean())
+    return out.push_back(static_cast<char>(value.is_null() ? 1 : value.get<bool>() ? 3 : 2));
   if (value.is_number()) return append_number(out += '\4', value);
   if (value.is_string()) return append_text(out += '\5', value.get_ref<const std::string&>());
   out.push_back(value.is_array() ? 6 : 7);

@@ -14,7 +14,25 @@ using FieldPath = std::vector<std::string>;
 
 // Negations stand at the leaves, as in CouchDB: only `$exists: false` matches a field that is missing.
 struct RichQuery::Condition {
-  enum class Kind : std::uint8_t { all, any, eq, lt, gt, lte, gte, in, has_all, exists, type, size, mod, regex, prefix, some_item, each_item };
+  enum class Kind : std::uint8_t {
+    all,
+    any,
+    eq,
+    lt,
+    gt,
+    lte,
+    gte,
+    in,
+    has_all,
+    exists,
+    type,
+    size,
+    mod,
+    regex,
+    prefix,
+    some_item,
+    each_item
+  };
   Kind kind = Kind::all;
   bool is_negated = false;
   FieldPath path;
@@ -39,8 +57,12 @@ struct Operator {
   bool is_negated = false;
   Json::value_t needs = Json::value_t::null;  // null: any operand
 };
-constexpr Operator kOperators[] = {{"$eq", Kind::eq}, {"$ne", Kind::eq, true}, {"$lt", Kind::lt}, {"$lte", Kind::lte},
-                                   {"$gt", Kind::gt}, {"$gte", Kind::gte},
+constexpr Operator kOperators[] = {{"$eq", Kind::eq},
+                                   {"$ne", Kind::eq, true},
+                                   {"$lt", Kind::lt},
+                                   {"$lte", Kind::lte},
+                                   {"$gt", Kind::gt},
+                                   {"$gte", Kind::gte},
                                    {"$in", Kind::in, false, Json::value_t::array},
                                    {"$nin", Kind::in, true, Json::value_t::array},
                                    {"$all", Kind::has_all, false, Json::value_t::array},
@@ -86,13 +108,15 @@ Result<Condition> compile_leaf(const std::string& name, const Json& operand, con
     std::ranges::transform(operand, std::back_inserter(leaf.keys), collation_key);
     std::ranges::sort(leaf.keys);
   } else if (leaf.kind == Kind::mod) {
-    if (operand.size() != 2 || !operand[0].is_number_integer() || !operand[1].is_number_integer() || operand[0].get<std::int64_t>() <= 0)
+    if (operand.size() != 2 || !operand[0].is_number_integer() || !operand[1].is_number_integer() ||
+        operand[0].get<std::int64_t>() <= 0)
       return bad_operand;
   } else if (leaf.kind == Kind::regex) {
     re2::RE2::Options options(re2::RE2::Quiet);
     options.set_max_mem(kPatternBytesMax);
     leaf.pattern = std::make_shared<re2::RE2>(operand.get<std::string>(), options);
-    if (!leaf.pattern->ok()) return fail(Code::bad_request, "bad argument for operator $regex: {}", leaf.pattern->error());
+    if (!leaf.pattern->ok())
+      return fail(Code::bad_request, "bad argument for operator $regex: {}", leaf.pattern->error());
   } else if (leaf.kind == Kind::some_item || leaf.kind == Kind::each_item) {
     auto inner = compile(operand, {}, false);
     if (!inner) return inner;
@@ -120,7 +144,8 @@ Result<Condition> compile_member(const std::string& name, const Json& operand, c
 
 Result<Condition> compile(const Json& selector, const FieldPath& path, bool is_negated) {
   if (path.size() > kPathSizeMax) return fail(Code::bad_request, "a field is more than {} deep", kPathSizeMax);
-  if (!selector.is_object() || (selector.empty() && !path.empty())) return compile_leaf("$eq", selector, path, is_negated);
+  if (!selector.is_object() || (selector.empty() && !path.empty()))
+    return compile_leaf("$eq", selector, path, is_negated);
   Condition gate{is_negated ? Kind::any : Kind::all};
   for (const auto& [name, operand] : selector.items()) {
     auto one = compile_member(name, operand, path, is_negated);
@@ -138,20 +163,35 @@ bool leaf_holds(const Condition& leaf, const Json& value) {
   const auto has = [&](const std::string& key) { return std::ranges::count(value, key, collation_key) > 0; };
   const auto* text = value.get_ptr<const std::string*>();
   switch (leaf.kind) {
-    case Kind::eq: return collation_key(value) == leaf.keys.front();
-    case Kind::lt: return collation_key(value) < leaf.keys.front();
-    case Kind::gt: return collation_key(value) > leaf.keys.front();
-    case Kind::lte: return collation_key(value) <= leaf.keys.front();
-    case Kind::gte: return collation_key(value) >= leaf.keys.front();
-    case Kind::in: return is_listed(value) || (value.is_array() && std::ranges::any_of(value, is_listed));
-    case Kind::has_all: return value.is_array() && !leaf.keys.empty() && std::ranges::all_of(leaf.keys, has);
-    case Kind::type: return leaf.operand == value.type_name();
-    case Kind::size: return value.is_array() && leaf.operand == value.size();
-    case Kind::mod: return value.is_number_integer() && leaf.operand[1] == value.get<std::int64_t>() % leaf.operand[0].get<std::int64_t>();
-    case Kind::regex: return text && re2::RE2::PartialMatch(*text, *leaf.pattern);
-    case Kind::prefix: return text && text->starts_with(leaf.operand.get_ref<const std::string&>());
-    case Kind::some_item: return value.is_array() && std::ranges::any_of(value, matches);
-    default: return value.is_array() && !value.empty() && std::ranges::all_of(value, matches);
+    case Kind::eq:
+      return collation_key(value) == leaf.keys.front();
+    case Kind::lt:
+      return collation_key(value) < leaf.keys.front();
+    case Kind::gt:
+      return collation_key(value) > leaf.keys.front();
+    case Kind::lte:
+      return collation_key(value) <= leaf.keys.front();
+    case Kind::gte:
+      return collation_key(value) >= leaf.keys.front();
+    case Kind::in:
+      return is_listed(value) || (value.is_array() && std::ranges::any_of(value, is_listed));
+    case Kind::has_all:
+      return value.is_array() && !leaf.keys.empty() && std::ranges::all_of(leaf.keys, has);
+    case Kind::type:
+      return leaf.operand == value.type_name();
+    case Kind::size:
+      return value.is_array() && leaf.operand == value.size();
+    case Kind::mod:
+      return value.is_number_integer() &&
+             leaf.operand[1] == value.get<std::int64_t>() % leaf.operand[0].get<std::int64_t>();
+    case Kind::regex:
+      return text && re2::RE2::PartialMatch(*text, *leaf.pattern);
+    case Kind::prefix:
+      return text && text->starts_with(leaf.operand.get_ref<const std::string&>());
+    case Kind::some_item:
+      return value.is_array() && std::ranges::any_of(value, matches);
+    default:
+      return value.is_array() && !value.empty() && std::ranges::all_of(value, matches);
   }
 }
 
@@ -185,10 +225,13 @@ struct Bounds {
 Result<FieldNames> names_in(const Json& list, std::string_view what, std::size_t* descending_count = nullptr) {
   FieldNames names;
   for (const Json& item : list) {
-    const bool has_direction = item.is_object() && item.size() == 1 && (item.front() == "asc" || item.front() == "desc");
-    if (!list.is_array() || (!item.is_string() && !has_direction)) return fail(Code::bad_request, "`{}` must be a list of fields", what);
+    const bool has_direction =
+        item.is_object() && item.size() == 1 && (item.front() == "asc" || item.front() == "desc");
+    if (!list.is_array() || (!item.is_string() && !has_direction))
+      return fail(Code::bad_request, "`{}` must be a list of fields", what);
     names.push_back(has_direction ? item.begin().key() : item.get<std::string>());
-    if (path_of(names.back()).size() > kPathSizeMax) return fail(Code::bad_request, "a field is more than {} deep", kPathSizeMax);
+    if (path_of(names.back()).size() > kPathSizeMax)
+      return fail(Code::bad_request, "a field is more than {} deep", kPathSizeMax);
     if (descending_count && has_direction && item.front() == "desc") ++*descending_count;
   }
   return names;
@@ -228,7 +271,8 @@ std::string only_fields(const Json& document, const FieldNames& names) {
 
 Result<FieldNames> parse_index(std::string_view text) {
   auto file = parse_object(text);
-  if (!file || !(*file)["index"].is_object()) return fail(Code::bad_config, "it is no JSON object with a member `index`");
+  if (!file || !(*file)["index"].is_object())
+    return fail(Code::bad_config, "it is no JSON object with a member `index`");
   auto names = names_in((*file)["index"]["fields"], "fields");
   if (names && names->empty()) return fail(Code::bad_config, "the index has no fields");
   return names;
@@ -241,7 +285,8 @@ std::optional<std::string> index_entry(const FieldNames& fields, std::string_vie
 
 Result<RichQuery> RichQuery::parse(std::string_view text) {
   auto json = text.size() <= kQueryBytesMax ? parse_object(text) : std::nullopt;
-  if (!json) return fail(Code::bad_request, "a query is a JSON object of up to 1 MiB, nested {} deep at most", kJsonDepthMax);
+  if (!json)
+    return fail(Code::bad_request, "a query is a JSON object of up to 1 MiB, nested {} deep at most", kJsonDepthMax);
   if (!(*json)["selector"].is_object()) return fail(Code::bad_request, "the query has no object `selector`");
   if (json->value("skip", Json(0)) != 0) return fail(Code::bad_request, "`skip` is not supported: use pagination");
   std::size_t descending_count = 0;

@@ -21,8 +21,8 @@ Result<FieldNames> parse_index(std::string_view text);
 std::optional<std::string> index_entry(const FieldNames& fields, std::string_view key, std::string_view value);
 
 struct IndexRange {
-  std::string first, last;  // of entries; `last` is beyond them
-  int selectivity = 0;      // the higher, the fewer entries
+  std::string first, last;   // of entries; `last` is beyond them
+  int selectivity = 0;       // the higher, the fewer entries
   bool gives_order = false;  // its entries rise as the sorted fields do
 };
 

@@ -18,31 +18,43 @@ constexpr std::size_t kShownBytesMax = 1'000;
 constexpr std::int64_t kExpiryWarningS = 30L * 86'400;
 
 constexpr const char* kChannelsShape =
-    "[{channel:text consensus:text problems:[text] orderer?:{relation:text status:text blocks:integer} peer?:{blocks:integer "
-    "organisations:[text] peers:[{address:text organisation:text blocks:integer chaincodes:[text]}] chaincodes:[{name:text version:text "
+    "[{channel:text consensus:text problems:[text] orderer?:{relation:text status:text blocks:integer} "
+    "peer?:{blocks:integer "
+    "organisations:[text] peers:[{address:text organisation:text blocks:integer chaincodes:[text]}] "
+    "chaincodes:[{name:text version:text "
     "sequence:integer policy:text package:text|null runs:flag collections:[text]}]}}]";
 constexpr const char* kTransactionsShape =
-    "{older:integer|null items:[{id:text block:integer time_ms:integer type:text chaincode:text function:text creator:text "
+    "{older:integer|null items:[{id:text block:integer time_ms:integer type:text chaincode:text function:text "
+    "creator:text "
     "endorsers:[text] code:text reason:text event:text|null}]}";
 
 std::string shown(std::string_view text) { return printable(text.substr(0, kShownBytesMax)); }
 
 Json peer_json(PeerChannel& channel, const Peer& peer) {
   const Standing own = channel.standing();
-  Json json{{"blocks", own.height}, {"organisations", Json::array()}, {"peers", Json::array()}, {"chaincodes", Json::array()}};
+  Json json{{"blocks", own.height},
+            {"organisations", Json::array()},
+            {"peers", Json::array()},
+            {"chaincodes", Json::array()}};
   for (const Organisation& one : channel.config()->peers) json["organisations"].push_back(one.msp_id);
   const auto add_peer = [&](const std::string& msp_id, const Standing& of) {
-    json["peers"].push_back({{"address", of.address}, {"organisation", msp_id}, {"blocks", of.height}, {"chaincodes", of.chaincodes}});
+    json["peers"].push_back(
+        {{"address", of.address}, {"organisation", msp_id}, {"blocks", of.height}, {"chaincodes", of.chaincodes}});
   };
   add_peer(peer.parts().msp_id(), own);
   for (const Neighbour& one : channel.neighbours().alive()) add_peer(one.identity->msp_id, one.standing);
   for (const auto& [name, definition] : channel.state().definitions->chaincodes) {
     Json collections = Json::array();
-    for (const auto& [collection, of] : definition.collections) collections.push_back(collection + ": " + (of.members ? of.members->text() : "nobody"));
-    json["chaincodes"].push_back({{"name", name}, {"version", definition.committed.version}, {"sequence", definition.committed.sequence},
-                                  {"policy", definition.endorsement ? definition.endorsement->text() : "none that can be read"},
-                                  {"package", definition.package_id ? Json(*definition.package_id) : Json()},
-                                  {"runs", std::ranges::count(own.chaincodes, name) > 0}, {"collections", std::move(collections)}});
+    for (const auto& [collection, of] : definition.collections)
+      collections.push_back(collection + ": " + (of.members ? of.members->text() : "nobody"));
+    json["chaincodes"].push_back(
+        {{"name", name},
+         {"version", definition.committed.version},
+         {"sequence", definition.committed.sequence},
+         {"policy", definition.endorsement ? definition.endorsement->text() : "none that can be read"},
+         {"package", definition.package_id ? Json(*definition.package_id) : Json()},
+         {"runs", std::ranges::count(own.chaincodes, name) > 0},
+         {"collections", std::move(collections)}});
   }
   return json;
 }
@@ -51,9 +63,11 @@ Json peer_json(PeerChannel& channel, const Peer& peer) {
 void for_each_problem(const Roles& roles, const auto& add) {
   if (roles.orderer)
     for (const auto& [id, channel] : roles.orderer->channels())
-      if (const std::string problem = channel->status().problem; !problem.empty()) add(id, port::Severity::error, "its orderer: " + problem);
+      if (const std::string problem = channel->status().problem; !problem.empty())
+        add(id, port::Severity::error, "its orderer: " + problem);
   if (!roles.peer) return;
-  for (const auto& [id, why] : roles.peer->unopened()) add(id, port::Severity::error, "its peer's store does not open: " + why);
+  for (const auto& [id, why] : roles.peer->unopened())
+    add(id, port::Severity::error, "its peer's store does not open: " + why);
   for (const auto& [id, channel] : roles.peer->channels())
     for (const std::string& problem : channel->problems()) add(id, port::Severity::warning, "its peer: " + problem);
 }
@@ -67,13 +81,17 @@ Json channels_json(const Roles& roles) {
     return json;
   };
   if (roles.peer)
-    for (const auto& [id, channel] : roles.peer->channels()) entry(id, channel->config())["peer"] = peer_json(*channel, *roles.peer);
+    for (const auto& [id, channel] : roles.peer->channels())
+      entry(id, channel->config())["peer"] = peer_json(*channel, *roles.peer);
   if (roles.orderer)
     for (const auto& [id, channel] : roles.orderer->channels()) {
       const OrderingStatus status = channel->status();
-      entry(id, channel->config())["orderer"] = {{"relation", status.relation}, {"status", status.status}, {"blocks", channel->height()}};
+      entry(id, channel->config())["orderer"] = {
+          {"relation", status.relation}, {"status", status.status}, {"blocks", channel->height()}};
     }
-  for_each_problem(roles, [&](const std::string& id, port::Severity, const std::string& text) { entry(id, nullptr)["problems"].push_back(text); });
+  for_each_problem(roles, [&](const std::string& id, port::Severity, const std::string& text) {
+    entry(id, nullptr)["problems"].push_back(text);
+  });
   Json list = Json::array();
   for (auto& [id, json] : all) list.push_back(std::move(json));
   return list;
@@ -81,9 +99,17 @@ Json channels_json(const Roles& roles) {
 
 Json transaction_json(const TxOutcome& tx, std::uint64_t block) {
   constexpr std::int64_t kTimeMaxS = 1L << 40;
-  return {{"id", tx.tx_id}, {"block", block}, {"time_ms", std::clamp<std::int64_t>(tx.time_s, 0, kTimeMaxS) * 1000}, {"type", name_of(tx.type)},
-          {"chaincode", shown(tx.chaincode)}, {"function", tx.function}, {"creator", tx.creator}, {"endorsers", tx.endorsers},
-          {"code", name_of(tx.code)}, {"reason", tx.reason}, {"event", tx.event ? Json(shown(tx.event->name)) : Json()}};
+  return {{"id", tx.tx_id},
+          {"block", block},
+          {"time_ms", std::clamp<std::int64_t>(tx.time_s, 0, kTimeMaxS) * 1000},
+          {"type", name_of(tx.type)},
+          {"chaincode", shown(tx.chaincode)},
+          {"function", tx.function},
+          {"creator", tx.creator},
+          {"endorsers", tx.endorsers},
+          {"code", name_of(tx.code)},
+          {"reason", tx.reason},
+          {"event", tx.event ? Json(shown(tx.event->name)) : Json()}};
 }
 
 // A page has whole blocks, the newest first.
@@ -92,13 +118,16 @@ Result<Json> transactions_json(const LedgerView& view, const Call& call) {
   Json items = Json::array();
   const std::string id = in_lower_case(call.arguments.text("id"));
   const auto place = id.empty() ? std::nullopt : reader.place(id);
-  std::uint64_t before = std::min<std::uint64_t>(view.head.height, call.arguments.number_or("before", std::numeric_limits<std::int64_t>::max()));
+  std::uint64_t before = std::min<std::uint64_t>(
+      view.head.height, call.arguments.number_or("before", std::numeric_limits<std::int64_t>::max()));
   if (!id.empty()) before = place ? place->version.block + 1 : 0;
   const std::uint64_t looked_at_max = id.empty() ? kBlocksLookedAtMax : 1;
-  for (std::uint64_t count = 0; before > 0 && count < looked_at_max && std::ssize(items) < console::page_count(call); ++count) {
+  for (std::uint64_t count = 0; before > 0 && count < looked_at_max && std::ssize(items) < console::page_count(call);
+       ++count) {
     const auto outcome = reader.outcome(--before).value_or(BlockOutcome());
     for (const TxOutcome& tx : outcome.transactions | std::views::reverse)
-      if (id.empty() ? !call.arguments.flag("invalid") || tx.code != ValidationCode::valid : tx.tx_id == id) items.push_back(transaction_json(tx, before));
+      if (id.empty() ? !call.arguments.flag("invalid") || tx.code != ValidationCode::valid : tx.tx_id == id)
+        items.push_back(transaction_json(tx, before));
   }
   if (!reader.status()) return pass(reader.status());
   return Json{{"older", before > 0 && id.empty() ? Json(before) : Json()}, {"items", std::move(items)}};
@@ -116,28 +145,46 @@ std::vector<console::Method> methods_for(const Roles& roles) {
   const auto transactions = [roles](const Call& call) -> Result<Json> {
     ViewPtr view;
     roles.loop.run_and_wait([&] {
-      if (const PeerChannel* channel = roles.peer ? roles.peer->find(call.arguments.text("channel")) : nullptr) view = channel->state().view;
+      if (const PeerChannel* channel = roles.peer ? roles.peer->find(call.arguments.text("channel")) : nullptr)
+        view = channel->state().view;
     });
     if (!view) return fail(Code::not_found, "this node is no peer of that channel");
     return transactions_json(*view, call);
   };
-  return {{"channels", console::Role::viewer, console::Effect::reads, {}, channels, "Fabric channels, with their peers and chaincodes", kChannelsShape},
-          {"channel-transactions", console::Role::viewer, console::Effect::reads,
-           {{"channel"}, {"id", Kind::name, false}, {"invalid", Kind::flag, false}, {"before", Kind::number, false}, {"count", Kind::count, false}},
-           transactions, "of a Fabric channel, with their endorsers, and why one is invalid; in the blocks below `before`", kTransactionsShape}};
+  return {{"channels",
+           console::Role::viewer,
+           console::Effect::reads,
+           {},
+           channels,
+           "Fabric channels, with their peers and chaincodes",
+           kChannelsShape},
+          {"channel-transactions",
+           console::Role::viewer,
+           console::Effect::reads,
+           {{"channel"},
+            {"id", Kind::name, false},
+            {"invalid", Kind::flag, false},
+            {"before", Kind::number, false},
+            {"count", Kind::count, false}},
+           transactions,
+           "of a Fabric channel, with their endorsers, and why one is invalid; in the blocks below `before`",
+           kTransactionsShape}};
 }
 
 std::vector<port::Problem> problems_of(const Roles& roles) {
   std::vector<port::Problem> all;
   for_each_problem(roles, [&](const std::string& id, port::Severity severity, const std::string& text) {
     all.push_back({severity == port::Severity::error ? port::ProblemKind::stalled : port::ProblemKind::behind, severity,
-                   fmt::format("The Fabric channel {}, at {}.", id, text), "The node's log says more; see docs/FABRIC.md, \"When something is wrong\"."});
+                   fmt::format("The Fabric channel {}, at {}.", id, text),
+                   "The node's log says more; see docs/FABRIC.md, \"When something is wrong\"."});
   });
-  for (const Signer* own : {roles.peer ? &roles.peer->parts().signer : nullptr, roles.orderer ? &roles.orderer->keys().identity : nullptr,
-                            roles.orderer ? &roles.orderer->keys().tls : nullptr})
+  for (const Signer* own :
+       {roles.peer ? &roles.peer->parts().signer : nullptr, roles.orderer ? &roles.orderer->keys().identity : nullptr,
+        roles.orderer ? &roles.orderer->keys().tls : nullptr})
     if (own && own->identity().has_expired(wall_ms() + kExpiryWarningS * 1000))
       all.push_back({port::ProblemKind::certificate, port::Severity::warning,
-                     fmt::format("The Fabric certificate of {} has expired, or will within 30 days.", shown(own->identity().name)),
+                     fmt::format("The Fabric certificate of {} has expired, or will within 30 days.",
+                                 shown(own->identity().name)),
                      "Have it certified again for the same key, and restart the node."});
   return all;
 }

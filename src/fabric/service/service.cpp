@@ -34,7 +34,8 @@ Result<Credentials> read_credentials(const RoleSettings& role) {
   if (!tls) return pass(tls);
   const auto own = msp->identify(decode<SerializedIdentity>(signer->identity().serialized)->certificate);
   if (!own || !own->is_valid())
-    return fail(Code::bad_certificate, "{}: its own MSP refuses the certificate in signcerts/: {}", role.msp_folder, own ? own->problem : own.error().text);
+    return fail(Code::bad_certificate, "{}: its own MSP refuses the certificate in signcerts/: {}", role.msp_folder,
+                own ? own->problem : own.error().text);
   return Credentials{std::move(*msp), *signer, *tls};
 }
 
@@ -42,7 +43,9 @@ Result<Credentials> read_credentials(const RoleSettings& role) {
 
 struct Service::Impl {
   Impl(Settings read, node::Runtime& runtime, Registry& metrics, const Log& log)
-      : settings(std::move(read)), runtime(runtime), around{loop, signatures, metrics, log, settings.time_window_s * 1000} {}
+      : settings(std::move(read)),
+        runtime(runtime),
+        around{loop, signatures, metrics, log, settings.time_window_s * 1000} {}
 
   // Nothing of the loop runs once it has stopped, so the rest may go from this thread.
   ~Impl() {
@@ -81,7 +84,8 @@ struct Service::Impl {
   std::vector<port::Problem> problems;
 };
 
-Result<void> Service::Impl::listen(const std::string& host, std::uint16_t port, const TlsIdentity* tls, net::GrpcMethods methods) {
+Result<void> Service::Impl::listen(const std::string& host, std::uint16_t port, const TlsIdentity* tls,
+                                   net::GrpcMethods methods) {
   const auto context = tls ? net::grpc_server_tls(tls->certificate, tls->key) : nullptr;
   auto server = context ? net::GrpcServer::start(loop, {{host, port}, *context}, std::move(methods)) : pass(context);
   if (!server) return pass(server);
@@ -93,27 +97,37 @@ Result<void> Service::Impl::start_orderer() {
   const auto own = read_credentials(*settings.orderer);
   const auto by_tls = own ? Signer::from("", own->tls.certificate.text, own->tls.key.text) : pass(own);
   if (!by_tls) return own ? within(settings.orderer->tls_key_file, by_tls.error()) : pass(own);
-  const auto admins = settings.admin_ca_file.empty() ? own->msp.tls_authorities() : read_pem_file(settings.admin_ca_file);
+  const auto admins =
+      settings.admin_ca_file.empty() ? own->msp.tls_authorities() : read_pem_file(settings.admin_ca_file);
   if (!admins) return pass(admins);
-  const net::PemFile authorities{settings.admin_ca_file.empty() ? settings.orderer->msp_folder + "/tlscacerts" : settings.admin_ca_file, *admins};
-  const auto admin_tls = net::TlsContext::from({.authorities = authorities, .certificate = own->tls.certificate, .key = own->tls.key}, net::TlsPeers::clients);
+  const net::PemFile authorities{
+      settings.admin_ca_file.empty() ? settings.orderer->msp_folder + "/tlscacerts" : settings.admin_ca_file, *admins};
+  const auto admin_tls = net::TlsContext::from(
+      {.authorities = authorities, .certificate = own->tls.certificate, .key = own->tls.key}, net::TlsPeers::clients);
   if (!admin_tls) return pass(admin_tls);
   orderer_dialer.emplace(loop, own->tls, settings.reached_at);
-  orderer.emplace(OrdererParts{around, runtime, *orderer_dialer, {own->signer, *by_tls}, settings.data_folder + "/orderer"});
-  if (auto listens = listen(settings.listen_host, settings.orderer->port, &own->tls, orderer->methods()); !listens) return listens;
-  auto server = net::HttpServer::start(io, {.host = settings.listen_host, .port = settings.admin_port, .tls = *admin_tls, .plain = net::Plain::none},
-                                       [this](const net::HttpRequest& request, net::HttpReply reply) { answer_participation(*orderer, request, std::move(reply)); });
+  orderer.emplace(
+      OrdererParts{around, runtime, *orderer_dialer, {own->signer, *by_tls}, settings.data_folder + "/orderer"});
+  if (auto listens = listen(settings.listen_host, settings.orderer->port, &own->tls, orderer->methods()); !listens)
+    return listens;
+  auto server = net::HttpServer::start(
+      io, {.host = settings.listen_host, .port = settings.admin_port, .tls = *admin_tls, .plain = net::Plain::none},
+      [this](const net::HttpRequest& request, net::HttpReply reply) {
+        answer_participation(*orderer, request, std::move(reply));
+      });
   if (!server) return pass(server);
   admin_server = std::move(*server);
   orderer->start();
-  around.log.info("the Fabric orderer of {} serves on port {}, and osnadmin on {}", own->msp.id(), settings.orderer->port, settings.admin_port);
+  around.log.info("the Fabric orderer of {} serves on port {}, and osnadmin on {}", own->msp.id(),
+                  settings.orderer->port, settings.admin_port);
   return {};
 }
 
 Result<void> Service::Impl::start_peer() {
   auto own = read_credentials(*settings.peer);
   if (!own) return pass(own);
-  const auto invoke = [this](const Invocation& caller, const std::string& name, ChaincodeInput input, Completed completed) {
+  const auto invoke = [this](const Invocation& caller, const std::string& name, ChaincodeInput input,
+                             Completed completed) {
     endorser->invoke_for(caller, name, std::move(input), std::move(completed));
   };
   const auto own_orderer = [this](const std::string& id) -> SourcePtr {
@@ -121,15 +135,19 @@ Result<void> Service::Impl::start_peer() {
     return channel && channel->is_ordering() ? channel : nullptr;
   };
   queries = runtime.client_jobs();
-  chaincodes.emplace(ChaincodeSettings{fs::absolute(settings.data_folder + "/packages"), settings.peer->msp_id, fmt::format("127.0.0.1:{}", settings.chaincode_port),
-                                       own->tls, settings.variables, settings.builds_chaincode, settings.is_development, settings.chaincode_timeout_ms},
-                     SessionParts{loop, runtime, *queries, queries_stop.get_token(), invoke}, around.log.with("chaincode"));
+  chaincodes.emplace(
+      ChaincodeSettings{fs::absolute(settings.data_folder + "/packages"), settings.peer->msp_id,
+                        fmt::format("127.0.0.1:{}", settings.chaincode_port), own->tls, settings.variables,
+                        settings.builds_chaincode, settings.is_development, settings.chaincode_timeout_ms},
+      SessionParts{loop, runtime, *queries, queries_stop.get_token(), invoke}, around.log.with("chaincode"));
   chaincodes->load();
   peer_dialer.emplace(loop, own->tls, settings.reached_at);
-  peer.emplace(PeerParts{around, runtime, *peer_dialer, *chaincodes, own->signer, settings.data_folder + "/peer", settings.peer_address, settings.bootstrap, own_orderer},
+  peer.emplace(PeerParts{around, runtime, *peer_dialer, *chaincodes, own->signer, settings.data_folder + "/peer",
+                         settings.peer_address, settings.bootstrap, own_orderer},
                std::move(own->msp));
   endorser.emplace(*peer);
-  gateway.emplace(*peer, *endorser, [this](Envelope envelope, auto reply) { orderer->broadcast(std::move(envelope), std::move(reply)); });
+  gateway.emplace(*peer, *endorser,
+                  [this](Envelope envelope, auto reply) { orderer->broadcast(std::move(envelope), std::move(reply)); });
   net::GrpcMethods methods = peer->methods();
   methods.merge(endorser->methods()), methods.merge(gateway->methods());
   auto listens = listen(settings.listen_host, settings.peer->port, &own->tls, std::move(methods));
@@ -161,7 +179,8 @@ void Service::Impl::look() {
     if (file.extension() != ".block") continue;
     if (const auto joined = join(file); !joined) {
       around.log.error("{} is not joined: {}", file.string(), joined.error().text);
-      static_cast<void>(write_small_file(fs::path(file).replace_extension("refused"), joined.error().text, kPublicMode));
+      static_cast<void>(
+          write_small_file(fs::path(file).replace_extension("refused"), joined.error().text, kPublicMode));
     }
     fs::remove(file, ignored);
   }
@@ -171,7 +190,8 @@ void Service::Impl::look() {
   loop.after(kLookEvery, [this] { look(); });
 }
 
-Result<std::unique_ptr<Service>> Service::start(const std::string& node_folder, node::Runtime& runtime, Registry& metrics, const Log& log) {
+Result<std::unique_ptr<Service>> Service::start(const std::string& node_folder, node::Runtime& runtime,
+                                                Registry& metrics, const Log& log) {
   if (!has_settings(node_folder)) return nullptr;
   auto settings = load_settings(node_folder);
   if (!settings) return pass(settings);
@@ -184,7 +204,8 @@ Result<std::unique_ptr<Service>> Service::start(const std::string& node_folder, 
     if (started) impl->look();
   });
   if (!started) return pass(started);
-  impl->console_methods = methods_for({impl->loop, impl->peer ? &*impl->peer : nullptr, impl->orderer ? &*impl->orderer : nullptr});
+  impl->console_methods =
+      methods_for({impl->loop, impl->peer ? &*impl->peer : nullptr, impl->orderer ? &*impl->orderer : nullptr});
   return std::unique_ptr<Service>(new Service(std::move(impl)));
 }
 

@@ -20,7 +20,8 @@ namespace hanse::fabric {
 class Service {
  public:
   // Null where the folder has no fabric.ini. Errors: bad_config, bad_certificate, bad_key, io (a port is taken).
-  static Result<std::unique_ptr<Service>> start(const std::string& node_folder, node::Runtime& runtime, Registry& metrics, const Log& log);
+  static Result<std::unique_ptr<Service>> start(const std::string& node_folder, node::Runtime& runtime,
+                                                Registry& metrics, const Log& log);
   ~Service();
 
   std::span<const console::Method> console_methods() const;  // for a console that stops before it

@@ -53,14 +53,16 @@ struct Reading {
 };
 
 void read_peer(Reading& in, Settings& out) {
-  out.peer_address = in.address("peer", "address", in.file.text_or("peer", "address", fmt::format("localhost:{}", out.peer->port)));
+  out.peer_address =
+      in.address("peer", "address", in.file.text_or("peer", "address", fmt::format("localhost:{}", out.peer->port)));
   const std::string bootstrap = in.file.text_or("peer", "bootstrap", "");
   for (const auto one : std::views::split(bootstrap, ','))
     out.bootstrap.push_back(in.address("peer", "bootstrap", trimmed(std::string_view(one.begin(), one.end()))));
   out.chaincode_port = in.port("chaincode", "port", out.peer->port + 1);
   out.builds_chaincode = in.take(in.file.flag_or("chaincode", "build", false));
   out.is_development = in.take(in.file.flag_or("chaincode", "development", false));
-  out.chaincode_timeout_ms = static_cast<std::int64_t>(in.take(in.file.number_or("chaincode", "timeout_ms", 30'000, 100, 30'000)));
+  out.chaincode_timeout_ms =
+      static_cast<std::int64_t>(in.take(in.file.number_or("chaincode", "timeout_ms", 30'000, 100, 30'000)));
   for (const std::string& name : in.file.keys("variables")) out.variables[name] = in.text("variables", name);
 }
 
@@ -90,7 +92,8 @@ Result<Settings> parse_settings(std::string_view saved, const std::string& node_
   }
   if (const auto all_read = file->check_all_read(); !all_read) return pass(all_read);
   if (!in.status) return pass(in.status);
-  if (!out.peer && !out.orderer) return fail(Code::bad_config, "{} has neither [peer] nor [orderer]", settings_file_in(node_folder));
+  if (!out.peer && !out.orderer)
+    return fail(Code::bad_config, "{} has neither [peer] nor [orderer]", settings_file_in(node_folder));
   return out;
 }
 

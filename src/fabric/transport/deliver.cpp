@@ -70,8 +70,9 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
     const auto seek = decode<SeekInfo>(payload->data);
     if (!seek) return end(Status::bad_request);
     seek_ = *seek;
-    around_.signatures.check(*source->config()->msps, payload->signer.creator, {envelope->payload}, envelope->signature,
-                             [self = shared_from_this(), source](IdentityPtr signer) { self->begin(source, std::move(signer)); });
+    around_.signatures.check(
+        *source->config()->msps, payload->signer.creator, {envelope->payload}, envelope->signature,
+        [self = shared_from_this(), source](IdentityPtr signer) { self->begin(source, std::move(signer)); });
   }
 
   void begin(const SourcePtr& source, IdentityPtr signer) {
@@ -82,13 +83,15 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
     if (!seek_.start || !seek_.stop) return end(Status::bad_request);
     const std::uint64_t height = source_->height();
     const auto first = number_of(*seek_.start, 0, height), last = number_of(*seek_.stop, first.value_or(0), height);
-    if (!first || !last || *last < *first) return end(Status::bad_request);
+    if (first && (!last || *last < *first)) return end(Status::bad_request);
+    if (!first || *first > height) return end(Status::not_found);
     next_ = *first, last_ = *last, is_admitted_ = true;
     if (is_new_source) look_again_ = feed(around_.loop, stream_, *source_, [this] { return send_next(); });
     look_again_();
   }
 
-  static std::optional<std::uint64_t> number_of(const SeekPosition& position, std::uint64_t oldest, std::uint64_t height) {
+  static std::optional<std::uint64_t> number_of(const SeekPosition& position, std::uint64_t oldest,
+                                                std::uint64_t height) {
     if (position.specified) return position.specified->number;
     if (position.newest || position.next_commit) return position.newest ? height - 1 : height;
     return position.oldest ? std::optional(oldest) : std::nullopt;
@@ -98,7 +101,8 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
     const ConfigPtr config = source_->config();
     if (!config) return end(Status::service_unavailable), false;
     if (signer_ && config != judged_by_) signer_ = config->msps->identify(signer_->serialized).value_or(nullptr);
-    const bool may = signer_ && !signer_->has_expired(wall_ms()) && (config == judged_by_ || rules_.admits(*config, signer_));
+    const bool may =
+        signer_ && !signer_->has_expired(wall_ms()) && (config == judged_by_ || rules_.admits(*config, signer_));
     judged_by_ = config;
     if (!may) end(Status::forbidden);
     return may;
@@ -153,7 +157,8 @@ void BlockSource::wake_followers() {
     if (wake()) followers_.push_back(std::move(wake));
 }
 
-std::function<void()> feed(net::IoLoop& loop, const GrpcStreamPtr& stream, BlockSource& source, std::function<bool()> send_next) {
+std::function<void()> feed(net::IoLoop& loop, const GrpcStreamPtr& stream, BlockSource& source,
+                           std::function<bool()> send_next) {
   const auto owned = std::make_shared<Feed>(loop, *stream, std::move(send_next));
   const auto wake = [weak = std::weak_ptr(owned)] {
     const auto known = weak.lock();
@@ -177,7 +182,9 @@ net::GrpcHandler deliver_method(const Surroundings& around, DeliverRules rules) 
 Envelope seek_envelope(const Signer& signer, const std::string& channel_id, const std::string& certificate_hash,
                        std::uint64_t first, std::uint64_t last) {
   const SeekInfo seek{SeekPosition{.specified = SeekNumber{first}}, SeekPosition{.specified = SeekNumber{last}}};
-  return signer.envelope({.type = HeaderType::deliver_seek_info, .timestamp = timestamp_at(wall_ms()), .channel_id = channel_id,
+  return signer.envelope({.type = HeaderType::deliver_seek_info,
+                          .timestamp = timestamp_at(wall_ms()),
+                          .channel_id = channel_id,
                           .tls_cert_hash = certificate_hash},
                          encode(seek));
 }

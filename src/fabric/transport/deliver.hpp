@@ -30,7 +30,8 @@ using SourcePtr = std::shared_ptr<BlockSource>;
 
 // Calls `send_next` whenever the stream has room and the source may have more. It answers whether to go on at once.
 // Returns what makes it look again.
-std::function<void()> feed(net::IoLoop& loop, const GrpcStreamPtr& stream, BlockSource& source, std::function<bool()> send_next);
+std::function<void()> feed(net::IoLoop& loop, const GrpcStreamPtr& stream, BlockSource& source,
+                           std::function<bool()> send_next);
 
 struct DeliverRules {
   std::function<SourcePtr(const std::string& channel_id)> find;

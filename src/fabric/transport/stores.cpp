@@ -18,7 +18,8 @@ std::vector<std::string> channels_in(const std::string& folder) {
   std::vector<std::string> ids;
   std::error_code absent;
   for (const auto& entry : std::filesystem::directory_iterator(folder, absent))
-    if (const std::string name = entry.path().filename(); entry.is_directory(absent) && is_channel_id(name)) ids.push_back(name);
+    if (const std::string name = entry.path().filename(); entry.is_directory(absent) && is_channel_id(name))
+      ids.push_back(name);
   std::ranges::sort(ids);
   return ids;
 }

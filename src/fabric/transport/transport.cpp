@@ -15,8 +15,8 @@ std::int64_t wall_ms() {
   return std::chrono::floor<std::chrono::milliseconds>(std::chrono::system_clock::now()).time_since_epoch().count();
 }
 
-void SignatureQueue::check(const MspSet& msps, const std::string& signer, MessageParts message, std::string_view signature,
-                           std::move_only_function<void(IdentityPtr)> then) {
+void SignatureQueue::check(const MspSet& msps, const std::string& signer, MessageParts message,
+                           std::string_view signature, std::move_only_function<void(IdentityPtr)> then) {
   IdentityPtr identity = msps.identify(signer).value_or(nullptr);
   if (identity) checks_.emplace_back(*identity, message, signature);
   waiting_.emplace_back(std::move(identity), std::move(then));
@@ -27,7 +27,8 @@ void SignatureQueue::flush() {
   std::vector<SignatureCheck> checks = std::exchange(checks_, {});
   cache_.check(checks);
   auto next = checks.begin();
-  for (auto& [identity, then] : std::exchange(waiting_, {})) then(identity && *(next++)->holds ? std::move(identity) : nullptr);
+  for (auto& [identity, then] : std::exchange(waiting_, {}))
+    then(identity && *(next++)->holds ? std::move(identity) : nullptr);
 }
 
 Dialer::Dialer(net::IoLoop& loop, TlsIdentity own, std::map<std::string, std::string> reached_at)
@@ -44,18 +45,22 @@ Result<ClientPtr> Dialer::client(const std::string& address, const std::string& 
   if (!named || !dialled) return pass(named ? dialled : named);
   Result<std::shared_ptr<const net::TlsContext>> tls;
   if (!own_.certificate.path.empty())
-    tls = net::grpc_client_tls({"the TLS authorities of the channel", authorities}, named->host, own_.certificate, own_.key);
+    tls = net::grpc_client_tls({"the TLS authorities of the channel", authorities}, named->host, own_.certificate,
+                               own_.key);
   if (!tls) return pass(tls);
-  if (clients_.size() >= kClientsMax) std::erase_if(clients_, [](const auto& one) { return one.second.use_count() == 1; });
+  if (clients_.size() >= kClientsMax)
+    std::erase_if(clients_, [](const auto& one) { return one.second.use_count() == 1; });
   return clients_[{address, authorities}] = std::make_shared<net::GrpcClient>(loop_, *dialled, *tls);
 }
 
 bool Surroundings::is_timely(const ChannelHeader& header) const {
   const std::int64_t now_s = wall_ms() / 1000, window_s = time_window_ms / 1000;
-  return header.timestamp && header.timestamp->seconds >= now_s - window_s && header.timestamp->seconds <= now_s + window_s;
+  return header.timestamp && header.timestamp->seconds >= now_s - window_s &&
+         header.timestamp->seconds <= now_s + window_s;
 }
 
-void broadcast_to(net::GrpcClient& orderer, const Envelope& envelope, std::move_only_function<void(BroadcastResponse)> then) {
+void broadcast_to(net::GrpcClient& orderer, const Envelope& envelope,
+                  std::move_only_function<void(BroadcastResponse)> then) {
   orderer.call(kBroadcast, encode(envelope), 10s, [then = std::move(then)](const net::GrpcAnswer& answer) mutable {
     if (!answer) return then({Status::service_unavailable, answer.error().message});
     then(decode<BroadcastResponse>(*answer).value_or(BroadcastResponse()));

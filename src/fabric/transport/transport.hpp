@@ -77,6 +77,7 @@ inline std::unexpected<GrpcStatus> grpc_failure(GrpcCode code, std::string messa
 }
 
 // Sends an envelope to an orderer. A failure of the call is service_unavailable.
-void broadcast_to(net::GrpcClient& orderer, const Envelope& envelope, std::move_only_function<void(BroadcastResponse)> then);
+void broadcast_to(net::GrpcClient& orderer, const Envelope& envelope,
+                  std::move_only_function<void(BroadcastResponse)> then);
 
 }  // namespace hanse::fabric

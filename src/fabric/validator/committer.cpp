@@ -25,21 +25,25 @@ void add_places(const JudgedBlock& judged, LedgerWriter& writer) {
   for (const auto& [id, place] : places) writer.add(row_key(RowTag::tx_place, id), encode(place));
 }
 
-void add_changes(const JudgedBlock& judged, const Definitions& definitions, LedgerWriter& writer) {
+void add_changes(const JudgedBlock& judged, const Definitions& definitions, const std::string& own_msp_id,
+                 LedgerWriter& writer) {
   const std::uint64_t number = judged.block.header.number;
   for (const Change& change : judged.changes) {
     if (change.key.scope.is_private()) {
       const PrivateRef ref = judged.ref_of(change);
-      writer.set_hashed(ref, change.row, change.writes_value, change.is_purge);
-      const std::uint64_t life = definitions.find(ref.scope)->config.block_to_live;
+      const Collection& collection = *definitions.find(ref.scope);
+      writer.set_hashed(ref, change.row, change.writes_value, change.is_purge,
+                        collection.organisations.contains(own_msp_id));
+      const std::uint64_t life = collection.config.block_to_live;
       if (life != 0 && life < ~number - 1) writer.expire_at(number + life + 1, ref);
       continue;
     }
     writer.set_public(change.key, change.row);
     const Examined& tx = judged.transactions[change.version.tx];
     if (change.writes_value)
-      writer.add(history_key(change.key, change.version),
-                 encode(KeyModification{tx.outcome.tx_id, change.row ? change.row->value : "", tx.timestamp, !change.row}));
+      writer.add(
+          history_key(change.key, change.version),
+          encode(KeyModification{tx.outcome.tx_id, change.row ? change.row->value : "", tx.timestamp, !change.row}));
   }
   if (definitions.has_expiry) writer.expire(number);
 }
@@ -61,7 +65,8 @@ OutcomePtr add_block(const JudgedBlock& judged, const LedgerHead& before, Ledger
 Result<void> write_genesis(const LedgerView& empty, const Block& genesis) {
   JudgedBlock judged{genesis, {Examined{}}};
   const auto payload = open_payload(decode<Envelope>(genesis.data->envelopes.front())->payload);
-  judged.transactions.front().outcome = {.tx_id = payload->channel.tx_id, .type = HeaderType::config,
+  judged.transactions.front().outcome = {.tx_id = payload->channel.tx_id,
+                                         .type = HeaderType::config,
                                          .time_s = payload->channel.timestamp.value_or(Timestamp()).seconds};
   judged.block.metadata.slots.resize(kSlotCount);
   judged.block.metadata.slots[kFilterSlot] = std::string(1, 0);
@@ -73,7 +78,8 @@ Result<void> write_genesis(const LedgerView& empty, const Block& genesis) {
 
 }  // namespace
 
-Result<ChannelState> Committer::open(const std::shared_ptr<kv::KvStore>& store, const Block* genesis, const std::string& own_msp_id) {
+Result<ChannelState> Committer::open(const std::shared_ptr<kv::KvStore>& store, const Block* genesis,
+                                     const std::string& own_msp_id) {
   auto view = LedgerView::of(store);
   if (view && (*view)->head.height == 0) {
     if (!genesis) return fail(Code::not_found, "the store has no block");
@@ -90,8 +96,13 @@ Result<ChannelState> Committer::open(const std::shared_ptr<kv::KvStore>& store, 
   return ChannelState{*view, *config, *definitions};
 }
 
-Committer::Committer(ChannelState state, std::string own_msp_id, SignatureCache& cache, node::Runtime& runtime, CommitterRoutes routes)
-    : state_(std::move(state)), own_msp_id_(std::move(own_msp_id)), cache_(cache), runtime_(runtime), routes_(std::move(routes)) {
+Committer::Committer(ChannelState state, std::string own_msp_id, SignatureCache& cache, node::Runtime& runtime,
+                     CommitterRoutes routes)
+    : state_(std::move(state)),
+      own_msp_id_(std::move(own_msp_id)),
+      cache_(cache),
+      runtime_(runtime),
+      routes_(std::move(routes)) {
   jobs_.start(runtime, node::StrandKind::execution, [this] { return turn(); });
 }
 
@@ -108,13 +119,15 @@ std::chrono::milliseconds Committer::turn() {
   Result<bool> goes_on = true;
   if (const auto read = refresh(); !read) goes_on = pass(read);
   take(jobs);
-  while (goes_on && *goes_on && (judged_ || !blocks_.empty()) && unpublished_.size() < kUnpublishedMax) goes_on = commit_next();
+  while (goes_on && *goes_on && (judged_ || !blocks_.empty()) && unpublished_.size() < kUnpublishedMax)
+    goes_on = commit_next();
   Result<void> done = goes_on ? build_indexes() : pass(goes_on);
   if (done) done = publish();
   if (std::exchange(is_failing_, !done) || !done) routes_.failing(done ? "" : done.error().text);
   if (!done) return kTryAgain;
   if (!unbuilt_.empty() || (*goes_on && !blocks_.empty())) return node::kAtOnce;
-  return *goes_on ? node::kUntilWoken : std::chrono::milliseconds(std::max<TimeMs>(waits_until_ms_ - runtime_.steady_ms(), 1));
+  return *goes_on ? node::kUntilWoken
+                  : std::chrono::milliseconds(std::max<TimeMs>(waits_until_ms_ - runtime_.steady_ms(), 1));
 }
 
 void Committer::take(std::vector<Job>& jobs) {
@@ -123,7 +136,8 @@ void Committer::take(std::vector<Job>& jobs) {
   std::vector<Transient*> waiting;
   const TimeMs now = runtime_.wall_ms();
   const auto keep = [&](const std::vector<PrivateValue>& values) {
-    for (const PrivateValue& value : values) writer.add(row_key(RowTag::transient, ref_of(value)), encode(TransientRow{value.write, now}));
+    for (const PrivateValue& value : values)
+      writer.add(row_key(RowTag::transient, ref_of(value)), encode(TransientRow{value.write, now}));
   };
   if (now - swept_at_ms_ > kSweepEveryMs) swept_at_ms_ = now, writer.drop_transient(now - kTransientLifeMs);
   for (Job& job : jobs) {
@@ -135,7 +149,8 @@ void Committer::take(std::vector<Job>& jobs) {
       keep(fetched->values), waits_until_ms_ = 0;
     } else if (const auto* reconciled = std::get_if<Reconciled>(&job)) {
       if (has_old_view_) continue;  // they are asked for again
-      for (const auto& [ref, write] : reconciled->writes) writer.add_missing(ref, write), has_old_definitions_ |= ref.scope.chaincode == kLifecycle;
+      for (const auto& [ref, write] : reconciled->writes)
+        writer.add_missing(ref, write), has_old_definitions_ |= ref.scope.chaincode == kLifecycle;
     } else {
       std::ranges::move(std::get<WantedIndexes>(job).indexes, std::back_inserter(unbuilt_));
     }
@@ -164,12 +179,14 @@ Result<bool> Committer::commit_next() {
   if (runtime_.steady_ms() < waits_until_ms_) return false;
   const ViewPtr view = state_.view;
   LedgerWriter writer(*view);
-  add_changes(*judged_, *state_.definitions, writer);
+  add_changes(*judged_, *state_.definitions, own_msp_id_, writer);
   OutcomePtr outcome = add_block(*judged_, view->head, writer);
   if (const auto written = write(std::move(writer)); !written) return pass(written);
   unpublished_.push_back(std::move(outcome));
   if (judged_->next_config) state_.config = judged_->next_config;
-  has_old_definitions_ |= judged_->next_config || std::ranges::any_of(judged_->changes, [](const Change& one) { return one.key.scope.chaincode == kLifecycle; });
+  has_old_definitions_ |= judged_->next_config || std::ranges::any_of(judged_->changes, [](const Change& one) {
+                            return one.key.scope.chaincode == kLifecycle;
+                          });
   judged_.reset();
   return true;
 }
@@ -180,7 +197,8 @@ std::vector<PrivateRef> Committer::lacking() const {
   for (const Change& change : judged_->changes) {
     if (!change.key.scope.is_private() || !change.writes_value || !change.row) continue;
     if (!state_.definitions->find(change.key.scope)->organisations.contains(own_msp_id_)) continue;
-    if (PrivateRef ref = judged_->ref_of(change); !reader.bytes(row_key(RowTag::transient, ref))) refs.push_back(std::move(ref));
+    if (PrivateRef ref = judged_->ref_of(change); !reader.bytes(row_key(RowTag::transient, ref)))
+      refs.push_back(std::move(ref));
   }
   return refs;
 }

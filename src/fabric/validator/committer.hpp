@@ -45,9 +45,11 @@ class Committer {
   using Job = std::variant<NextBlock, Transient, Fetched, Reconciled, WantedIndexes>;
 
   // The ledger in that store. An empty store takes `genesis`. Errors: corrupt, io, bad_config.
-  static Result<ChannelState> open(const std::shared_ptr<kv::KvStore>& store, const Block* genesis, const std::string& own_msp_id);
+  static Result<ChannelState> open(const std::shared_ptr<kv::KvStore>& store, const Block* genesis,
+                                   const std::string& own_msp_id);
 
-  Committer(ChannelState state, std::string own_msp_id, SignatureCache& cache, node::Runtime& runtime, CommitterRoutes routes);
+  Committer(ChannelState state, std::string own_msp_id, SignatureCache& cache, node::Runtime& runtime,
+            CommitterRoutes routes);
   ~Committer() { stop(); }
   void stop();  // what has arrived may be left uncommitted
 

@@ -31,40 +31,48 @@ struct Opened {
 Result<ActionPayload> action_of(const OpenedPayload& payload) {
   const auto transaction = unmarshal<TransactionActions>(payload.data, "Transaction");
   if (!transaction) return pass(transaction);
-  if (transaction->actions.size() != 1) return fail(Code::bad_request, "it has {} actions instead of one", transaction->actions.size());
+  if (transaction->actions.size() != 1)
+    return fail(Code::bad_request, "it has {} actions instead of one", transaction->actions.size());
   const TransactionAction& only = transaction->actions.front();
   const auto signer = decode<SignatureHeader>(only.header);
-  if (!signer || signer->nonce.empty() || signer->creator.empty()) return fail(Code::bad_request, "its action names no creator or nonce");
+  if (!signer || signer->nonce.empty() || signer->creator.empty())
+    return fail(Code::bad_request, "its action names no creator or nonce");
   auto action = unmarshal<ActionPayload>(only.payload, "ChaincodeActionPayload");
   if (!action) return action;
   if (!action->action) return fail(Code::bad_request, "it has no endorsed action");
   const auto response = unmarshal<ResponsePayload>(action->action->response_payload, "ProposalResponsePayload");
   if (!response) return pass(response);
-  if (response->proposal_hash != proposal_hash_of({payload.header.channel_header, only.header}, action->proposal_payload))
+  if (response->proposal_hash !=
+      proposal_hash_of({payload.header.channel_header, only.header}, action->proposal_payload))
     return fail(Code::bad_request, "the endorsements are of another proposal");
   return action;
 }
 
-bool open_transaction(const std::string& bytes, const ChannelConfig& config, Opened& opened, Examined& tx, std::vector<SignatureCheck>& checks) {
+bool open_transaction(const std::string& bytes, const ChannelConfig& config, Opened& opened, Examined& tx,
+                      std::vector<SignatureCheck>& checks) {
   const auto envelope = decode<Envelope>(bytes);
   if (!envelope) return tx.refuse(invalid_other_reason, "it is no envelope");
   auto payload = open_payload(envelope->payload);
-  if (!payload) return tx.refuse(decode<Payload>(envelope->payload) ? bad_common_header : bad_payload, payload.error().text);
+  if (!payload)
+    return tx.refuse(decode<Payload>(envelope->payload) ? bad_common_header : bad_payload, payload.error().text);
   const auto& [header, channel, signer, data] = opened.payload = std::move(*payload);
   tx.outcome.tx_id = shown(channel.tx_id), tx.outcome.type = channel.type;
   tx.timestamp = channel.timestamp.value_or(Timestamp()), tx.outcome.time_s = tx.timestamp.seconds;
-  if (channel.type != HeaderType::endorser_transaction && channel.type != HeaderType::config && channel.type != HeaderType::config_update)
+  if (channel.type != HeaderType::endorser_transaction && channel.type != HeaderType::config &&
+      channel.type != HeaderType::config_update)
     return tx.refuse(bad_common_header, "its type is " + name_of(channel.type));
   if (channel.epoch != 0 || signer.nonce.empty() || signer.creator.empty())
     return tx.refuse(bad_common_header, "it has an epoch, or lacks a nonce or a creator");
   const auto creator = config.msps->identify(signer.creator);
   if (!creator || !(*creator)->is_valid())
-    return tx.refuse(bad_creator_signature, "its creator is no member: " + (creator ? (*creator)->problem : creator.error().text));
+    return tx.refuse(bad_creator_signature,
+                     "its creator is no member: " + (creator ? (*creator)->problem : creator.error().text));
   tx.outcome.creator = shown((*creator)->msp_id + " " + (*creator)->name);
   opened.first_check = checks.size();
   opened.signers.push_back(*creator);
   checks.emplace_back(**creator, MessageParts{envelope->payload}, envelope->signature);
-  auto action = channel.type == HeaderType::endorser_transaction ? action_of(opened.payload) : ActionPayload{"", EndorsedAction()};
+  auto action = channel.type == HeaderType::endorser_transaction ? action_of(opened.payload)
+                                                                 : ActionPayload{"", EndorsedAction()};
   if (!action) return opened.action_problem = action.error().text, true;
   opened.action = std::move(*action);
   const auto& [response, endorsements] = *opened.action.action;
@@ -104,7 +112,8 @@ bool note_results(const ReadWriteSet& results, RowReader& reader, Examined& tx) 
   for (const NamespaceSet& one : results.namespaces) {
     auto set = decode<KeySet>(one.set);
     if (!set) return tx.refuse(bad_rwset, "its read and write set cannot be read");
-    if (!seen.insert({one.name}).second) return tx.refuse(illegal_writeset, "its results name " + shown(one.name) + " twice");
+    if (!seen.insert({one.name}).second)
+      return tx.refuse(illegal_writeset, "its results name " + shown(one.name) + " twice");
     note_keys({one.name}, *set, reader, tx);
     for (RangeQuery& range : set->ranges) tx.ranges.emplace_back(Scope{one.name}, std::move(range));
     for (const CollectionSet& collection : one.collections) {
@@ -123,9 +132,10 @@ bool note_results(const ReadWriteSet& results, RowReader& reader, Examined& tx) 
 bool check_policies(const Definitions& definitions, const Signers& endorsers, Examined& tx) {
   const auto satisfies = [&](const Policy* policy, const auto& whose) {
     if (policy && policy->holds(endorsers)) return true;
-    return tx.refuse(endorsement_policy_failure,
-                     fmt::format("{} asks for {}, and it has the endorsements of [{}]", whose(),
-                                 policy ? policy->text() : "a policy that cannot be read", fmt::join(tx.outcome.endorsers, ", ")));
+    return tx.refuse(
+        endorsement_policy_failure,
+        fmt::format("{} asks for {}, and it has the endorsements of [{}]", whose(),
+                    policy ? policy->text() : "a policy that cannot be read", fmt::join(tx.outcome.endorsers, ", ")));
   };
   std::set<std::string_view> key_policies;
   std::set<Scope> scopes;
@@ -133,9 +143,11 @@ bool check_policies(const Definitions& definitions, const Signers& endorsers, Ex
   for (const NotedWrite& write : tx.writes) {
     const Scope& scope = write.key.scope;
     writes_own |= scope.chaincode == tx.outcome.chaincode;
-    if (!definitions.find(scope.chaincode)) return tx.refuse(invalid_chaincode, "the chaincode " + shown(scope.chaincode) + " is not defined");
+    if (!definitions.find(scope.chaincode))
+      return tx.refuse(invalid_chaincode, "the chaincode " + shown(scope.chaincode) + " is not defined");
     const Collection* collection = scope.is_private() ? definitions.find(scope) : nullptr;
-    if (scope.is_private() && !collection) return tx.refuse(endorsement_policy_failure, "the collection " + shown(scope.collection) + " is not defined");
+    if (scope.is_private() && !collection)
+      return tx.refuse(endorsement_policy_failure, "the collection " + shown(scope.collection) + " is not defined");
     const std::string_view own = key_policy_of(write.committed);
     if (own.empty()) {
       scopes.insert(collection && collection->endorsement ? scope : Scope{scope.chaincode});
@@ -147,23 +159,29 @@ bool check_policies(const Definitions& definitions, const Signers& endorsers, Ex
   }
   if (!writes_own) scopes.insert({tx.outcome.chaincode});
   return std::ranges::all_of(scopes, [&](const Scope& scope) {
-    if (scope.is_private()) return satisfies(definitions.find(scope)->endorsement->get(), [&] { return "the collection " + scope.collection; });
-    return satisfies(definitions.find(scope.chaincode)->endorsement.get(), [&] { return "the chaincode " + scope.chaincode; });
+    if (scope.is_private())
+      return satisfies(definitions.find(scope)->endorsement->get(),
+                       [&] { return "the collection " + scope.collection; });
+    return satisfies(definitions.find(scope.chaincode)->endorsement.get(),
+                     [&] { return "the chaincode " + scope.chaincode; });
   });
 }
 
 std::string function_in(const std::string& proposal_payload) {
   const auto payload = decode<ProposalPayload>(proposal_payload);
   const auto invocation = payload ? decode<InvocationSpec>(payload->input) : pass(payload);
-  const bool has_one = invocation && invocation->spec && invocation->spec->input && !invocation->spec->input->args.empty();
+  const bool has_one =
+      invocation && invocation->spec && invocation->spec->input && !invocation->spec->input->args.empty();
   return has_one ? shown(invocation->spec->input->args.front()) : "";
 }
 
-bool examine_action(const Opened& opened, const Signers& endorsers, const Definitions& definitions, RowReader& reader, Examined& tx) {
+bool examine_action(const Opened& opened, const Signers& endorsers, const Definitions& definitions, RowReader& reader,
+                    Examined& tx) {
   const auto extension = decode<HeaderExtension>(opened.payload.channel.extension);
   if (!extension) return tx.refuse(bad_header_extension, "the extension of its header cannot be read");
-  const auto action = decode<ChaincodeAction>(decode<ResponsePayload>(opened.action.action->response_payload)->action);
-  if (!action) return tx.refuse(bad_response_payload, "its chaincode's answer cannot be read");
+  const std::string answer = decode<ResponsePayload>(opened.action.action->response_payload)->action;
+  const auto action = decode<ChaincodeAction>(answer);
+  if (answer.empty() || !action) return tx.refuse(bad_response_payload, "its chaincode's answer cannot be read");
   const auto results = decode<ReadWriteSet>(action->results);
   if (!results) return tx.refuse(bad_rwset, "its read and write set cannot be read");
   if (!extension->chaincode || !action->chaincode) return tx.refuse(invalid_other_reason, "it names no chaincode");
@@ -181,21 +199,26 @@ bool examine_action(const Opened& opened, const Signers& endorsers, const Defini
   return check_policies(definitions, endorsers, tx);
 }
 
-bool examine_signed(Opened& opened, std::span<const SignatureCheck> checks, const ChannelState& state, RowReader& reader, Examined& tx) {
+bool examine_signed(Opened& opened, std::span<const SignatureCheck> checks, const ChannelState& state,
+                    RowReader& reader, Examined& tx) {
   const ChannelHeader& channel = opened.payload.channel;
   if (!*checks[0].holds) return tx.refuse(bad_creator_signature, "its creator did not sign it");
-  if (channel.type == HeaderType::config_update) return tx.refuse(unsupported_tx_payload, "an update is no transaction");
+  if (channel.type == HeaderType::config_update)
+    return tx.refuse(unsupported_tx_payload, "an update is no transaction");
   if (channel.type == HeaderType::config) return tx.config = std::move(opened.payload.data), true;
-  if (channel.tx_id != tx_id_of(opened.payload.signer)) return tx.refuse(bad_proposal_txid, "its id is not the hash of its nonce and creator");
+  if (channel.tx_id != tx_id_of(opened.payload.signer))
+    return tx.refuse(bad_proposal_txid, "its id is not the hash of its nonce and creator");
   if (opened.action_problem) return tx.refuse(invalid_endorser_transaction, *opened.action_problem);
-  if (channel.channel_id != state.config->id) return tx.refuse(target_chain_not_found, "it is for the channel " + shown(channel.channel_id));
+  if (channel.channel_id != state.config->id)
+    return tx.refuse(target_chain_not_found, "it is for the channel " + shown(channel.channel_id));
   if (tx.is_in_ledger) return tx.refuse(duplicate_txid, "an earlier block has a transaction with its id");
   Signers endorsers;
   for (std::size_t i = 1; i < opened.signers.size(); ++i) {
     const Identity& one = *opened.signers[i];
     if (*checks[i].holds) endorsers.add(opened.signers[i]);
     const std::string_view problem = *checks[i].holds ? std::string_view(one.problem) : "signed other results";
-    tx.outcome.endorsers.push_back(shown(problem.empty() ? one.msp_id + " " + one.name : fmt::format("{} {} ({})", one.msp_id, one.name, problem)));
+    tx.outcome.endorsers.push_back(shown(problem.empty() ? one.msp_id + " " + one.name
+                                                         : fmt::format("{} {} ({})", one.msp_id, one.name, problem)));
   }
   return examine_action(opened, endorsers, *state.definitions, reader, tx);
 }
@@ -209,18 +232,22 @@ bool Examined::refuse(ValidationCode code, std::string reason) {
 
 std::string key_in_words(const StateKey& key) {
   if (!key.scope.is_private()) return fmt::format("the key \"{}\" of {}", shown(key.key), shown(key.scope.chaincode));
-  return fmt::format("the key with the hash {:.16}… in the collection {}", to_hex(as_bytes(key.key)), shown(key.scope.collection));
+  return fmt::format("the key with the hash {:.16}… in the collection {}", to_hex(as_bytes(key.key)),
+                     shown(key.scope.collection));
 }
 
-Result<void> examine(std::span<const std::string> envelopes, const ChannelState& channel, SignatureCache& cache, std::span<Examined> out) {
+Result<void> examine(std::span<const std::string> envelopes, const ChannelState& channel, SignatureCache& cache,
+                     std::span<Examined> out) {
   std::vector<Opened> opened(envelopes.size());
   std::vector<SignatureCheck> checks;
-  for (std::size_t i = 0; i < envelopes.size(); ++i) open_transaction(envelopes[i], *channel.config, opened[i], out[i], checks);
+  for (std::size_t i = 0; i < envelopes.size(); ++i)
+    open_transaction(envelopes[i], *channel.config, opened[i], out[i], checks);
   cache.check(checks);
   RowReader reader(*channel.view);
   for (std::size_t i = 0; i < envelopes.size(); ++i) {
     out[i].is_in_ledger = reader.place(out[i].outcome.tx_id).has_value();
-    if (out[i].is_valid()) examine_signed(opened[i], std::span(checks).subspan(opened[i].first_check), channel, reader, out[i]);
+    if (out[i].is_valid())
+      examine_signed(opened[i], std::span(checks).subspan(opened[i].first_check), channel, reader, out[i]);
   }
   return reader.status();
 }

@@ -33,7 +33,8 @@ struct Examined {
 };
 
 // Errors: those of the store.
-Result<void> examine(std::span<const std::string> envelopes, const ChannelState& channel, SignatureCache& cache, std::span<Examined> out);
+Result<void> examine(std::span<const std::string> envelopes, const ChannelState& channel, SignatureCache& cache,
+                     std::span<Examined> out);
 
 std::string key_in_words(const StateKey& key);
 

@@ -46,7 +46,8 @@ class SerialPass {
   Result<void> run() {
     for (std::size_t i = 0; i < judged_.transactions.size(); ++i) {
       Examined& tx = judged_.transactions[i];
-      if (tx.is_valid() && keeps_key_policies(tx) && is_first(tx) && reads_hold(tx)) apply(tx, {judged_.block.header.number, i});
+      if (tx.is_valid() && keeps_key_policies(tx) && is_first(tx) && reads_hold(tx))
+        apply(tx, {judged_.block.header.number, i});
     }
     return reader_.status();
   }
@@ -59,7 +60,8 @@ class SerialPass {
       const Change& change = judged_.changes[place];
       all.writes.push_back({last && last->chaincode == key.scope.chaincode ? "" : key.scope.chaincode,
                             last && *last == key.scope ? "" : key.scope.collection, key.key, !change.row,
-                            change.row ? change.row->value : "", with_its_size(change.version.block) + with_its_size(change.version.tx)});
+                            change.row ? change.row->value : "",
+                            with_its_size(change.version.block) + with_its_size(change.version.tx)});
       last = &key.scope;
     }
     std::string size;
@@ -85,22 +87,26 @@ class SerialPass {
   }
 
   bool is_first(Examined& tx) {
-    return ids_.insert(tx.outcome.tx_id).second || tx.refuse(ValidationCode::duplicate_txid, "an earlier transaction of its block has its id");
+    return ids_.insert(tx.outcome.tx_id).second ||
+           tx.refuse(ValidationCode::duplicate_txid, "an earlier transaction of its block has its id");
   }
 
   bool reads_hold(Examined& tx) {
     for (const NotedRead& read : tx.reads) {
       const Change* change = latest(read.key);
       if (!change && read.read == read.committed) continue;
-      const std::optional<Version> now = !change ? read.committed : change->row ? std::optional(change->version) : std::nullopt;
+      const std::optional<Version> now = !change       ? read.committed
+                                         : change->row ? std::optional(change->version)
+                                                       : std::nullopt;
       return tx.refuse(ValidationCode::mvcc_read_conflict,
-                       fmt::format("it read {} {}, which has changed and stands {}: endorse it again", key_in_words(read.key),
-                                   in_words(read.read), in_words(now)));
+                       fmt::format("it read {} {}, which has changed and stands {}: endorse it again",
+                                   key_in_words(read.key), in_words(read.read), in_words(now)));
     }
     for (const auto& [scope, range] : tx.ranges)
       if (!range_holds(scope, range))
         return tx.refuse(ValidationCode::phantom_read_conflict,
-                         fmt::format("the range that it read from {} on has changed: endorse it again", key_in_words({scope, range.start_key})));
+                         fmt::format("the range that it read from {} on has changed: endorse it again",
+                                     key_in_words({scope, range.start_key})));
     return true;
   }
 
@@ -108,26 +114,31 @@ class SerialPass {
   bool range_holds(const Scope& scope, const RangeQuery& range) {
     if (range.summary && range.summary->max_degree < 2) return false;
     const std::string prefix = row_key(RowTag::state, scope);
-    const std::string end = range.end_key.empty() ? end_of(prefix) : prefix + range.end_key + std::string(range.is_exhausted ? 0 : 1, 0);
+    const std::string end =
+        range.end_key.empty() ? end_of(prefix) : prefix + range.end_key + std::string(range.is_exhausted ? 0 : 1, 0);
     const RangeReads none, &reads = range.reads ? *range.reads : none;
     RangeDigest digest(range.summary ? range.summary->max_degree : ~0u);
     std::size_t count = 0;
-    const auto add = [&](std::string_view key, const Version& version) { digest.add({std::string(key), version}), ++count; };
+    const auto add = [&](std::string_view key, const Version& version) {
+      digest.add({std::string(key), version}), ++count;
+    };
     auto changed = latest_.lower_bound({scope, range.start_key});
     const auto add_changed_before = [&](std::string_view place) {
-      for (; changed != latest_.end() && changed->first.scope == scope && prefix + changed->first.key < place; ++changed)
+      for (; changed != latest_.end() && changed->first.scope == scope && prefix + changed->first.key < place;
+           ++changed)
         if (const Change& change = judged_.changes[changed->second]; change.row) add(change.key.key, change.version);
     };
     reader_.scan(prefix + range.start_key, end, [&](std::string_view place, std::string_view value) {
       add_changed_before(place);
       const std::string_view key = place.substr(prefix.size());
-      if (changed == latest_.end() || changed->first.scope != scope || changed->first.key != key) add(key, reader_.decoded<StateRow>(value).version);
+      if (changed == latest_.end() || changed->first.scope != scope || changed->first.key != key)
+        add(key, reader_.decoded<StateRow>(value).version);
       return range.summary || count <= reads.reads.size();
     });
     add_changed_before(end);
     RangeQuery again;
     std::move(digest).finish(again);
-    return range.summary ? again.summary == range.summary : again.reads == reads;
+    return range.summary ? again.summary == range.summary : again.reads.value_or(none) == reads;
   }
 
   void apply(Examined& tx, const Version& version) {
@@ -144,7 +155,8 @@ class SerialPass {
         row->version = version;
       }
       latest_[write.key] = judged_.changes.size();
-      judged_.changes.push_back({write.key, version, std::move(row), write.value.has_value(), write.value && write.value->is_purge});
+      judged_.changes.push_back(
+          {write.key, version, std::move(row), write.value.has_value(), write.value && write.value->is_purge});
     }
   }
 
@@ -168,7 +180,8 @@ Signers signers_of(const Block& block, const ChannelConfig& config, SignatureCac
       if (consenter != config.consenters.end()) creator = consenter->identity;
     }
     const std::string& own_header = one.signature_header.empty() ? one.identifier_header : one.signature_header;
-    if (auto signer = signer_of(config, cache, creator, {metadata->value, own_header, header}, one.signature)) signers.add(std::move(signer));
+    if (auto signer = signer_of(config, cache, creator, {metadata->value, own_header, header}, one.signature))
+      signers.add(std::move(signer));
   }
   return signers;
 }
@@ -176,36 +189,45 @@ Signers signers_of(const Block& block, const ChannelConfig& config, SignatureCac
 }  // namespace
 
 PrivateRef JudgedBlock::ref_of(const Change& change) const {
-  return {transactions[change.version.tx].outcome.tx_id, change.version, change.key.scope, change.key.key, change.row ? change.row->value : ""};
+  return {transactions[change.version.tx].outcome.tx_id, change.version, change.key.scope, change.key.key,
+          change.row ? change.row->value : ""};
 }
 
 Result<void> check_block(const Block& block, const ChannelState& channel, SignatureCache& cache) {
   const LedgerHead& head = channel.view->head;
   if (block.header.number != head.height || block.header.previous_hash != head.hash)
     return fail(Code::refused, "block {} does not follow block {} of this peer", block.header.number, head.height - 1);
-  if (!block.data || !std::ranges::all_of(block.data->envelopes, is_canonical_envelope) || hash_of(*block.data) != block.header.data_hash)
+  if (!block.data || !std::ranges::all_of(block.data->envelopes, is_canonical_envelope) ||
+      hash_of(*block.data) != block.header.data_hash)
     return fail(Code::refused, "the transactions of block {} are not those of its header", block.header.number);
-  if (block.metadata.slots.empty() || !channel.config->policy("/Channel/Orderer/BlockValidation")->holds(signers_of(block, *channel.config, cache)))
+  if (block.metadata.slots.empty() ||
+      !channel.config->policy("/Channel/Orderer/BlockValidation")->holds(signers_of(block, *channel.config, cache)))
     return fail(Code::refused, "the signatures of block {} do not satisfy BlockValidation", block.header.number);
   return {};
 }
 
-Result<JudgedBlock> judge_block(Block block, const ChannelState& channel, SignatureCache& cache, node::Runtime& runtime) {
+Result<JudgedBlock> judge_block(Block block, const ChannelState& channel, SignatureCache& cache,
+                                node::Runtime& runtime) {
+  CHECK(block.data);
+  const std::span<const std::string> envelopes = block.data->envelopes;  // they stay where they are
   JudgedBlock judged{std::move(block)};
-  const std::span<const std::string> envelopes = judged.block.data->envelopes;
   judged.transactions.resize(envelopes.size());
   std::vector<Result<void>> pieces((envelopes.size() + kTogether - 1) / kTogether);
   runtime.for_each(pieces.size(), [&](std::size_t piece) {
     const std::size_t first = piece * kTogether, count = std::min(kTogether, envelopes.size() - first);
-    pieces[piece] = examine(envelopes.subspan(first, count), channel, cache, std::span(judged.transactions).subspan(first, count));
+    pieces[piece] =
+        examine(envelopes.subspan(first, count), channel, cache, std::span(judged.transactions).subspan(first, count));
   });
   for (const Result<void>& piece : pieces)
     if (!piece) return pass(piece);
   for (Examined& tx : judged.transactions) {
     if (tx.outcome.type != HeaderType::config) continue;
-    auto next = tx.is_valid() && envelopes.size() == 1 ? next_config(*channel.config, tx.config, cache)
-                                                       : fail(Code::refused, "it is not signed, or not alone in its block");
-    if (!next) return fail(Code::refused, "the configuration in block {} is refused: {}", judged.block.header.number, next.error().text);
+    auto next = tx.is_valid() && envelopes.size() == 1
+                    ? next_config(*channel.config, tx.config, cache)
+                    : fail(Code::refused, "it is not signed, or not alone in its block");
+    if (!next)
+      return fail(Code::refused, "the configuration in block {} is refused: {}", judged.block.header.number,
+                  next.error().text);
     judged.next_config = std::move(*next);
   }
   SerialPass pass_in_order(*channel.view, judged);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Which transactions of a block are valid. They are examined in parallel; then, in their order, each must have read what
-// is still there. The result is the same on every peer.
+// Which transactions of a block are valid. They are examined in parallel; then, in their order, each must have read
+// what is still there. The result is the same on every peer.
 #pragma once
 #include "fabric/validator/examine.hpp"
 #include "node/runtime/runtime.hpp"
@@ -29,6 +29,7 @@ struct JudgedBlock {
 Result<void> check_block(const Block& block, const ChannelState& channel, SignatureCache& cache);
 
 // Errors: those of the store; refused for a configuration that does not follow from the present one.
-Result<JudgedBlock> judge_block(Block block, const ChannelState& channel, SignatureCache& cache, node::Runtime& runtime);
+Result<JudgedBlock> judge_block(Block block, const ChannelState& channel, SignatureCache& cache,
+                                node::Runtime& runtime);
 
 }  // namespace hanse::fabric

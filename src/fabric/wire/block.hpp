@@ -24,11 +24,13 @@ enum class HeaderType : std::int32_t {
   config = 1,
   config_update = 2,
   endorser_transaction = 3,
+  orderer_transaction = 4,
   deliver_seek_info = 5,
 };
 
 // The places in BlockMetadata.
-inline constexpr std::size_t kSignaturesSlot = 0, kFilterSlot = 2, kCommitHashSlot = 4, kSlotCount = 5;
+inline constexpr std::size_t kSignaturesSlot = 0, kLastConfigSlot = 1, kFilterSlot = 2, kCommitHashSlot = 4,
+                             kSlotCount = 5;
 
 struct Empty {
   bool operator==(const Empty&) const = default;
@@ -103,9 +105,7 @@ struct Block {
   BlockHeader header;
   std::optional<BlockData> data;
   BlockMetadata metadata;
-  static void fields(auto& self, auto&& field) {
-    field(1, self.header), field(2, self.data), field(3, self.metadata);
-  }
+  static void fields(auto& self, auto&& field) { field(1, self.header), field(2, self.data), field(3, self.metadata); }
 };
 
 struct MetadataSignature {

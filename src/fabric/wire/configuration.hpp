@@ -196,9 +196,7 @@ struct BatchSize {
 struct ConsensusType {
   std::string type, metadata;
   std::int32_t state = 0;
-  static void fields(auto& self, auto&& field) {
-    field(1, self.type), field(2, self.metadata), field(3, self.state);
-  }
+  static void fields(auto& self, auto&& field) { field(1, self.type), field(2, self.metadata), field(3, self.state); }
 };
 
 struct RaftConsenter {

@@ -100,7 +100,7 @@ Result<OpenedProposal> open_proposal(SignedProposal proposal) {
   auto invocation = unmarshal<InvocationSpec>(payload->input, "ChaincodeInvocationSpec");
   if (!invocation) return pass(invocation);
   const bool has_transient = !std::exchange(payload->transient, {}).empty();
-  return OpenedProposal{std::move(proposal), std::move(*header), std::move(*channel),         std::move(*signer),
+  return OpenedProposal{std::move(proposal), std::move(*header), std::move(*channel),        std::move(*signer),
                         encode(*payload),    has_transient,      std::move(invocation->spec)};
 }
 
@@ -113,7 +113,8 @@ std::string transaction_payload(const OpenedProposal& proposal, EndorsedAction a
 
 ChaincodeAction action_in(std::string_view envelope) {
   const auto actions = decode<TransactionActions>(open_payload(decode<Envelope>(envelope)->payload)->data);
-  const auto response = decode<ResponsePayload>(decode<ActionPayload>(actions->actions.front().payload)->action->response_payload);
+  const auto response =
+      decode<ResponsePayload>(decode<ActionPayload>(actions->actions.front().payload)->action->response_payload);
   return *decode<ChaincodeAction>(response->action);
 }
 
@@ -127,8 +128,9 @@ Result<std::uint64_t> last_config_of(const Block& block) {
 
 bool is_channel_id(std::string_view text) {
   const auto is_letter = [](char c) { return c >= 'a' && c <= 'z'; };
-  return !text.empty() && text.size() <= 249 && is_letter(text.front()) &&
-         std::ranges::all_of(text, [&](char c) { return is_letter(c) || (c >= '0' && c <= '9') || c == '.' || c == '-'; });
+  return !text.empty() && text.size() <= 249 && is_letter(text.front()) && std::ranges::all_of(text, [&](char c) {
+    return is_letter(c) || (c >= '0' && c <= '9') || c == '.' || c == '-';
+  });
 }
 
 Timestamp timestamp_at(std::int64_t time_ms) {
@@ -138,26 +140,46 @@ Timestamp timestamp_at(std::int64_t time_ms) {
 std::string_view name_of(ValidationCode code) {
   switch (code) {
     using enum ValidationCode;
-    case valid: return "VALID";
-    case nil_envelope: return "NIL_ENVELOPE";
-    case bad_payload: return "BAD_PAYLOAD";
-    case bad_common_header: return "BAD_COMMON_HEADER";
-    case bad_creator_signature: return "BAD_CREATOR_SIGNATURE";
-    case invalid_endorser_transaction: return "INVALID_ENDORSER_TRANSACTION";
-    case invalid_config_transaction: return "INVALID_CONFIG_TRANSACTION";
-    case unsupported_tx_payload: return "UNSUPPORTED_TX_PAYLOAD";
-    case bad_proposal_txid: return "BAD_PROPOSAL_TXID";
-    case duplicate_txid: return "DUPLICATE_TXID";
-    case endorsement_policy_failure: return "ENDORSEMENT_POLICY_FAILURE";
-    case mvcc_read_conflict: return "MVCC_READ_CONFLICT";
-    case phantom_read_conflict: return "PHANTOM_READ_CONFLICT";
-    case target_chain_not_found: return "TARGET_CHAIN_NOT_FOUND";
-    case bad_header_extension: return "BAD_HEADER_EXTENSION";
-    case bad_response_payload: return "BAD_RESPONSE_PAYLOAD";
-    case bad_rwset: return "BAD_RWSET";
-    case illegal_writeset: return "ILLEGAL_WRITESET";
-    case invalid_chaincode: return "INVALID_CHAINCODE";
-    case invalid_other_reason: break;
+    case valid:
+      return "VALID";
+    case nil_envelope:
+      return "NIL_ENVELOPE";
+    case bad_payload:
+      return "BAD_PAYLOAD";
+    case bad_common_header:
+      return "BAD_COMMON_HEADER";
+    case bad_creator_signature:
+      return "BAD_CREATOR_SIGNATURE";
+    case invalid_endorser_transaction:
+      return "INVALID_ENDORSER_TRANSACTION";
+    case invalid_config_transaction:
+      return "INVALID_CONFIG_TRANSACTION";
+    case unsupported_tx_payload:
+      return "UNSUPPORTED_TX_PAYLOAD";
+    case bad_proposal_txid:
+      return "BAD_PROPOSAL_TXID";
+    case duplicate_txid:
+      return "DUPLICATE_TXID";
+    case endorsement_policy_failure:
+      return "ENDORSEMENT_POLICY_FAILURE";
+    case mvcc_read_conflict:
+      return "MVCC_READ_CONFLICT";
+    case phantom_read_conflict:
+      return "PHANTOM_READ_CONFLICT";
+    case target_chain_not_found:
+      return "TARGET_CHAIN_NOT_FOUND";
+    case bad_header_extension:
+      return "BAD_HEADER_EXTENSION";
+    case bad_response_payload:
+      return "BAD_RESPONSE_PAYLOAD";
+    case bad_rwset:
+      return "BAD_RWSET";
+    case illegal_writeset:
+      return "ILLEGAL_WRITESET";
+    case invalid_chaincode:
+      return "INVALID_CHAINCODE";
+    case invalid_other_reason:
+      break;
   }
   return "INVALID_OTHER_REASON";
 }
@@ -165,20 +187,28 @@ std::string_view name_of(ValidationCode code) {
 std::string_view name_of(Status status) {
   switch (status) {
     using enum Status;
-    case success: return "SUCCESS";
-    case bad_request: return "BAD_REQUEST";
-    case forbidden: return "FORBIDDEN";
-    case not_found: return "NOT_FOUND";
-    case internal_server_error: return "INTERNAL_SERVER_ERROR";
-    case service_unavailable: return "SERVICE_UNAVAILABLE";
-    case unknown: break;
+    case success:
+      return "SUCCESS";
+    case bad_request:
+      return "BAD_REQUEST";
+    case forbidden:
+      return "FORBIDDEN";
+    case not_found:
+      return "NOT_FOUND";
+    case internal_server_error:
+      return "INTERNAL_SERVER_ERROR";
+    case service_unavailable:
+      return "SERVICE_UNAVAILABLE";
+    case unknown:
+      break;
   }
   return "UNKNOWN";
 }
 
 std::string name_of(HeaderType type) {
-  constexpr const char* kNames[] = {"MESSAGE",           "CONFIG",           "CONFIG_UPDATE", "ENDORSER_TRANSACTION",
-                                    "ORDERER_TRANSACTION", "DELIVER_SEEK_INFO", "CHAINCODE_PACKAGE"};
+  constexpr const char* kNames[] = {
+      "MESSAGE",           "CONFIG",           "CONFIG_UPDATE", "ENDORSER_TRANSACTION", "ORDERER_TRANSACTION",
+      "DELIVER_SEEK_INFO", "CHAINCODE_PACKAGE"};
   const auto number = static_cast<std::uint32_t>(type);
   return number < std::size(kNames) ? kNames[number] : std::to_string(static_cast<std::int32_t>(type));
 }

@@ -168,9 +168,7 @@ struct RpcStatus {
   std::int32_t code = 0;
   std::string message;
   std::vector<AnyMessage> details;
-  static void fields(auto& self, auto&& field) {
-    field(1, self.code), field(2, self.message), field(3, self.details);
-  }
+  static void fields(auto& self, auto&& field) { field(1, self.code), field(2, self.message), field(3, self.details); }
 };
 
 struct ChannelList {

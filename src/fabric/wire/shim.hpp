@@ -111,9 +111,7 @@ struct RangeRequest {
 
 struct QueryRequest {
   std::string query, collection, page;
-  static void fields(auto& self, auto&& field) {
-    field(1, self.query), field(2, self.collection), field(3, self.page);
-  }
+  static void fields(auto& self, auto&& field) { field(1, self.query), field(2, self.collection), field(3, self.page); }
 };
 
 struct QueryResponse {
@@ -127,9 +125,7 @@ struct QueryResponse {
 
 struct KeyValue {
   std::string chaincode, key, value;
-  static void fields(auto& self, auto&& field) {
-    field(1, self.chaincode), field(2, self.key), field(3, self.value);
-  }
+  static void fields(auto& self, auto&& field) { field(1, self.chaincode), field(2, self.key), field(3, self.value); }
 };
 
 struct KeyModification {

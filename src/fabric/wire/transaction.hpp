@@ -263,9 +263,7 @@ struct CollectionSet {
 struct NamespaceSet {
   std::string name, set;
   std::vector<CollectionSet> collections;
-  static void fields(auto& self, auto&& field) {
-    field(1, self.name), field(2, self.set), field(3, self.collections);
-  }
+  static void fields(auto& self, auto&& field) { field(1, self.name), field(2, self.set), field(3, self.collections); }
 };
 
 struct ReadWriteSet {

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include "management/cli/dev.hpp"
+
 #include <unistd.h>
 
 #include <csignal>
 #include <cstdio>
 #include <future>
-
-#include "management/cli/dev.hpp"
 
 #include "access/net/address.hpp"
 #include "base/hex.hpp"
@@ -167,7 +167,8 @@ Result<Answer> dev(DevOptions options, const DevExtension& extension, Format for
   const std::string home = temporary ? temporary->path().string() : options.folder;
   if (!chain_nodes(home))
     if (auto written = write_chain(*plan, home); !written) return pass(written);
-  if (auto prepared = extension.is_wanted() ? extension.prepare(home) : Result<void>(); !prepared) return pass(prepared);
+  if (auto prepared = extension.is_wanted() ? extension.prepare(home) : Result<void>(); !prepared)
+    return pass(prepared);
   const auto configs = load_configs(home);
   if (!configs) return pass(configs);
   const auto genesis = Genesis::load(configs->front().groups.front().genesis_file);
@@ -208,8 +209,9 @@ Result<Answer> dev(DevOptions options, const DevExtension& extension, Format for
 void add_dev(Commands& commands, const DevExtension& extension) {
   auto options = std::make_shared<DevOptions>();
   options->plan.node_count = 1;
-  CLI::App& app = commands.add(commands.root(), "dev", "a development chain in one process, with funded accounts, until Ctrl-C",
-                               "hanse dev", [options, extension](Format format) { return dev(*options, extension, format); });
+  CLI::App& app =
+      commands.add(commands.root(), "dev", "a development chain in one process, with funded accounts, until Ctrl-C",
+                   "hanse dev", [options, extension](Format format) { return dev(*options, extension, format); });
   declare(app, *options);
   extension.declare(app);
 }

@@ -79,9 +79,9 @@ struct NodeProcess::Impl {
   std::optional<SitePorts> site_ports;
   site::Hello hello{.build = kVersion};  // to its services
   Threads threads;
-  std::unique_ptr<Failover> failover;  // null: it has no standby
+  std::unique_ptr<Failover> failover;       // null: it has no standby
   std::unique_ptr<fabric::Service> fabric;  // null: it has no fabric.ini
-  std::mutex groups_mutex;             // for adding to the next one, and for reading it on other threads
+  std::mutex groups_mutex;                  // for adding to the next one, and for reading it on other threads
   std::deque<GroupSlot> groups;
   std::vector<std::pair<port::GroupName, std::unique_ptr<Development>>> development_groups;  // instead of those
   GroupIndex development_index;
@@ -315,9 +315,9 @@ std::vector<console::Ledger> NodeProcess::Impl::ledgers() {
 }
 
 Result<void> NodeProcess::Impl::start_console(const NodeConfig& config) {
-  auto started = console::Console::start(
-      {config, [this] { return ledgers(); }, [this] { return neighbours(); }, *amop, metrics, log.with("console"),
-       fabric ? fabric->console_methods() : std::span<const console::Method>()});
+  auto started = console::Console::start({config, [this] { return ledgers(); }, [this] { return neighbours(); }, *amop,
+                                          metrics, log.with("console"),
+                                          fabric ? fabric->console_methods() : std::span<const console::Method>()});
   if (!started) return pass(started);
   console = std::move(*started);
   return {};
@@ -354,7 +354,8 @@ Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
   if (!development) certificates.look_at(settings, metrics);
   if (config.site.executor_port && !development) executors.emplace(config.executors, metrics, log.with("executors"));
   if (config.failover.port && std::filesystem::exists(config.folder + "/fabric.ini"))
-    return fail(Code::bad_config, "a standby does not take over channels: give fabric.ini to a node without [failover]");
+    return fail(Code::bad_config,
+                "a standby does not take over channels: give fabric.ini to a node without [failover]");
   auto channels = fabric::Service::start(config.folder, threads, metrics, log.with("fabric"));
   if (!channels) return pass(channels);
   fabric = std::move(*channels);

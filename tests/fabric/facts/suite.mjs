@@ -57,7 +57,7 @@ export class Suite extends Network {
   }
 
   // `text` is an address or 64 hexadecimal digits.
-  name(text, name) { this.#names.set(text, `<${name}>`); }
+  name(text, name) { this.#names.set(text.replace('localhost', '127.0.0.1'), `<${name}>`); }
   nameHashes(...texts) { for (const text of texts) this.name(sha256(text).toString('hex'), `hash of ${text}`); }
   namePackage({ id, label }) { this.name(id.slice(-64), `hash of package ${label}`); }
 
