@@ -4,7 +4,7 @@
 import { computed, ref, watch, watchEffect } from 'vue';
 import { RouterLink, RouterView, useRoute } from 'vue-router';
 import { isOffline } from './api/client';
-import { group, link, session, status, statusError } from './api/node';
+import { group, link, offers, session, status, statusError } from './api/node';
 import ErrorNote from './components/ErrorNote.vue';
 import LoginDialog from './components/LoginDialog.vue';
 import TopBar from './components/TopBar.vue';
@@ -19,6 +19,7 @@ const main = ref<HTMLElement>();
 const isMenuOpen = ref(false);
 const title = computed(() => (route.meta.page ? t(...route.meta.page.title) : ''));
 const sections = computed(() => [['chain', t('Chain', '链')], ['build', t('Build', '开发')], ['operate', t('Operate', '运维')]]);
+const offered = computed(() => pages.filter(page => !page.needs || offers(page.needs)));
 const canShow = computed(() => session.value?.node !== undefined && (route.meta.page?.isOfNode || status.value));
 
 watchEffect(() => { document.title = [title.value, session.value?.node, 'Hanse'].filter(Boolean).join(' · '); });
@@ -38,7 +39,7 @@ watch(() => route.path, () => {
       </div>
       <div v-for="[section, name] in sections" :key="section" class="menu-section">
         <p>{{ name }}</p>
-        <RouterLink v-for="page in pages.filter(one => one.section === section)" :key="page.path" :to="link(page.path)" :class="{ here: route.meta.page === page }">
+        <RouterLink v-for="page in offered.filter(one => one.section === section)" :key="page.path" :to="link(page.path)" :class="{ here: route.meta.page === page }">
           {{ t(...page.title) }}
           <span v-if="page.path === 'alerts' && status?.alerts.length" class="count">{{ status.alerts.length }}</span>
         </RouterLink>

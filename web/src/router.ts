@@ -11,6 +11,7 @@ interface Page {
   component: NonNullable<RouteRecordRaw['component']>;
   section?: 'chain' | 'build' | 'operate';  // of the menu; none: it is reached by links
   isOfNode?: boolean;                       // it can be shown while no group runs
+  needs?: string;                           // a method without which the menu leaves it out
 }
 
 export const pages: Page[] = [
@@ -22,6 +23,7 @@ export const pages: Page[] = [
   { path: 'contracts', title: ['Accounts and contracts', '账户与合约'], section: 'chain', component: () => import('./pages/ContractsPage.vue') },
   { path: 'address/:address', title: ['Address', '地址'], component: () => import('./pages/AddressPage.vue') },
   { path: 'files', title: ['Tables and files', '表与文件'], section: 'chain', component: () => import('./pages/FilesPage.vue') },
+  { path: 'channels', title: ['Channels', '通道'], section: 'chain', isOfNode: true, needs: 'channels', component: () => import('./pages/ChannelsPage.vue') },
   { path: 'proofs', title: ['Proofs', '证明'], section: 'chain', isOfNode: true, component: () => import('./pages/ProofsPage.vue') },
   { path: 'governance', title: ['Governance', '治理'], section: 'chain', component: () => import('./pages/GovernancePage.vue') },
   { path: 'settings', title: ['Settings', '系统配置'], section: 'chain', component: () => import('./pages/SettingsPage.vue') },

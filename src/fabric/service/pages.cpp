@@ -18,17 +18,23 @@ constexpr std::size_t kShownBytesMax = 1'000;
 constexpr std::int64_t kExpiryWarningS = 30L * 86'400;
 
 constexpr const char* kChannelsShape =
-    "[{channel:text consensus:text problems:[text] orderer?:{relation:text status:text blocks:integer} "
-    "peer?:{blocks:integer "
-    "organisations:[text] peers:[{address:text organisation:text blocks:integer chaincodes:[text]}] "
-    "chaincodes:[{name:text version:text "
-    "sequence:integer policy:text package:text|null runs:flag collections:[text]}]}}]";
+    "[{channel:text consensus:text ordering?:{kind:text consenters:integer may_fail:integer} problems:[text] "
+    "orderer?:{relation:text status:text blocks:integer} "
+    "peer?:{blocks:integer organisations:[text] "
+    "peers:[{address:text organisation:text blocks:integer chaincodes:[text]}] "
+    "chaincodes:[{name:text version:text sequence:integer policy:text package:text|null runs:flag "
+    "collections:[text]}]}}]";
 constexpr const char* kTransactionsShape =
     "{older:integer|null items:[{id:text block:integer time_ms:integer type:text chaincode:text function:text "
-    "creator:text "
-    "endorsers:[text] code:text reason:text event:text|null}]}";
+    "creator:text endorsers:[text] code:text reason:text event:text|null}]}";
 
 std::string shown(std::string_view text) { return printable(text.substr(0, kShownBytesMax)); }
+
+Json ordering_json(const ChannelConfig& config) {
+  return {{"kind", config.consensus == ConsensusKind::raft ? "raft" : "pbft"},
+          {"consenters", config.consenters.size()},
+          {"may_fail", faulty_weight_max(config.consensus, config.consenters.size())}};
+}
 
 Json peer_json(PeerChannel& channel, const Peer& peer) {
   const Standing own = channel.standing();
@@ -67,7 +73,7 @@ void for_each_problem(const Roles& roles, const auto& add) {
         add(id, port::Severity::error, "its orderer: " + problem);
   if (!roles.peer) return;
   for (const auto& [id, why] : roles.peer->unopened())
-    add(id, port::Severity::error, "its peer's store does not open: " + why);
+    add(id, port::Severity::error, "its peer: the store does not open: " + why);
   for (const auto& [id, channel] : roles.peer->channels())
     for (const std::string& problem : channel->problems()) add(id, port::Severity::warning, "its peer: " + problem);
 }
@@ -78,6 +84,7 @@ Json channels_json(const Roles& roles) {
     Json& json = all[id];
     if (json.is_null()) json = {{"channel", id}, {"consensus", ""}, {"problems", Json::array()}};
     if (config) json["consensus"] = config->consensus_in_words();
+    if (config) json["ordering"] = ordering_json(*config);
     return json;
   };
   if (roles.peer)

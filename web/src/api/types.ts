@@ -14,6 +14,7 @@ export interface Session {
   groups?: { id: string; is_sm: boolean; genesis: string }[];
   is_development?: boolean;
   is_site?: boolean;
+  more_methods?: string[];
   signers?: string[];
   web3?: string;
   native?: string;

@@ -1,0 +1,71 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
+<!-- Copyright the Hanse authors -->
+<script setup lang="ts">
+import { ref, watch } from 'vue';
+import { call, type Arguments } from '../api/client';
+import { consoleCommand, request } from '../api/equivalents';
+import { usePages } from '../api/query';
+import DataTable from '../components/DataTable.vue';
+import PageTurner from '../components/PageTurner.vue';
+import SameAs from '../components/SameAs.vue';
+import TextField from '../components/TextField.vue';
+import { count, cut, short, time, visible } from '../text/format';
+import { t } from '../text/language';
+import { NButton } from '../ui';
+import type { ChannelTransaction } from './types';
+import { causeOf } from './words';
+
+const props = defineProps<{ channel: string; blocks: number }>();
+const METHOD = 'channel-transactions';
+const typed = ref(''), id = ref(''), isInvalidOnly = ref(false);
+const given = (): Arguments => ({ channel: props.channel, id: id.value || undefined, invalid: isInvalidOnly.value || undefined });
+const pages = usePages<ChannelTransaction>(METHOD, given, call);
+watch(() => props.blocks, () => pages.trail.value.length || pages.query.reload());
+watch(typed, text => { if (!text) id.value = ''; });
+
+function emptyText(): string {
+  if (id.value) return t('This peer knows no transaction with that id.', '本节点没有该 ID 的交易。');
+  return pages.query.value?.older ? t('None in these blocks; there may be older ones.', '这些区块中没有交易，更早的区块中可能有。') : t('No transactions here.', '暂无交易。');
+}
+</script>
+
+<template>
+  <section class="panel">
+    <h2>{{ t(`Transactions of ${visible(channel)}`, `${visible(channel)} 的交易`) }}</h2>
+    <form class="row fields" @submit.prevent="id = typed.trim()">
+      <TextField v-model="typed" :label="t('Transaction id', '交易 ID')" />
+      <NButton attr-type="submit">{{ t('Find', '查找') }}</NButton>
+    </form>
+    <label v-if="!id" class="row"><input v-model="isInvalidOnly" type="checkbox">{{ t('Only invalid ones', '只看无效交易') }}</label>
+    <DataTable :label="t('Transactions', '交易')" :count="pages.query.value?.items.length" :empty="emptyText()"
+               :heads="[t('Id', 'ID'), t('Block', '区块'), t('Call', '调用'), t('Created by', '创建者'), t('Endorsed by', '背书者'), t('Outcome', '结果')]">
+      <tr v-for="(one, i) in pages.query.value?.items" :key="i" :data-transaction="one.id">
+        <td>
+          <button v-if="one.id" class="id mono" :title="visible(one.id)" @click="typed = id = one.id">{{ short(visible(one.id)) }}</button>
+          <p v-if="one.time_ms" class="faint">{{ time(one.time_ms) }}</p>
+        </td>
+        <td>#{{ count(one.block) }}</td>
+        <td class="wraps">
+          <template v-if="one.type === 'CONFIG'">{{ t('configuration', '通道配置') }}</template>
+          <template v-else>{{ cut(visible(one.chaincode), 60) }} <code>{{ cut(visible(one.function), 60) }}</code></template>
+          <p v-if="one.event && one.code === 'VALID'" class="faint">{{ t('event', '事件') }} {{ cut(visible(one.event), 60) }}</p>
+        </td>
+        <td class="wraps names">{{ visible(one.creator) }}</td>
+        <td class="wraps names"><p v-for="(endorser, k) in one.endorsers" :key="k">{{ visible(endorser) }}</p></td>
+        <td v-if="one.code === 'VALID'"><span class="tag good">{{ t('valid', '有效') }}</span></td>
+        <td v-else class="wraps outcome">
+          <span class="tag error">{{ t('invalid', '无效') }}</span> {{ causeOf(one.code) }}
+          <p class="faint"><code>{{ one.code }}</code> {{ visible(cut(one.reason, 2_000)) }}</p>
+        </td>
+      </tr>
+    </DataTable>
+    <PageTurner :pages="pages" />
+    <SameAs :command="consoleCommand(METHOD, given())" :request="request(METHOD, given())" />
+  </section>
+</template>
+
+<style scoped>
+.id { padding: 0; border: 0; background: none; color: var(--link); cursor: pointer; }
+td.names { min-width: 200px; }
+td.outcome { width: 28%; min-width: 240px; }
+</style>
