@@ -59,10 +59,12 @@ void GrpcConnection::watch() {
   const auto now = Clock::now();
   if (shared_->has_stopped) return close("the connection was closed");
   if (!has_heard_ && now - made_at_ > kFirstWordWithin) return close("no answer within 10 s");
-  if (is_server_ && has_heard_) return;
+  is_watching_ = !is_server_ || !has_heard_ || incoming_bytes_ > 0;
+  if (!is_watching_) return;
   for (const auto& [id, stream] : streams_)
     if (stream->deadline_ && *stream->deadline_ < now)
-      reset(*stream, {GrpcCode::deadline_exceeded, "no answer in time"});
+      reset(*stream,
+            {GrpcCode::deadline_exceeded, is_server_ ? "a message did not arrive in time" : "no answer in time"});
   loop_.after(kWatchEvery, [self = shared_from_this()] { self->watch(); });
 }
 
@@ -83,6 +85,7 @@ void GrpcConnection::read() {
     if (error || self->shared_->has_stopped) return self->close("the connection was closed");
     const auto taken = self->take(BytesView(self->received_).first(count));
     if (!taken) return self->flush(), self->close(taken.error().text);
+    if (!self->is_watching_ && self->incoming_bytes_ > 0) self->watch();
     self->flush_soon();
     self->read();
   });
@@ -128,7 +131,7 @@ void GrpcConnection::flush() {
   if (tls_) tls_->write(plain_);
   sending_.swap(tls_ ? tls_->out() : plain_);
   for (const GrpcStreamPtr& stream : std::exchange(drained_, {}))
-    if (stream->is_open()) stream->on_drained();
+    if (stream->is_open() && stream->on_drained) stream->on_drained();
   if (sending_.empty()) {
     if (nghttp2_session_want_read(session_) == 0) close("the connection has ended");
     return;

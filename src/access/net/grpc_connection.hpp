@@ -25,12 +25,13 @@ class GrpcConnection : public std::enable_shared_from_this<GrpcConnection> {
   GrpcConnection(const GrpcConnection&) = delete;
   ~GrpcConnection();
 
-  void watch();  // once: from here on deadlines count
+  void watch();  // from here on deadlines count; on a server for as long as there are any
   void begin(Tcp::socket socket);
   void close(const std::string& why);
   bool takes_calls() const { return !is_closed_ && nghttp2_session_check_request_allowed(session_) != 0; }
   GrpcStreamPtr open(const std::string& path, std::optional<std::chrono::milliseconds> time_max);
 
+  bool count_unread(std::size_t bytes);  // false: the client has too much to read already
   void queue(GrpcStream& stream);  // it has more to send
   void reset(GrpcStream& stream, GrpcStatus why);
 
@@ -43,12 +44,13 @@ class GrpcConnection : public std::enable_shared_from_this<GrpcConnection> {
   void flush_soon();
   void flush();
   void end(GrpcStream& stream, const GrpcStatus& otherwise);
+  std::string take_incoming(GrpcStream& stream);
   GrpcStreamPtr find(std::int32_t id) const;
   GrpcStreamPtr add(std::int32_t id);
 
   static nghttp2_session_callbacks* callbacks();
   static nghttp2_data_provider provider();
-  static void on_header(GrpcStream& stream, std::string_view name, std::string_view value);
+  void on_header(GrpcStream& stream, std::string_view name, std::string_view value) const;
   void on_frame(const nghttp2_frame& frame);
   void on_data(GrpcStream& stream, std::string_view data);
   ssize_t give_data(GrpcStream& stream, std::span<std::uint8_t> into, std::uint32_t& flags);
@@ -64,8 +66,9 @@ class GrpcConnection : public std::enable_shared_from_this<GrpcConnection> {
   std::unordered_map<std::int32_t, GrpcStreamPtr> streams_;
   std::vector<GrpcStreamPtr> drained_;
   Bytes received_, plain_, sending_;
+  std::size_t incoming_bytes_ = 0, unread_bytes_ = 0;  // of all its streams
   bool is_ready_ = false;  // for HTTP/2: connected, and TLS is established
-  bool has_heard_ = false, is_flush_due_ = false, is_writing_ = false, is_closed_ = false;
+  bool has_heard_ = false, is_watching_ = false, is_flush_due_ = false, is_writing_ = false, is_closed_ = false;
 };
 
 }  // namespace hanse::net

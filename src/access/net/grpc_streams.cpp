@@ -13,6 +13,11 @@ namespace {
 
 constexpr std::size_t kPrefixBytes = 5, kKeptBytesMax = 64u << 10;
 constexpr std::size_t kMessageBytesMax = 8000;  // clients refuse longer trailers
+constexpr std::size_t kPathBytesMax = 256;
+constexpr std::size_t kUnreadBytesMax = 256u << 20;  // on one connection of a server
+
+// A message that has begun holds memory that other clients may need.
+std::chrono::seconds time_to_arrive(std::size_t size) { return std::chrono::seconds(60 + size / (128u << 10)); }
 
 nghttp2_nv header(std::string_view name, std::string_view value) {
   const auto bytes = [](std::string_view text) { return const_cast<std::uint8_t*>(as_bytes(text).data()); };
@@ -76,6 +81,8 @@ GrpcConnection& self_of(void* user_data) { return *static_cast<GrpcConnection*>(
 
 void GrpcStream::send(std::string_view message) {
   if (!is_open()) return;
+  if (!connection_->count_unread(kPrefixBytes + message.size()))
+    return finish({GrpcCode::resource_exhausted, "this connection has 256 MiB of answers that were not read"});
   if (out_sent_ > queued_bytes()) out_.erase(0, std::exchange(out_sent_, 0));
   out_.push_back(0);
   for (int shift = 24; shift >= 0; shift -= 8) out_.push_back(static_cast<char>(message.size() >> shift));
@@ -91,6 +98,12 @@ void GrpcStream::finish(GrpcStatus status) {
 
 void GrpcStream::cancel(GrpcStatus why) {
   if (connection_) connection_->reset(*this, std::move(why));
+}
+
+bool GrpcConnection::count_unread(std::size_t bytes) {
+  if (is_server_ && unread_bytes_ > 0 && unread_bytes_ + bytes > kUnreadBytesMax) return false;
+  unread_bytes_ += bytes;
+  return true;
 }
 
 void GrpcConnection::queue(GrpcStream& stream) {
@@ -143,18 +156,28 @@ GrpcStreamPtr GrpcConnection::find(std::int32_t id) const {
   return found == streams_.end() ? nullptr : found->second;
 }
 
+std::string GrpcConnection::take_incoming(GrpcStream& stream) {
+  shared_->incoming_bytes -= stream.in_.size(), incoming_bytes_ -= stream.in_.size();
+  if (is_server_) stream.deadline_.reset();
+  return std::exchange(stream.in_, {});
+}
+
 // The caller holds the stream.
 void GrpcConnection::end(GrpcStream& stream, const GrpcStatus& otherwise) {
   streams_.erase(stream.id_);
-  shared_->incoming_bytes -= stream.in_.size();
+  take_incoming(stream);
+  unread_bytes_ -= stream.queued_bytes();
   stream.connection_ = nullptr;
-  stream.in_ = std::string(), stream.out_ = std::string(), stream.out_sent_ = 0;
+  stream.out_.clear(), stream.out_.shrink_to_fit(), stream.out_sent_ = 0;
   if (const auto on_end = std::exchange(stream.on_end, {})) on_end(stream.final_status_.value_or(otherwise));
   stream.on_message = {}, stream.on_half_close = {}, stream.on_drained = {};
 }
 
-void GrpcConnection::on_header(GrpcStream& stream, std::string_view name, std::string_view value) {
-  if (name == ":path") stream.path_ = value;
+void GrpcConnection::on_header(GrpcStream& stream, std::string_view name, std::string_view value) const {
+  if (is_server_) {
+    if (name == ":path") stream.path_ = value.substr(0, kPathBytesMax);
+    return;
+  }
   const bool is_details = name == "grpc-status-details-bin";
   if (stream.is_cancelled_ || (name != "grpc-status" && name != "grpc-message" && !is_details)) return;
   if (!stream.final_status_) stream.final_status_ = {GrpcCode::unknown};
@@ -189,7 +212,7 @@ void GrpcConnection::on_data(GrpcStream& stream, std::string_view data) {
   const auto take_up_to = [&](std::size_t size) {
     const std::string_view part = data.substr(0, size - std::min(size, stream.in_.size()));
     stream.in_.append(part), data.remove_prefix(part.size());
-    shared_->incoming_bytes += part.size();
+    shared_->incoming_bytes += part.size(), incoming_bytes_ += part.size();
     return stream.in_.size() >= size;
   };
   while (is_server_ ? stream.is_open() : !stream.is_cancelled_) {
@@ -200,12 +223,12 @@ void GrpcConnection::on_data(GrpcStream& stream, std::string_view data) {
       return refuse(GrpcCode::resource_exhausted,
                     fmt::format("received message larger than max ({} vs. {})", size, kGrpcMessageBytesMax));
     if (!take_up_to(kPrefixBytes + size)) {
-      if (shared_->incoming_bytes <= shared_->config.incoming_bytes_max || stream.in_.size() <= kKeptBytesMax) return;
-      shared_->incoming_bytes -= std::exchange(stream.in_, {}).size();
+      if (is_server_ && !stream.deadline_) stream.deadline_ = Clock::now() + time_to_arrive(size);
+      if (shared_->incoming_bytes <= shared_->config.incoming_bytes_max || incoming_bytes_ <= kKeptBytesMax) return;
+      take_incoming(stream);
       return refuse(GrpcCode::resource_exhausted, "too many long messages arrive at once");
     }
-    shared_->incoming_bytes -= stream.in_.size();
-    std::string message = std::exchange(stream.in_, {});
+    std::string message = take_incoming(stream);
     if (stream.on_message) stream.on_message(std::move(message.erase(0, kPrefixBytes)));
   }
 }
@@ -213,7 +236,7 @@ void GrpcConnection::on_data(GrpcStream& stream, std::string_view data) {
 ssize_t GrpcConnection::give_data(GrpcStream& stream, std::span<std::uint8_t> into, std::uint32_t& flags) {
   const std::size_t count = std::min(into.size(), stream.queued_bytes());
   std::memcpy(into.data(), stream.out_.data() + stream.out_sent_, count);
-  stream.out_sent_ += count;
+  stream.out_sent_ += count, unread_bytes_ -= count;
   if (stream.queued_bytes() > 0) return static_cast<ssize_t>(count);
   stream.out_.clear(), stream.out_sent_ = 0;
   if (stream.out_.capacity() > kKeptBytesMax) stream.out_.shrink_to_fit();
@@ -255,7 +278,7 @@ nghttp2_session_callbacks* GrpcConnection::callbacks() {
         table, [](nghttp2_session*, const nghttp2_frame* frame, const std::uint8_t* name, std::size_t name_size,
                   const std::uint8_t* value, std::size_t value_size, std::uint8_t, void* self) {
           if (const GrpcStreamPtr stream = self_of(self).find(frame->hd.stream_id))
-            on_header(*stream, as_text({name, name_size}), as_text({value, value_size}));
+            self_of(self).on_header(*stream, as_text({name, name_size}), as_text({value, value_size}));
           return 0;
         });
     nghttp2_session_callbacks_set_on_frame_recv_callback(table,
