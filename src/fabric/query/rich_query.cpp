@@ -47,7 +47,8 @@ namespace {
 using Condition = RichQuery::Condition;
 using Kind = Condition::Kind;
 
-constexpr std::size_t kQueryBytesMax = 1u << 20, kPathSizeMax = 100;
+constexpr std::size_t kQueryBytesMax = 1u << 20, kPathSizeMax = 100, kPathBytesMax = 1000;
+constexpr std::size_t kConditionCountMax = 10'000, kPatternCountMax = 100, kFieldCountMax = 256;
 constexpr std::int64_t kPatternBytesMax = 256u << 10;
 constexpr char kBeyond = '\xff';  // no collation key begins with it
 
@@ -96,29 +97,53 @@ const Json* field_of(const Json& document, const FieldPath& path) {
   return at;
 }
 
-Result<Condition> compile(const Json& selector, const FieldPath& path, bool is_negated);
+std::vector<std::string> sorted_keys_of(const Json& items) {
+  std::vector<std::string> keys;
+  std::ranges::transform(items, std::back_inserter(keys), collation_key);
+  std::ranges::sort(keys);
+  keys.erase(std::ranges::unique(keys).begin(), keys.end());
+  return keys;
+}
 
-Result<Condition> compile_leaf(const std::string& name, const Json& operand, const FieldPath& path, bool is_negated) {
+Result<void> check_path(const FieldPath& path) {
+  std::size_t bytes = 0;
+  for (const std::string& name : path) bytes += name.size();
+  if (path.size() <= kPathSizeMax && bytes <= kPathBytesMax) return {};
+  return fail(Code::bad_request, "a field is more than {} deep, or its name has more than {} bytes", kPathSizeMax,
+              kPathBytesMax);
+}
+
+// What one selector has taken so far.
+struct Counts {
+  std::size_t conditions = 0, patterns = 0;
+};
+
+Result<Condition> compile(const Json& selector, const FieldPath& path, bool is_negated, Counts& counts);
+
+Result<Condition> compile_leaf(const std::string& name, const Json& operand, const FieldPath& path, bool is_negated,
+                               Counts& counts) {
   const auto* known = std::ranges::find(kOperators, name, &Operator::name);
   if (known == std::end(kOperators)) return fail(Code::bad_request, "invalid operator: {:.100}", name);
   const auto bad_operand = fail(Code::bad_request, "bad argument for operator {}", name);
   if (known->needs != Json::value_t::null && operand.type() != known->needs) return bad_operand;
-  Condition leaf{known->kind, is_negated != known->is_negated, path, operand};
+  Condition leaf{known->kind, is_negated != known->is_negated, path};
+  if (known->needs != Json::value_t::object) leaf.operand = operand;
   if (leaf.kind == Kind::in || leaf.kind == Kind::has_all) {
-    std::ranges::transform(operand, std::back_inserter(leaf.keys), collation_key);
-    std::ranges::sort(leaf.keys);
+    leaf.keys = sorted_keys_of(operand);
   } else if (leaf.kind == Kind::mod) {
     if (operand.size() != 2 || !operand[0].is_number_integer() || !operand[1].is_number_integer() ||
         operand[0].get<std::int64_t>() <= 0)
       return bad_operand;
   } else if (leaf.kind == Kind::regex) {
+    if (++counts.patterns > kPatternCountMax)
+      return fail(Code::bad_request, "a selector has {} of $regex at most", kPatternCountMax);
     re2::RE2::Options options(re2::RE2::Quiet);
     options.set_max_mem(kPatternBytesMax);
     leaf.pattern = std::make_shared<re2::RE2>(operand.get<std::string>(), options);
     if (!leaf.pattern->ok())
       return fail(Code::bad_request, "bad argument for operator $regex: {}", leaf.pattern->error());
   } else if (leaf.kind == Kind::some_item || leaf.kind == Kind::each_item) {
-    auto inner = compile(operand, {}, false);
+    auto inner = compile(operand, {}, false, counts);
     if (!inner) return inner;
     leaf.below.push_back(std::move(*inner));
   } else {
@@ -127,28 +152,31 @@ Result<Condition> compile_leaf(const std::string& name, const Json& operand, con
   return leaf;
 }
 
-Result<Condition> compile_member(const std::string& name, const Json& operand, const FieldPath& path, bool is_negated) {
-  if (!name.starts_with('$')) return compile(operand, path_of(name, path), is_negated);
-  if (name == "$not") return compile(operand, path, !is_negated);
-  if (name != "$and" && name != "$or" && name != "$nor") return compile_leaf(name, operand, path, is_negated);
+Result<Condition> compile_member(const std::string& name, const Json& operand, const FieldPath& path, bool is_negated,
+                                 Counts& counts) {
+  if (!name.starts_with('$')) return compile(operand, path_of(name, path), is_negated, counts);
+  if (name == "$not") return compile(operand, path, !is_negated, counts);
+  if (name != "$and" && name != "$or" && name != "$nor") return compile_leaf(name, operand, path, is_negated, counts);
   if (!operand.is_array()) return fail(Code::bad_request, "bad argument for operator {}", name);
   is_negated ^= name == "$nor";
   Condition gate{(name == "$and") != is_negated || operand.empty() ? Kind::all : Kind::any};
   for (const Json& item : operand) {
-    auto one = compile(item, path, is_negated);
+    auto one = compile(item, path, is_negated, counts);
     if (!one) return one;
     gate.below.push_back(std::move(*one));
   }
   return gate;
 }
 
-Result<Condition> compile(const Json& selector, const FieldPath& path, bool is_negated) {
-  if (path.size() > kPathSizeMax) return fail(Code::bad_request, "a field is more than {} deep", kPathSizeMax);
+Result<Condition> compile(const Json& selector, const FieldPath& path, bool is_negated, Counts& counts) {
+  if (const auto good = check_path(path); !good) return pass(good);
+  if (++counts.conditions > kConditionCountMax)
+    return fail(Code::bad_request, "a selector has {} conditions at most: use $in for lists", kConditionCountMax);
   if (!selector.is_object() || (selector.empty() && !path.empty()))
-    return compile_leaf("$eq", selector, path, is_negated);
+    return compile_leaf("$eq", selector, path, is_negated, counts);
   Condition gate{is_negated ? Kind::any : Kind::all};
   for (const auto& [name, operand] : selector.items()) {
-    auto one = compile_member(name, operand, path, is_negated);
+    auto one = compile_member(name, operand, path, is_negated, counts);
     if (!one) return one;
     gate.below.push_back(std::move(*one));
   }
@@ -160,7 +188,6 @@ bool holds(const Condition& condition, const Json& document);
 bool leaf_holds(const Condition& leaf, const Json& value) {
   const auto is_listed = [&](const Json& one) { return std::ranges::binary_search(leaf.keys, collation_key(one)); };
   const auto matches = [&](const Json& item) { return holds(leaf.below.front(), item); };
-  const auto has = [&](const std::string& key) { return std::ranges::count(value, key, collation_key) > 0; };
   const auto* text = value.get_ptr<const std::string*>();
   switch (leaf.kind) {
     case Kind::eq:
@@ -176,7 +203,7 @@ bool leaf_holds(const Condition& leaf, const Json& value) {
     case Kind::in:
       return is_listed(value) || (value.is_array() && std::ranges::any_of(value, is_listed));
     case Kind::has_all:
-      return value.is_array() && !leaf.keys.empty() && std::ranges::all_of(leaf.keys, has);
+      return value.is_array() && !leaf.keys.empty() && std::ranges::includes(sorted_keys_of(value), leaf.keys);
     case Kind::type:
       return leaf.operand == value.type_name();
     case Kind::size:
@@ -223,6 +250,7 @@ struct Bounds {
 
 // Each item is a name, or {name: "asc" | "desc"}.
 Result<FieldNames> names_in(const Json& list, std::string_view what, std::size_t* descending_count = nullptr) {
+  if (list.size() > kFieldCountMax) return fail(Code::bad_request, "`{}` has {} fields at most", what, kFieldCountMax);
   FieldNames names;
   for (const Json& item : list) {
     const bool has_direction =
@@ -230,8 +258,7 @@ Result<FieldNames> names_in(const Json& list, std::string_view what, std::size_t
     if (!list.is_array() || (!item.is_string() && !has_direction))
       return fail(Code::bad_request, "`{}` must be a list of fields", what);
     names.push_back(has_direction ? item.begin().key() : item.get<std::string>());
-    if (path_of(names.back()).size() > kPathSizeMax)
-      return fail(Code::bad_request, "a field is more than {} deep", kPathSizeMax);
+    if (const auto good = check_path(path_of(names.back())); !good) return pass(good);
     if (descending_count && has_direction && item.front() == "desc") ++*descending_count;
   }
   return names;
@@ -258,7 +285,7 @@ std::string only_fields(const Json& document, const FieldNames& names) {
   for (const std::string& name : names) {
     const FieldPath path = path_of(name);
     const Json* value = field_of(document, path);
-    if (!value || name == "_id") continue;
+    if (!value || path.front() == "_id") continue;
     Json* at = &shown;
     for (const std::string& step : path)
       if (at) at = at->is_object() || at->is_null() ? &(*at)[step] : nullptr;
@@ -290,7 +317,8 @@ Result<RichQuery> RichQuery::parse(std::string_view text) {
   if (!(*json)["selector"].is_object()) return fail(Code::bad_request, "the query has no object `selector`");
   if (json->value("skip", Json(0)) != 0) return fail(Code::bad_request, "`skip` is not supported: use pagination");
   std::size_t descending_count = 0;
-  auto selector = compile((*json)["selector"], {}, false);
+  Counts counts;
+  auto selector = compile((*json)["selector"], {}, false, counts);
   auto sorted = selector ? names_in((*json)["sort"], "sort", &descending_count) : pass(selector);
   auto shown = sorted ? names_in((*json)["fields"], "fields") : sorted;
   if (!shown) return pass(shown);
