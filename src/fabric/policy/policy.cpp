@@ -12,11 +12,12 @@ namespace {
 
 using Used = std::bitset<kSignersMax>;
 
-constexpr unsigned kCombinedDepthMax = 8;
+constexpr std::size_t kPrincipalCountMax = 10'000;
+constexpr std::size_t kCombinedCountMax = 16;  // in one principal, at all depths
 constexpr std::size_t kTextSizeMax = 1000;
 
-// One that is malformed, or of a kind for Idemix, is nobody.
-Principal read_principal(const MspPrincipal& wire, unsigned depth = 0) {
+// One that is malformed, of a kind for Idemix, or combined of too many is nobody.
+Principal read_principal(const MspPrincipal& wire, std::size_t& combined_count) {
   Principal out{.kind = wire.kind};
   if (wire.kind == PrincipalKind::role) {
     const auto role = decode<MspRole>(wire.principal);
@@ -29,9 +30,10 @@ Principal read_principal(const MspPrincipal& wire, unsigned depth = 0) {
     const auto named = decode<SerializedIdentity>(wire.principal);
     if (const auto identity = named ? read_identity(named->msp_id, named->certificate) : pass(named))
       out.msp_id = identity->msp_id, out.fingerprint = identity->fingerprint, out.unit.name = identity->name;
-  } else if (wire.kind == PrincipalKind::combined && depth < kCombinedDepthMax) {
-    if (const auto combined = decode<CombinedPrincipal>(wire.principal))
-      for (const MspPrincipal& one : combined->principals) out.all.push_back(read_principal(one, depth + 1));
+  } else if (wire.kind == PrincipalKind::combined) {
+    const auto combined = decode<CombinedPrincipal>(wire.principal);
+    if (combined && (combined_count += combined->principals.size()) <= kCombinedCountMax)
+      for (const MspPrincipal& one : combined->principals) out.all.push_back(read_principal(one, combined_count));
   }
   return out;
 }
@@ -67,7 +69,7 @@ std::string text_of(const Principal& principal) {
   if (principal.kind == PrincipalKind::combined) return "a combined principal";
   const std::string_view what = principal.kind == PrincipalKind::role ? kRoleNames[static_cast<int>(principal.role)]
                                                                       : std::string_view(principal.unit.name);
-  return printable(fmt::format("'{}.{}'", principal.msp_id, what));
+  return printable(fmt::format("'{:.200}.{:.200}'", principal.msp_id, what));
 }
 
 std::string gate_text(std::int64_t n, const auto& items, const auto& text_of_item) {
@@ -110,10 +112,15 @@ Result<Policy> Policy::from(const SignaturePolicyEnvelope& envelope) {
   if (envelope.version != 0)
     return fail(Code::bad_config, "a signature policy of version {} is not known", envelope.version);
   if (!envelope.rule) return fail(Code::bad_config, "the signature policy has no rule");
+  if (envelope.identities.size() > kPrincipalCountMax)
+    return fail(Code::bad_config, "a signature policy has {} principals at most", kPrincipalCountMax);
   if (const auto good = check_rule(*envelope.rule, envelope.identities.size()); !good) return pass(good);
   Policy policy;
   policy.rule_ = envelope.rule;
-  for (const MspPrincipal& principal : envelope.identities) policy.principals_.push_back(read_principal(principal));
+  for (const MspPrincipal& principal : envelope.identities) {
+    std::size_t combined_count = 0;
+    policy.principals_.push_back(read_principal(principal, combined_count));
+  }
   return policy;
 }
 

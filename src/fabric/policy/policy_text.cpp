@@ -57,13 +57,29 @@ struct PolicyReader {
   std::vector<MspPrincipal> principals;
 };
 
+// The `peer` command numbers the principals of a gate after those of the gates inside it. Approvals agree only if
+// their bytes do.
+void renumber(SignaturePolicy& rule, const std::vector<MspPrincipal>& as_written, std::vector<MspPrincipal>& out) {
+  if (rule.signed_by) {
+    out.push_back(as_written[*rule.signed_by]);
+    rule.signed_by = static_cast<std::int32_t>(out.size() - 1);
+    return;
+  }
+  for (const bool is_gate : {true, false})
+    for (SignaturePolicy& below : rule.n_out_of->rules)
+      if (below.n_out_of.has_value() == is_gate) renumber(below, as_written, out);
+}
+
 }  // namespace
 
 Result<SignaturePolicyEnvelope> parse_policy(std::string_view text) {
   PolicyReader reader{text};
   auto rule = reader.rule(0);
-  if (rule && trimmed(reader.rest).empty())
-    return SignaturePolicyEnvelope{0, std::move(rule), std::move(reader.principals)};
+  if (rule && trimmed(reader.rest).empty()) {
+    SignaturePolicyEnvelope envelope{0, std::move(rule)};
+    renumber(*envelope.rule, reader.principals, envelope.identities);
+    return envelope;
+  }
   return fail(Code::bad_config,
               "the policy cannot be read before \"{:.30}\": write AND, OR or OutOf(n, …) over such as 'Org1MSP.peer', "
               "{} deep at most",

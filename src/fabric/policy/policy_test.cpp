@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/policy/policy.hpp"
+
+#include <gtest/gtest.h>
+
+#include "fabric/policy/policy_text.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+IdentityPtr member(const std::string& msp_id, std::uint8_t number, Role role = Role::peer, std::string problem = "") {
+  return std::make_shared<const Identity>(Identity{.msp_id = msp_id,
+                                                   .fingerprint = Hash{{number}},
+                                                   .problem = std::move(problem),
+                                                   .roles = 1u | 1u << static_cast<unsigned>(role)});
+}
+
+Signers signed_by(std::initializer_list<IdentityPtr> identities) {
+  Signers signers;
+  for (const IdentityPtr& one : identities) signers.add(one);
+  return signers;
+}
+
+// By way of the wire, as every policy comes.
+Policy policy_in(std::string_view text) {
+  return Policy::from(decode<SignaturePolicyEnvelope>(encode(parse_policy(text).value())).value()).value();
+}
+
+TEST(PolicyText, ReadsAnyCaseQuotesAndBlanks) {
+  EXPECT_EQ(
+      policy_in(" and ( \"a.b.Peer\",\r\n\toutOf(2,'B.member' , 'C.admin', Or('D.client','E.orderer')))\n").text(),
+      "AND('a.b.peer', OutOf(2, 'B.member', 'C.admin', OR('D.client', 'E.orderer')))");
+}
+
+TEST(PolicyText, RefusesWhatIsNoPolicy) {
+  for (const char* text : {"", "AND()", "AND('A.peer'", "AND('A.peer',)", "OR('A.peer) ", "OR('A.boss')", "OR('.peer')",
+                           "OR(A.peer)", "XOR('A.peer')", "OutOf('A.peer')", "OutOf(-1, 'A.peer')", "OR('A.peer') x"})
+    EXPECT_FALSE(parse_policy(text)) << text;
+}
+
+// Approvals agree only if their bytes do, whichever tool wrote them.
+TEST(PolicyText, NumbersPrincipalsAsThePeerCommandDoes) {
+  const SignaturePolicyEnvelope envelope = parse_policy("OR('A.member', AND('B.member', 'C.member'))").value();
+  EXPECT_TRUE(envelope.identities == (std::vector{principal_of("B", Role::member), principal_of("C", Role::member),
+                                                  principal_of("A", Role::member)}));
+  EXPECT_EQ(envelope.rule->n_out_of->rules[0].signed_by, 2);
+}
+
+TEST(Policy, IsJudgedAHundredDeepAndNoDeeper) {
+  std::string text = "'A.peer'";
+  for (int depth = 0; depth < 100; ++depth) text = "OR('B.peer', " + text + ")";
+  EXPECT_TRUE(policy_in(text).holds(signed_by({member("A", 1)})));
+  EXPECT_FALSE(policy_in(text).holds(signed_by({member("C", 1)})));
+  EXPECT_FALSE(parse_policy("AND(" + text + ")"));
+}
+
+TEST(Policy, CountsAnIdentityOnceAndAnInvalidOneNever) {
+  const Policy two = policy_in("AND('A.member', 'A.peer')");
+  EXPECT_TRUE(two.holds(signed_by({member("A", 1), member("A", 2)})));
+  EXPECT_FALSE(two.holds(signed_by({member("A", 1), member("A", 1)})));
+  EXPECT_FALSE(two.holds(signed_by({member("A", 1), member("A", 2, Role::peer, "revoked")})));
+  EXPECT_FALSE(two.holds(signed_by({member("A", 1), member("B", 2)})));
+}
+
+TEST(Policy, IsGreedyAsInFabric) {
+  const IdentityPtr peer = member("A", 1), client = member("A", 2, Role::client);
+  EXPECT_TRUE(policy_in("AND('A.member', 'A.peer')").holds(signed_by({client, peer})));
+  EXPECT_FALSE(policy_in("AND('A.member', 'A.peer')").holds(signed_by({peer, client})));
+  EXPECT_TRUE(policy_in("OR(AND('A.peer', 'B.peer'), 'A.peer')").holds(signed_by({peer})));
+  EXPECT_FALSE(policy_in("AND(OR('A.peer', 'A.client'), 'A.client')").holds(signed_by({peer, client})));
+}
+
+TEST(Policy, CountsTheGroupsBelowAnImplicitOne) {
+  const std::vector<PolicyPtr> below{std::make_shared<Policy>(policy_in("'A.peer'")),
+                                     std::make_shared<Policy>(policy_in("'B.peer'")), nullptr};
+  const auto holds = [&](std::int32_t rule, const Signers& signers) {
+    return Policy::from({"Writers", rule}, below).value().holds(signers);
+  };
+  const Signers one = signed_by({member("A", 1)}), two = signed_by({member("A", 1), member("B", 2)});
+  EXPECT_TRUE(holds(kAny, one) && holds(kMajority, two));
+  EXPECT_FALSE(holds(kAny, {}) || holds(kMajority, one) || holds(kAll, two));
+  EXPECT_TRUE(Policy::from({"Writers", kMajority}, {}).value().holds({}));
+}
+
+TEST(Policy, RefusesRulesThatNameNobody) {
+  for (const SignaturePolicy& rule : {SignaturePolicy{}, SignaturePolicy{1}, SignaturePolicy{-1}})
+    EXPECT_FALSE(Policy::from({0, rule, {principal_of("A", Role::peer)}}));
+  EXPECT_FALSE(Policy::from(n_out_of(1, {{PrincipalKind::role, "\xff"}})).value().holds(signed_by({member("A", 1)})));
+}
+
+// Whoever writes a key chooses its policy, and every peer reads that for each later write.
+TEST(Policy, BoundsWhatItsPrincipalsCost) {
+  EXPECT_FALSE(Policy::from({0, SignaturePolicy{0}, std::vector<MspPrincipal>(100'000)}));
+  const auto combined_holds = [](std::size_t count) {
+    const CombinedPrincipal all{std::vector(count, principal_of("A", Role::peer))};
+    return Policy::from(n_out_of(1, {{PrincipalKind::combined, encode(all)}})).value().holds(Signers(member("A", 1)));
+  };
+  EXPECT_TRUE(combined_holds(3));
+  EXPECT_FALSE(combined_holds(1000));
+  EXPECT_LT(policy_in("'" + std::string(100'000, 'A') + ".peer'").text().size(), 1000u);
+}
+
+}  // namespace
+}  // namespace hanse::fabric
