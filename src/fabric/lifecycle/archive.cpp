@@ -18,23 +18,25 @@ namespace {
 
 // POSIX ustar, with the long names of pax and GNU.
 constexpr std::size_t kBlock = 512, kSizeAt = 124, kChecksumAt = 148, kTypeAt = 156, kMagicAt = 257, kPrefixAt = 345;
+constexpr std::size_t kNameBytesMax = 4096;  // PATH_MAX
 constexpr int kGzipWindow = 16 + MAX_WBITS;
 
-Result<std::string> gunzip(std::string_view packed) {
+// Answers the unpacked size. Without `out` nothing is kept.
+Result<std::size_t> gunzip(std::string_view packed, std::string* out) {
   z_stream stream{.next_in = as_bytes(packed).data(), .avail_in = static_cast<uInt>(packed.size())};
   CHECK(inflateInit2(&stream, kGzipWindow) == Z_OK);
-  std::string out;
   int status = Z_OK;
-  for (std::array<std::uint8_t, 16384> part; status == Z_OK && out.size() <= kUnpackedBytesMax;) {
+  for (std::array<std::uint8_t, 16384> part; status == Z_OK && stream.total_out <= kUnpackedBytesMax;) {
     stream.next_out = part.data(), stream.avail_out = part.size();
     status = inflate(&stream, Z_NO_FLUSH);
-    out += as_text(BytesView(part).first(part.size() - stream.avail_out));
+    if (out) *out += as_text(BytesView(part).first(part.size() - stream.avail_out));
   }
+  const std::size_t size = stream.total_out;
   inflateEnd(&stream);
-  if (status == Z_OK) return fail(Code::too_large, "it unpacks to more than 512 MiB");
+  if (size > kUnpackedBytesMax) return fail(Code::too_large, "it unpacks to more than 512 MiB");
   if (status != Z_STREAM_END)
     return fail(Code::bad_encoding, "error reading as gzip stream: it is no .tar.gz, or is cut off");
-  return out;
+  return size;
 }
 
 std::string text_at(std::string_view bytes, std::size_t at, std::size_t size) {
@@ -52,11 +54,14 @@ std::size_t padded(std::size_t size) { return (size + kBlock - 1) / kBlock * kBl
 }  // namespace
 
 Result<Files> unpack(std::string_view archive) {
-  const auto tar = gunzip(archive);
-  if (!tar) return pass(tar);
+  const auto tar_size = gunzip(archive, nullptr);
+  if (!tar_size) return pass(tar_size);
+  std::string tar;
+  tar.reserve(*tar_size);
+  if (const auto kept = gunzip(archive, &tar); !kept) return pass(kept);
   Files files;
   std::string long_name;
-  for (std::string_view rest = *tar; rest.size() >= kBlock && rest.front() != 0;) {
+  for (std::string_view rest = tar; rest.size() >= kBlock && rest.front() != 0;) {
     const std::string octal(trimmed(text_at(rest, kSizeAt, 12)));
     std::size_t size = 0;
     if (std::from_chars(octal.data(), octal.data() + octal.size(), size, 8).ec != std::errc() ||
@@ -68,7 +73,9 @@ Result<Files> unpack(std::string_view archive) {
     std::string name = !long_name.empty() ? long_name : (prefix.empty() ? "" : prefix + "/") + text_at(rest, 0, 100);
     rest.remove_prefix(std::min(rest.size(), kBlock + padded(size)));
     long_name = type == 'L' ? text_at(content, 0, size) : type == 'x' ? path_in_pax(content) : "";
-    if (type != '0' && type != 0) continue;
+    if (long_name.size() > kNameBytesMax)
+      return fail(Code::bad_request, "the name of a file has more than {} bytes", kNameBytesMax);
+    if ((type != '0' && type != 0) || name.ends_with('/')) continue;  // old archives mark a folder by its name alone
     while (name.starts_with("./")) name.erase(0, 2);
     if (name.empty() || name.starts_with('/') || name.contains('\0') || ("/" + name + "/").contains("/../"))
       return fail(Code::bad_request, "the file '{:.200}' would lie outside the package", printable(name));

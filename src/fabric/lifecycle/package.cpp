@@ -38,17 +38,25 @@ std::string text_in(const Json& object, std::string_view name) {
   return value && value->is_string() ? value->get<std::string>() : "";
 }
 
+std::string with_variable(std::string_view text, const std::string& variable, const std::string& meaning) {
+  const std::string mark = "{{." + variable + "}}";
+  std::string out;
+  for (std::size_t at; (at = text.find(mark)) != text.npos; text.remove_prefix(at + mark.size()))
+    out.append(text.substr(0, at)).append(meaning);
+  return out.append(text);
+}
+
 Result<ServiceAddress> service_in(const Files& code, const std::map<std::string, std::string>& variables) {
   const auto json = json_in(code, "connection.json");
   if (!json) return pass(json);
   const auto text = [&](std::string_view name) {
     std::string value = text_in(*json, name);
-    for (const auto& [variable, meaning] : variables)
-      if (const std::size_t at = value.find("{{." + variable + "}}"); at != value.npos)
-        value.replace(at, variable.size() + 5, meaning);
+    for (const auto& [variable, meaning] : variables) value = with_variable(value, variable, meaning);
     return value;
   };
   const Json* tls = member_of(*json, "tls_required");
+  if (tls && !tls->is_boolean() && !tls->is_null())
+    return fail(Code::bad_request, "tls_required in connection.json must be true or false, without quotes");
   ServiceAddress service{std::string(trimmed(text("address"))),
                          text("domain"),
                          text("root_cert"),
