@@ -36,7 +36,9 @@ struct Reading {
   }
 
   std::uint16_t port(std::string_view section, std::string_view key, std::uint64_t otherwise) {
-    return static_cast<std::uint16_t>(take(file.number_or(section, key, otherwise, 1, 65535)));
+    const std::uint64_t number = take(file.number_or(section, key, otherwise, 1, 65535));
+    if (number > 65535) refuse(section, key, fmt::format("it is needed, for {} is no port", number));
+    return static_cast<std::uint16_t>(number);
   }
 
   std::string path(const std::string& text) const { return (std::filesystem::path(folder) / text).lexically_normal(); }
@@ -57,7 +59,8 @@ void read_peer(Reading& in, Settings& out) {
       in.address("peer", "address", in.file.text_or("peer", "address", fmt::format("localhost:{}", out.peer->port)));
   const std::string bootstrap = in.file.text_or("peer", "bootstrap", "");
   for (const auto one : std::views::split(bootstrap, ','))
-    out.bootstrap.push_back(in.address("peer", "bootstrap", trimmed(std::string_view(one.begin(), one.end()))));
+    if (const std::string_view address = trimmed(std::string_view(one.begin(), one.end())); !address.empty())
+      out.bootstrap.push_back(in.address("peer", "bootstrap", address));
   out.chaincode_port = in.port("chaincode", "port", out.peer->port + 1);
   out.builds_chaincode = in.take(in.file.flag_or("chaincode", "build", false));
   out.is_development = in.take(in.file.flag_or("chaincode", "development", false));
@@ -88,7 +91,7 @@ Result<Settings> parse_settings(std::string_view saved, const std::string& node_
   out.orderer = in.role("orderer", 7050);
   if (out.orderer) {
     out.admin_port = in.port("orderer", "admin_port", out.orderer->port + 3);
-    if (const auto named = file->find("orderer", "admin_ca")) out.admin_ca_file = in.path(*named);
+    if (const auto named = file->text_or("orderer", "admin_ca", ""); !named.empty()) out.admin_ca_file = in.path(named);
   }
   if (const auto all_read = file->check_all_read(); !all_read) return pass(all_read);
   if (!in.status) return pass(in.status);

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/service/settings.hpp"
+
+#include <gtest/gtest.h>
+
+namespace hanse::fabric {
+namespace {
+
+std::string role_section(const std::string& name, const std::string& more = "") {
+  return "[" + name + "]\nmsp_id = Org1MSP\nmsp = ../my msp\ntls_cert = /tls/a.crt\ntls_key = a.key\n" + more;
+}
+
+std::string problem_in(const std::string& text) {
+  const auto settings = parse_settings(text, "/chain/node");
+  return settings ? "" : settings.error().text;
+}
+
+TEST(FabricSettings, HasFabricsPortsAndStaysOnThisMachineUnlessTold) {
+  const Settings settings = parse_settings(role_section("peer") + role_section("orderer"), "/chain/node").value();
+  EXPECT_EQ((std::vector{settings.orderer->port, settings.peer->port, settings.chaincode_port, settings.admin_port}),
+            (std::vector<std::uint16_t>{7050, 7051, 7052, 7053}));
+  EXPECT_EQ(settings.listen_host + " " + settings.peer_address, "127.0.0.1 localhost:7051");
+  EXPECT_EQ(settings.peer->tls_cert_file + " " + settings.peer->tls_key_file, "/tls/a.crt /chain/node/a.key");
+  EXPECT_FALSE(settings.builds_chaincode || settings.is_development);
+}
+
+TEST(FabricSettings, AreReadAsPeopleSaveThem) {
+  const std::string text = role_section("peer", "bootstrap = a:1 , b:2\n; a comment\n[chaincode]\n build\t= TRUE ");
+  std::string windows, little_endian = "\xff\xfe", big_endian = "\xfe\xff";
+  for (const char c : text) windows += c == '\n' ? "\r\n" : std::string(1, c);
+  for (const char c : windows) little_endian += {c, '\0'}, big_endian += {'\0', c};
+  for (const std::string& saved : {text, windows, "\xef\xbb\xbf" + windows, little_endian, big_endian}) {
+    const Settings settings = parse_settings(saved, "/chain/node").value();
+    EXPECT_EQ(settings.peer->msp_id + " " + settings.peer->msp_folder, "Org1MSP /chain/my msp");
+    EXPECT_EQ(settings.bootstrap, (std::vector<std::string>{"a:1", "b:2"}));
+    EXPECT_TRUE(settings.builds_chaincode);
+  }
+}
+
+TEST(FabricSettings, TakeAnEmptyValueOrItemAsNone) {
+  EXPECT_EQ(parse_settings(role_section("orderer", "admin_ca =\n"), "/n").value().admin_ca_file, "");
+  EXPECT_EQ(parse_settings(role_section("peer", "bootstrap = a:1,\n"), "/n").value().bootstrap.size(), 1u);
+}
+
+TEST(FabricSettings, NameTheLineAndKeyOfAMistake) {
+  const std::pair<std::string, std::string> mistakes[] = {
+      {"", "neither [peer] nor [orderer]"},
+      {role_section("Peer"), "fabric.ini:2: [Peer] msp_id is not known"},
+      {role_section("peer", "Port = 1\n"), "fabric.ini:6: [peer] Port is not known"},
+      {role_section("peer", "port = 70510\n"), "fabric.ini:6: [peer] port"},
+      {role_section("peer", "address = nowhere\n"), "fabric.ini:6: [peer] address"},
+      {"[orderer]\nport = 1\n", "[orderer] msp_id"},
+      {role_section("peer", "port = 65535\n"), "[chaincode] port"},
+      {role_section("orderer", "port = 65534\n"), "[orderer] admin_port"}};
+  for (const auto& [text, words] : mistakes) EXPECT_TRUE(problem_in(text).contains(words)) << words << problem_in(text);
+}
+
+}  // namespace
+}  // namespace hanse::fabric
