@@ -10,6 +10,7 @@
 #include "base/hex.hpp"
 #include "base/prng.hpp"
 #include "base/uint256.hpp"
+#include "crypto/lanes/known_p256.hpp"
 #include "crypto/lanes/test_numbers.hpp"
 #include "crypto/openssl_handle.hpp"
 
@@ -113,6 +114,85 @@ TEST_F(P256Verification, SaysTheSameOnBothPathsOfMutatedSignatures) {
   }
   EXPECT_GT(right, lanes::drawn_count() / 3);
   EXPECT_LT(right, lanes::drawn_count() * 2 / 3);
+}
+
+// A key of a known secret, whose signatures are made so that their check computes chosen multiples of G and of the key.
+class ChosenFactors {
+ public:
+  explicit ChosenFactors(const U256& secret) : secret_(secret), key_(times_generator(secret)) {}
+
+  // Where the sum is at infinity the signature has r = 1, and is wrong.
+  Signed sign(const U256& of_generator, const U256& of_key) const {
+    const U256 r = x_of(of_generator, of_key);
+    const Number inverse(BN_mod_inverse(nullptr, number_of(of_key).get(), order_.get(), context_.get()));
+    const U256 s = modulo(BN_mod_mul, r, words_of(inverse));
+    Bytes r_and_s = to_bytes(r.to_be());
+    append(r_and_s, s.to_be());
+    return {key_, modulo(BN_mod_mul, of_generator, s).to_be(), r_and_s};
+  }
+  bool has_table() const {
+    const U256 a = U256::from_be(BytesView(key_).first(32)), b = U256::from_be(BytesView(key_).last(32));
+    return lanes::has_x_by_table(key_, a, b, x_of(a, b), lanes::engines().front());
+  }
+  U256 times_secret(const U256& factor) const { return modulo(BN_mod_mul, factor, secret_); }
+  U256 negated(const U256& number) const { return modulo(BN_mod_sub, U256(0), number); }
+
+ private:
+  using Number = OpensslHandle<BIGNUM, BN_free>;
+
+  static Number number_of(const U256& value) { return Number(BN_bin2bn(value.to_be().bytes.data(), 32, nullptr)); }
+  static U256 words_of(const Number& number) {
+    Hash bytes;
+    BN_bn2binpad(number.get(), bytes.bytes.data(), 32);
+    return U256::from_be(bytes);
+  }
+  U256 modulo(decltype(&BN_mod_mul) operation, const U256& a, const U256& b) const {
+    const Number out(BN_new());
+    operation(out.get(), number_of(a).get(), number_of(b).get(), order_.get(), context_.get());
+    return words_of(out);
+  }
+  PublicKey times_generator(const U256& factor) const {
+    const OpensslHandle<EC_POINT, EC_POINT_free> point(EC_POINT_new(group_.get()));
+    std::uint8_t encoded[65] = {};
+    EC_POINT_mul(group_.get(), point.get(), number_of(factor).get(), nullptr, nullptr, context_.get());
+    EC_POINT_point2oct(group_.get(), point.get(), POINT_CONVERSION_UNCOMPRESSED, encoded, 65, context_.get());
+    return PublicKey::of(BytesView(encoded).subspan(1));
+  }
+  U256 x_of(const U256& of_generator, const U256& of_key) const {
+    const U256 sum = modulo(BN_mod_add, of_generator, times_secret(of_key));
+    return sum.is_zero() ? U256(1) : U256::from_be(BytesView(times_generator(sum)).first(32));
+  }
+
+  const OpensslHandle<EC_GROUP, EC_GROUP_free> group_{EC_GROUP_new_by_curve_name(NID_X9_62_prime256v1)};
+  const OpensslHandle<BN_CTX, BN_CTX_free> context_{BN_CTX_new()};
+  const Number order_ = number_of(kOrder);
+  const U256 secret_;
+  const PublicKey key_;
+};
+
+// With G, 2 G, 32 G or -G as the key, entries of the two tables meet in a sum.
+TEST_F(P256Verification, SaysTheSameBeforeAndAfterAKeyHasItsTable) {
+  if (lanes::engines().empty()) GTEST_SKIP() << "this CPU has no lanes";
+  const U256 last = ChosenFactors(U256(1)).negated(U256(1));
+  for (const U256& secret : {U256(1), U256(2), U256(32), last, number()}) {
+    const ChosenFactors key(secret);
+    std::vector<Signed> batch;
+    std::vector<bool> expected;
+    for (const U256& of_key : {U256(1), U256(16), U256(17), U256(32), last, number(), number(), number()}) {
+      const U256 same = key.times_secret(of_key), opposite = key.negated(same);
+      for (const U256& of_generator : {U256(0), U256(1), last, of_key, same, opposite, number()}) {
+        const Signed one = key.sign(of_generator, of_key);
+        batch.push_back(one), expected.push_back(of_generator != opposite);
+        batch.push_back(mutated(one)), expected.push_back(verify_all({&batch.back(), 1}, Lanes::none)[0]);
+      }
+    }
+    ASSERT_EQ(verify_all(batch, Lanes::none), expected);
+    ASSERT_FALSE(key.has_table());
+    EXPECT_EQ(verify_all(batch, Lanes::if_able), expected);
+    for (int round = 0; round < 200 && !key.has_table(); ++round) verify_all(batch, Lanes::if_able);  // others give way
+    ASSERT_TRUE(key.has_table());
+    EXPECT_EQ(verify_all(batch, Lanes::if_able), expected);
+  }
 }
 
 }  // namespace
