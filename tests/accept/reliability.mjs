@@ -6,6 +6,7 @@
 // situation was not reached or a field was never changed. Its figures stand in docs/RELIABILITY.md.
 //   --seeds 950000 --from 1 --byzantine 100000 --lost 100000 --whole 50000
 //   --kind-seeds 200000 --kind-whole 7000      for Raft and for a rotating committee, each
+//   --channel 5000                             of a Fabric channel: PBFT, a Byzantine consenter in every seed, Raft, each
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
@@ -52,6 +53,9 @@ for (const kind of ['raft', 'rpbft']) {
   seeds(kind, option('kind-seeds', 200_000), '--consensus', kind, '--all-probes');
   seeds(`whole hosts, ${kind}`, option('kind-whole', 7_000), '--whole', '--consensus', kind);
 }
+seeds('a channel', option('channel', 5_000), '--channel');
+seeds('a channel, one consenter Byzantine', option('channel', 5_000), '--channel', '--byzantine-only');
+seeds('a channel, raft', option('channel', 5_000), '--channel', '--consensus', 'raft');
 plants('planted in the cores and their host');
 plants('planted in whole hosts', '--whole');
 

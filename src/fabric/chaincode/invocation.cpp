@@ -91,7 +91,7 @@ Result<Scope> StateRequests::begin_query(const QueryRequest& request, const Page
   return scope;
 }
 
-// A page is one message.
+// A page is one message. A collection has no pages: it gives the first one's rows, and no bookmark.
 Result<std::string> StateRequests::range(const RangeRequest& request) {
   const auto page = decode<Page>(request.page);
   if (const auto good = check_is_text(request.start_key + " " + request.end_key + " " + page.value_or(Page()).bookmark);
@@ -100,8 +100,8 @@ Result<std::string> StateRequests::range(const RangeRequest& request) {
   const auto scope = page ? begin_query({"", request.collection}, *page) : pass(page);
   if (!scope) return pass(scope);
   Simulation& simulation = *invocation_.simulation;
-  Cursor cursor =
-      simulation.range(*scope, page->bookmark.empty() ? request.start_key : page->bookmark, request.end_key);
+  const bool goes_on = !page->bookmark.empty() && !scope->is_private();
+  Cursor cursor = simulation.range(*scope, goes_on ? page->bookmark : request.start_key, request.end_key);
   if (!is_paginated(*page)) return begin_iterator(std::move(cursor));
   QueryResponse response{.id = std::to_string(++iterator_count_)};
   std::size_t bytes = 0;
@@ -109,6 +109,7 @@ Result<std::string> StateRequests::range(const RangeRequest& request) {
     if ((bytes += row->size()) > kAnswerBytesMax) return too_much();
     response.results.push_back({std::move(*row)});
   }
+  if (scope->is_private()) return encode(response);
   const std::string bookmark =
       response.results.empty()
           ? ""

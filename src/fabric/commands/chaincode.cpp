@@ -80,7 +80,7 @@ Result<cli::Answer> chaincode_run(ChaincodeOptions options) {
   }
   say(fmt::format("{} runs for {} peer(s) of {}; after an edit, Ctrl-C and run it again", options.plan.name,
                   processes.size(), options.plan.channel_id));
-  while (!stop.wait_for(200ms))
+  while (!stop.wait_for(std::chrono::milliseconds(200)))
     if (std::ranges::any_of(processes, &ChaincodeProcess::has_ended))
       return fail(Code::execution_failed, "the chaincode has ended");
   return cli::Answer{};

@@ -10,6 +10,7 @@
 #include "fabric/commands/organisations.hpp"
 #include "fabric/query/collation.hpp"
 #include "fabric/wire/envelopes.hpp"
+#include "fabric/transport/stores.hpp"
 #include "management/cli/chain_options.hpp"
 #include "management/cli/node_process.hpp"
 
@@ -105,15 +106,23 @@ Result<cli::Answer> channel_list(const std::string& folder) {
     if (!listed)
       answer.exit_code = cli::kFailed, answer.text += fmt::format("{}  {}\n", node, listed.error().text),
       all.push_back({{"node", node}, {"error", listed.error().text}});
+    const std::vector<std::string> stored = channels_in(peer->settings.data_folder + "/peer");
+    std::set<std::string> closed(stored.begin(), stored.end());
     for (const auto& [id] : decode<ChannelList>(listed.value_or("")).value_or(ChannelList()).channels) {
+      closed.erase(id);
       const auto info = decode<BlockchainInfo>((*network)->ask(*peer, {"", "qscc", {"GetChainInfo", id}}).value_or(""))
                             .value_or(BlockchainInfo());
       answer.text += fmt::format("{}  {}  {}  {} block(s)\n", node, peer->settings.peer->msp_id, id, info.height);
       all.push_back(
           {{"node", node}, {"organisation", peer->settings.peer->msp_id}, {"channel", id}, {"blocks", info.height}});
     }
+    for (const std::string& id : listed ? closed : std::set<std::string>()) {
+      constexpr const char* kClosed = "its store does not open; the node's log says why";
+      answer.exit_code = cli::kFailed, answer.text += fmt::format("{}  {}  {}\n", node, id, kClosed);
+      all.push_back({{"node", node}, {"channel", id}, {"error", kClosed}});
+    }
   }
-  if (all.empty()) answer.text = "no peer has joined a channel";
+  if (all.empty()) answer.text = "no peer serves a channel";
   answer.json = all.dump();
   return answer;
 }

@@ -20,11 +20,11 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::chrono::milliseconds kJoinWithin = 30s, kLookEvery = 10ms;
+constexpr std::chrono::milliseconds kJoinWithin = std::chrono::seconds(30), kLookEvery = std::chrono::milliseconds(10);
 
 Result<void> wait_for_joining(const fs::path& file, const std::string& node_folder) {
   std::error_code ignored;
-  for (auto waited = 0ms; fs::exists(file, ignored); waited += kLookEvery) {
+  for (auto waited = std::chrono::milliseconds(0); fs::exists(file, ignored); waited += kLookEvery) {
     if (waited > kJoinWithin)
       return fail(Code::timeout, "{} does not take the block: restart it, if it began without its fabric.ini",
                   node_folder);

@@ -16,7 +16,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr auto kAnswerWithin = 60s, kInstallWithin = 900s;
+constexpr auto kAnswerWithin = std::chrono::seconds(60), kInstallWithin = std::chrono::seconds(900);
 
 std::pair<SignedProposal, std::string> proposal_of(const Signer& signer, const Call& call) {
   const SignatureHeader creator = signer.new_header();

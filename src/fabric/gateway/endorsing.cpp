@@ -14,7 +14,7 @@
 namespace hanse::fabric {
 namespace {
 
-constexpr auto kEndorsementTimeMax = 35s;  // a little more than a chaincode has
+constexpr auto kEndorsementTimeMax = std::chrono::seconds(35);  // a little more than a chaincode has
 constexpr std::size_t kDetailBytesMax = 4000;
 
 struct Candidate {

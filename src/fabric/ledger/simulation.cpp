@@ -13,6 +13,8 @@ constexpr std::size_t kRowsAtOnce = 128;
 
 StateKey as_stored(const StateKey& key) { return {key.scope, key.scope.is_private() ? digest_of(key.key) : key.key}; }
 
+bool is_system(const Scope& scope) { return scope.chaincode == "_lifecycle" || scope.chaincode == "lscc"; }
+
 std::string values_of(const Scope& scope) {
   return row_key(scope.is_private() ? RowTag::private_state : RowTag::state, scope);
 }
@@ -26,10 +28,11 @@ std::optional<StateRow> Simulation::read(const StateKey& key) {
 }
 
 Result<std::string> Simulation::value(const StateKey& key) {
-  auto row = read(key);
-  if (key.scope.is_private()) touched_[key.scope].has_private_reads = true;
-  if (!row || !key.scope.is_private()) return row ? std::move(row->value) : std::string();
-  if (auto held = reader_.row<StateRow>(values_of(key.scope) + key.key)) return std::move(held->value);
+  if (!key.scope.is_private()) return read(key).value_or(StateRow()).value;
+  touched_[key.scope].has_private_reads = true;
+  const auto row = reader_.state(as_stored(key));
+  auto held = row ? reader_.row<StateRow>(values_of(key.scope) + key.key) : StateRow();
+  if (held) return read(key), std::move(held->value);
   return fail(
       Code::not_found,
       "private data matching public hash version is not available. Public hash version = {{BlockNum: {}, TxNum: {}}}, "
@@ -145,11 +148,11 @@ CollectionSet Simulation::hashed_set(const Scope& scope, const Touched& touched,
 }
 
 // Which policies the transaction will be held to: that of a key where it has one, else of its collection or chaincode.
-ChaincodeInterest Simulation::interest() {
+Result<ChaincodeInterest> Simulation::interest() {
   std::map<std::string, ChaincodeCall> of_chaincode;  // those that write
   std::vector<ChaincodeCall> of_collections;
   for (const auto& [scope, touched] : touched_) {
-    if (scope.chaincode == "_lifecycle") continue;
+    if (is_system(scope)) continue;
     std::set<std::string> written;
     for (const auto& one : touched.writes) written.insert(one.first);
     for (const auto& one : touched.metadata) written.insert(one.first);
@@ -160,17 +163,17 @@ ChaincodeInterest Simulation::interest() {
               .try_emplace(scope.chaincode, ChaincodeCall{.name = scope.chaincode, .disregard_namespace_policy = true})
               .first->second;
       const auto row = reader_.state(as_stored({scope, key}));
+      auto policy = unmarshal<SignaturePolicyEnvelope>(key_policy_of(row), "SignaturePolicyEnvelope");
+      if (!policy) return pass(policy);
       if (key_policy_of(row).empty()) has_plain_key = true;
-      else
-        call.key_policies.push_back(
-            decode<SignaturePolicyEnvelope>(key_policy_of(row)).value_or(SignaturePolicyEnvelope()));
+      else call.key_policies.push_back(std::move(*policy));
       if (has_plain_key && !scope.is_private()) call.disregard_namespace_policy = false;
     }
     if (scope.is_private() && (has_plain_key || touched.has_private_reads))
       of_collections.push_back({scope.chaincode, {scope.collection}, !touched.has_private_reads});
   }
   for (const auto& [scope, touched] : touched_)
-    if (scope.chaincode != "_lifecycle") of_chaincode.try_emplace(scope.chaincode, ChaincodeCall{scope.chaincode});
+    if (!is_system(scope)) of_chaincode.try_emplace(scope.chaincode, ChaincodeCall{scope.chaincode});
   ChaincodeInterest interest;
   for (auto& [name, call] : of_chaincode)
     if (!call.disregard_namespace_policy || !call.key_policies.empty()) interest.calls.push_back(std::move(call));
@@ -179,7 +182,9 @@ ChaincodeInterest Simulation::interest() {
 }
 
 Result<Simulated> Simulation::finish() {
-  Simulated out{.interest = interest()};
+  auto wanted = interest();
+  if (!wanted) return pass(wanted);
+  Simulated out{.interest = std::move(*wanted)};
   ReadWriteSet all;
   for (auto& [scope, touched] : touched_) {
     if (all.namespaces.empty() || all.namespaces.back().name != scope.chaincode)

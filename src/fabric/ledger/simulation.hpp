@@ -64,7 +64,7 @@ class Simulation {
   Result<void> note_write(std::size_t bytes);
   std::function<std::optional<Row>()> rows_between(std::string first, std::string last);
   CollectionSet hashed_set(const Scope& scope, const Touched& touched, Simulated& out) const;
-  ChaincodeInterest interest();
+  Result<ChaincodeInterest> interest();
 
   const ViewPtr view_;
   const std::string tx_id_;

@@ -162,11 +162,17 @@ Result<Signer> Signer::from(const std::string& msp_id, std::string_view certific
 }
 
 std::string Signer::sign_by_ecdsa(const Hash& digest) const {
-  const KeyContext context(EVP_PKEY_CTX_new(key_.get(), nullptr));
+  thread_local std::array<KeyContext, 4> contexts;  // of the keys that signed last, which they keep alive
+  const auto key_of = [](const KeyContext& one) { return one ? EVP_PKEY_CTX_get0_pkey(one.get()) : nullptr; };
+  auto context = std::ranges::find(contexts, key_.get(), key_of);
+  if (context == contexts.end()) {
+    context = std::ranges::rotate(contexts, contexts.begin() + 1).begin();
+    context->reset(EVP_PKEY_CTX_new(key_.get(), nullptr));
+    CHECK(*context && EVP_PKEY_sign_init(context->get()) == 1);
+  }
   std::array<std::uint8_t, 160> der{};
   std::size_t size = der.size();
-  CHECK(context && EVP_PKEY_sign_init(context.get()) == 1);
-  CHECK(EVP_PKEY_sign(context.get(), der.data(), &size, digest.bytes.data(), Hash::kSize) == 1);
+  CHECK(EVP_PKEY_sign(context->get(), der.data(), &size, digest.bytes.data(), Hash::kSize) == 1);
   return std::string(as_text(BytesView(der).first(size)));
 }
 

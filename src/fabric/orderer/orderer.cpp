@@ -8,7 +8,7 @@
 namespace hanse::fabric {
 namespace {
 
-constexpr auto kTickEvery = 10ms;
+constexpr auto kTickEvery = std::chrono::milliseconds(10);
 constexpr std::size_t kUnansweredMax = 10'000, kUnreadBytesMax = 1u << 20;  // of one stream
 
 BroadcastResponse response_to(const Result<void>& taken) {

@@ -65,7 +65,7 @@ void Neighbours::meet(const std::string& address, Contact& contact, const std::f
   contact.neighbour.client = *client;
   Standing own = own_();
   own.waits = then != nullptr;
-  (*client)->call(kMeet, signed_message(encode(own)), 3s, [this, end](const net::GrpcAnswer& answer) {
+  (*client)->call(kMeet, signed_message(encode(own)), std::chrono::seconds(3), [this, end](const net::GrpcAnswer& answer) {
     if (!answer) return end(nullptr, "", answer.error().message);
     open(*answer, nullptr, [end](const IdentityPtr& peer, const std::string& standing) {
       end(peer, standing, "it is no peer of the channel, or its clock is wrong");

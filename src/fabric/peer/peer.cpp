@@ -94,7 +94,7 @@ Result<void> Peer::open(const std::string& channel_id, const Block* genesis) {
 void Peer::tick() {
   parts_.chaincodes.tick();
   for (const auto& [id, channel] : channels_) channel->tick();
-  parts_.around.loop.after(250ms, [this] { tick(); });
+  parts_.around.loop.after(std::chrono::milliseconds(250), [this] { tick(); });
 }
 
 Result<void> Peer::join(const Block& genesis) {

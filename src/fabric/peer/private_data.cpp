@@ -75,7 +75,7 @@ void PrivateData::spread(const std::vector<PrivateValue>& values, const Definiti
         required, std::ssize(peers) - required);  // lacking, spare
     const std::string message = peers.empty() ? "" : neighbours_.signed_message(encode(part));
     for (const Neighbour& peer : peers)
-      peer.client->call(kKeepPrivate, message, 3s,
+      peer.client->call(kKeepPrivate, message, std::chrono::seconds(3),
                         [all, counts, address = peer.standing.address](const net::GrpcAnswer& answer) {
                           if (answer && --counts->first == 0) all->end_one({});
                           if (!answer && --counts->second < 0)
@@ -115,7 +115,7 @@ void PrivateData::ask(const std::shared_ptr<Search>& search, const Neighbour& ne
   if (asked.refs.empty()) return;
   ++search->unanswered;
   neighbour.client->call(
-      kFetchPrivate, neighbours_.signed_message(encode(asked)), 10s, [search](const net::GrpcAnswer& answer) {
+      kFetchPrivate, neighbours_.signed_message(encode(asked)), std::chrono::seconds(10), [search](const net::GrpcAnswer& answer) {
         for (const PrivateValue& value : decode<PrivateValues>(answer.value_or("")).value_or(PrivateValues()).values)
           while (auto wanted = search->open.extract(row_key(RowTag::transient, ref_of(value))))
             search->found.writes.emplace_back(std::move(wanted.mapped()),

@@ -18,7 +18,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr auto kLookEvery = 250ms;
+constexpr auto kLookEvery = std::chrono::milliseconds(250);
 
 struct Credentials {
   Msp msp;

@@ -14,7 +14,6 @@ namespace hanse::fabric {
 using net::GrpcCode;
 using net::GrpcStatus;
 using net::GrpcStreamPtr;
-using namespace std::chrono_literals;
 
 std::int64_t wall_ms();
 

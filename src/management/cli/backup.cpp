@@ -9,6 +9,7 @@
 #include "management/cli/command.hpp"
 #include "management/cli/node_process.hpp"
 #include "management/cli/site_standby.hpp"
+#include "node/folder/channel_stores.hpp"
 #include "node/folder/closed_group.hpp"
 #include "node/folder/copy_request.hpp"
 
@@ -59,6 +60,9 @@ Result<Answer> back_up_process(const std::string& node_folder, const std::string
     written = node::write_backup(*config, to, node::copy_closed_store);
   }
   if (!written) return pass(written);
+  if (!node::channel_stores_in(node_folder).empty())
+    fmt::print(stderr, "warning: Fabric's channels are not in this backup: copy {}/fabric while the node is stopped\n",
+               node_folder);
   return report(*written, to, "backed up");
 }
 

@@ -17,6 +17,7 @@
 #include "management/cli/doctor.hpp"
 #include "management/cli/governance.hpp"
 #include "node/folder/certificates.hpp"
+#include "node/folder/channel_stores.hpp"
 #include "node/folder/copy_request.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/group_status.hpp"
@@ -130,6 +131,10 @@ void look_at_rotation(const node::NodeConfig& config, Findings& out) {
       out.push_back({false, "data", part.path + ": " + part.detail, "`hanse encryption status` tells more"});
 }
 
+Result<void> read_store(const std::string& data) {
+  return is_read_soon(data) ? kv::verify_rocksdb(data) : kv::inspect_rocksdb(data);
+}
+
 void look_at_store(const std::string& data, const Patient& node, Findings& out) {
   std::error_code ignored;
   const bool there = fs::exists(data + "/CURRENT", ignored);
@@ -144,7 +149,7 @@ void look_at_store(const std::string& data, const Patient& node, Findings& out) 
   if (const auto holder = holder_of(data + "/LOCK"))
     return out.push_back({true, "data", fmt::format("process {} has {} open, and it is not this node", *holder, data),
                           "stop that process first"});
-  if (const auto good = is_read_soon(data) ? kv::verify_rocksdb(data) : kv::inspect_rocksdb(data); !good)
+  if (const auto good = read_store(data); !good)
     out.push_back({true, "data", good.error().text, fix_of(good.error().code)});
 }
 
@@ -200,6 +205,12 @@ void look_at_data(const Patient& node, Findings& out) {
   if (node.config.storage == node::StorageEngine::memory) return;
   for (const node::GroupFolder& group : node.config.groups) look_at_store(group.data_folder, node, out);
   look_at_rotation(node.config, out);
+  if (node.pid) return;
+  for (const std::string& store : node::channel_stores_in(node.config.folder))
+    if (const auto good = read_store(store); !good)
+      out.push_back({true, "data", good.error().text,
+                     good.error().code == Code::corrupt ? "see docs/FABRIC.md, \"When something is wrong\""
+                                                        : fix_of(good.error().code)});
 }
 
 }  // namespace hanse::cli

@@ -8,6 +8,7 @@
 #include "crypto/encryption/encrypted_pem.hpp"
 #include "crypto/encryption/file_stream.hpp"
 #include "crypto/pem_file.hpp"
+#include "node/folder/channel_stores.hpp"
 #include "node/folder/group_status.hpp"
 #include "storage/kv/store_encryption.hpp"
 
@@ -54,11 +55,13 @@ std::set<std::string> entries_of_groups(const NodeConfig& config) {
 std::set<std::string> stores_of(const NodeConfig& config) {
   std::set<std::string> paths = entries_of_groups(config);
   std::erase_if(paths, [](const std::string& path) { return !kv::holds_store(path); });
+  paths.merge(channel_stores_in(config.folder));
   return paths;
 }
 
 // Nothing writes to it again, and the node keeps the key that opens it.
 bool stays_as_it_is(const std::string& store) {
+  if (is_channel_store(store)) return false;
   const std::string name = fs::path(store).filename();
   return name.contains('.') && !name.ends_with(".fetched");
 }
@@ -169,6 +172,8 @@ std::vector<EncryptedPart> encrypted_parts(const NodeConfig& config, const NodeK
                                keys));
   }
   if (config.storage == StorageEngine::tikv) parts.push_back({"TiKV", State::left_out, kInTikv});
+  if (const std::string file = config.folder + "/fabric.ini"; is_present(file))
+    parts.push_back({file, State::left_out, "the keys that it names, and installed chaincodes"});
   return parts;
 }
 

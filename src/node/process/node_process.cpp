@@ -2,13 +2,12 @@
 // Copyright the Hanse authors
 #include "node/process/node_process.hpp"
 
-#include <filesystem>
-
 #include "access/amop/amop.hpp"
 #include "access/gateway/device_identity.hpp"
 #include "access/net/tls.hpp"
 #include "computing/executor/code_caches.hpp"
 #include "fabric/service/service.hpp"
+#include "fabric/service/settings.hpp"
 #include "management/console/console.hpp"
 #include "node/development/development.hpp"
 #include "node/executors/executors.hpp"
@@ -353,7 +352,7 @@ Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
   site_ports.emplace(settings, metrics, log);
   if (!development) certificates.look_at(settings, metrics);
   if (config.site.executor_port && !development) executors.emplace(config.executors, metrics, log.with("executors"));
-  if (config.failover.port && std::filesystem::exists(config.folder + "/fabric.ini"))
+  if (config.failover.port && fabric::has_settings(config.folder))
     return fail(Code::bad_config,
                 "a standby does not take over channels: give fabric.ini to a node without [failover]");
   auto channels = fabric::Service::start(config.folder, threads, metrics, log.with("fabric"));

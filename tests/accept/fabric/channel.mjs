@@ -26,8 +26,8 @@ export function editSettings(chain, i, change) {
 export const without = section => text => text.replace(new RegExp(`^\\[${section}\\]\n(?:(?!\\[).*\n)*`, 'm'), '');
 
 // Calls body(chain, descriptor) once the nodes serve. Only the first `orderers` of them order; `prepare` runs before the channel is made.
-export function acceptChannel(name, { nodes = 2, orderers = nodes, args = [], prepare = () => {} }, body) {
-  return accept(name, { nodes, args: ['--console', 'admin'] }, async chain => {
+export function acceptChannel(name, { nodes = 2, orderers = nodes, args = [], chainArgs = [], prepare = () => {} }, body) {
+  return accept(name, { nodes, args: ['--console', 'admin', ...chainArgs] }, async chain => {
     chain.run('channel', 'new', 'unused', '--dir', chain.dir, '--no-join', '--fabric-port', String(await freeFabricPort(nodes)));
     for (let i = orderers; i < nodes; i++) editSettings(chain, i, without('orderer'));
     await prepare(chain);

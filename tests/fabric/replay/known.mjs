@@ -13,12 +13,6 @@ export const kKnownDifferences = {
     return true;
   },
 
-  'the interest of an approval or a commit names lscc; Fabric leaves out all system chaincodes'(expected, got) {
-    if (expected.interest?.chaincodes.length !== 0 || got.interest?.chaincodes[0]?.name !== 'lscc') return false;
-    got.interest.chaincodes.shift();
-    return true;
-  },
-
   'a peer connects to a chaincode service at its first call; Fabric does at the commit of its definition'(expected, got) {
     if (got.isRegistered !== false || got.unfinished.length > 0) return false;
     got.isRegistered = true;

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Four organisations, each with a peer and a PBFT orderer, on disks. A transaction reads a key and writes 100 bytes to it; three
+// peers endorse it. The client calls Endorse, Submit and CommitStatus of a gateway; it and the chaincode are this process.
+//   --txs 4000  --seconds 10  --p50-ms 15  --cpu-us 817  --commit-us 490
+//   --descriptor FILE   a running network instead, to compare with; its processes are listed in `pids` of its folder
+import { readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { assert, now, option, sleep } from '../chain.mjs';
+import { acceptChannel } from './channel.mjs';
+import { withProbe } from './probed.mjs';
+
+const kInFlight = 400, kRate = 100;
+
+// Microseconds so far, by the name of the thread.
+function cpuOf(pids) {
+  const used = {};
+  for (const pid of pids) for (const task of readdirSync(`/proc/${pid}/task`)) {
+    const read = name => readFileSync(`/proc/${pid}/task/${task}/${name}`, 'utf8').trim(), name = read('comm');
+    used[name] = (used[name] ?? 0) + Number(read('schedstat').split(' ')[0]) / 1000;
+  }
+  return used;
+}
+
+async function cpuForEach(count, pids, work) {
+  const before = cpuOf(pids);
+  await work();
+  const threads = Object.fromEntries(Object.entries(cpuOf(pids)).map(([name, us]) => [name, Math.round((us - (before[name] ?? 0)) / count)]).filter(([, us]) => us > 0));
+  return { all: Object.values(threads).reduce((a, b) => a + b), threads };
+}
+
+async function inFlight(all, work) {
+  const left = all.entries();
+  await Promise.all(Array.from({ length: kInFlight }, async () => { for (const [i, one] of left) await work(one, i % 4); }));
+}
+
+async function measure(network, pids) {
+  let serial = 0;
+  const proposals = count => Array.from({ length: count }, () => network.propose([['get', `asset${++serial}`], ['put', `asset${serial}`, 'x'.repeat(100)]]));
+  const valid = ({ code, blockNumber }) => { assert(code === 'VALID', `a transaction is ${code}`); return blockNumber; };
+  await inFlight(proposals(500), async (one, i) => valid(await network.send(i, one)));
+
+  // One step for all, then the next: this process cannot do all three as fast as the nodes take them.
+  const many = proposals(option('txs', 4000)), blocks = new Set(), began = now();
+  const cpu = await cpuForEach(many.length, pids, async () => {
+    await inFlight(many, async (one, i) => { one.prepared = await network.prepare(i, one); });
+    await inFlight(many, (one, i) => network.peers[i].submit(one, one.prepared));
+    await inFlight(many, async (one, i) => blocks.add(valid(await network.status(i, one))));
+  });
+  console.log(`flat out: ${Math.round(many.length / (now() - began) * 1000)} a second in ${blocks.size} blocks, ${cpu.all} µs of CPU each ${JSON.stringify(cpu.threads)}`);
+
+  const paced = proposals(option('seconds', 10) * kRate), start = now();
+  let times;
+  const pacedCpu = await cpuForEach(paced.length, pids, async () => {
+    times = await Promise.all(paced.map(async (one, i) => {
+      await sleep(start + i * 1000 / kRate - now());
+      const sent = now();
+      valid(await network.send(i % 4, one));
+      return now() - sent;
+    }));
+  });
+  times.sort((a, b) => a - b);
+  const [p50, p99] = [0.5, 0.99].map(part => times[Math.floor(times.length * part)]);
+  console.log(`${kRate} a second: p50 ${p50.toFixed(1)} ms, p99 ${p99.toFixed(1)} ms, ${pacedCpu.all} µs of CPU each ${JSON.stringify(pacedCpu.threads)}`);
+  return { cpu, p50 };
+}
+
+export function run() {
+  if (option('descriptor', '')) {
+    const descriptor = JSON.parse(readFileSync(option('descriptor', '')));
+    const pids = readFileSync(join(descriptor.dir, 'pids'), 'utf8').trim().split('\n');
+    return withProbe(descriptor, { joins: true }, network => measure(network, pids));
+  }
+  return acceptChannel('fabric, speed', { nodes: 4 }, async (chain, descriptor) => {
+    const { cpu, p50 } = await withProbe(descriptor, {}, network => measure(network, chain.pids()));
+    const commit = (cpu.threads.execution ?? 0) + (cpu.threads.work ?? 0);
+    console.log(`of it, validation and commit at four peers: ${commit} µs`);
+    const missed = [[p50, 'p50-ms', 15], [cpu.all, 'cpu-us', 817], [commit, 'commit-us', 490]].filter(([got, name, most]) => got > option(name, most));
+    assert(missed.length === 0, `above its bound: ${missed.map(([, name]) => name).join(', ')}`);
+  });
+}
