@@ -3,6 +3,7 @@
 // What a consenter does for its core, in the order of the list.
 #include "base/check.hpp"
 #include "fabric/consenter/consenter.hpp"
+#include "fabric/wire/envelopes.hpp"
 #include "scheduling/group/payload.hpp"
 
 namespace hanse::fabric {
@@ -138,6 +139,7 @@ void Consenter::on(const group::Execute& effect) {
   const Cut& cut = cuts_[hash];
   ExecutionSummary summary{hash, cut.seal.hash()};
   seals_[summary.header] = cut.seal;
+  for (const std::uint32_t place : cut.deferred) summary.not_run.push_back(sha256_of({*cut.envelopes[place]}));
   if (cut.next_config) summary.next_config = group_config_of(*cut.next_config, genesis_);
   events_.emplace_back(group::Executed{std::move(summary)});
 }
@@ -157,21 +159,24 @@ void Consenter::on(group::Append& effect) {
   CHECK(found != cuts_.end() && found->second.seal.hash() == of.header);
   const Cut cut = std::move(found->second);
   const Hash digest = ordering::commit_digest(name_, {of.epoch, of.view, of.number, of.proposal, of.header});
-  const OrderedBlock block{std::move(effect.proposal), of, cut.seal, cut.left_out,
+  const OrderedBlock block{std::move(effect.proposal),
+                           of,
+                           cut.seal,
+                           cut.left_out,
                            config_->consensus == ConsensusKind::raft
                                ? signature_by(keys_.identity, cut.seal)
-                               : signatures_by_quorum(cut.seal, digest, of, *config_)};
+                               : signatures_by_quorum(cut.seal, digest, of, *config_),
+                           cut.deferred};
   if (const auto written = blocks_.add_block(block, cut.envelopes); !written) return void(failure_ = written.error());
   if (effect.barrier) held_.next_ticket();
-  if (!cut.left_out.empty())
-    log_.warn("{} envelope(s) are left out of block {}: the configuration does not admit them", cut.left_out.size(),
-              of.number);
+  if (const std::size_t refused = cut.left_out.size() - cut.deferred.size(); refused > 0)
+    log_.warn("{} envelope(s) are left out of block {}: the configuration does not admit them", refused, of.number);
   head_ = cut.seal, head_proposal_ = of.proposal;
   if (cut.next_config) config_ = cut.next_config;
   std::erase_if(cuts_, [this](const auto& one) { return one.second.seal.number <= head_.number; });
   std::erase_if(seals_, [this](const auto& one) { return one.second.number < head_.number; });
   listed_.erase(listed_.begin(), listed_.lower_bound({of.number + 1, {}}));
-  last_payloads_.push_back(block.proposal.payload);
+  last_payloads_.push_back(group::payload_of(block.settled()));
   if (last_payloads_.size() <= kKeptPayloads) return;
   on(group::DropBodies{group::hashes_of(last_payloads_.front())});
   last_payloads_.pop_front();

@@ -52,6 +52,25 @@ bool has_one_header(const Glance& glance) {
   return encode(*decode<BorrowedPair>(glance.payload)).size() == glance.payload.size();
 }
 
+bool is_too_large(const Glance& glance, const ChannelConfig& config) {
+  return glance.payload.size() + glance.signature.size() > config.batch.absolute_max_bytes;
+}
+
+// The first one is taken whatever its size. `left_out` is sorted before and after.
+std::vector<std::string_view> take_within(std::size_t bytes_max, std::span<const EnvelopeBytes> envelopes,
+                                          CutBlock& cut) {
+  std::vector<std::string_view> taken;
+  std::size_t bytes = 0;
+  for (std::uint32_t i = 0; i < envelopes.size(); ++i) {
+    if (std::ranges::binary_search(cut.left_out, i) || std::ranges::binary_search(cut.deferred, i)) continue;
+    if (taken.empty() || bytes + envelopes[i]->size() <= bytes_max) bytes += taken.emplace_back(*envelopes[i]).size();
+    else cut.deferred.insert(std::ranges::upper_bound(cut.deferred, i), i);
+  }
+  cut.left_out.insert(cut.left_out.end(), cut.deferred.begin(), cut.deferred.end());
+  std::ranges::sort(cut.left_out);
+  return taken;
+}
+
 }  // namespace
 
 GroupConfig group_config_of(const ChannelConfig& config, const Hash& genesis) {
@@ -97,9 +116,13 @@ CutBlock cut_block(const ChannelConfig& config, const BlockSeal& parent, std::sp
     const auto glance = is_canonical_envelope(*envelopes[i]) ? glance_at(*envelopes[i]) : std::nullopt;
     const IdentityPtr writer = glance ? config.msps->identify(glance->signer.creator).value_or(nullptr) : nullptr;
     bool is_taken = writer && has_one_header(*glance) && glance->channel.channel_id == config.id &&
-                    config.check(writers_of(config), writer);
-    if (is_taken && glance->channel.type == HeaderType::config)
-      is_taken = envelopes.size() == 1 && (cut.next_config = config_in(*envelopes[i], config, cache)) != nullptr;
+                    !is_too_large(*glance, config) && config.check(writers_of(config), writer);
+    const bool is_config = is_taken && glance->channel.type == HeaderType::config;
+    if (is_config && envelopes.size() > 1) {
+      cut.deferred.push_back(i);
+      continue;
+    }
+    if (is_config) is_taken = (cut.next_config = config_in(*envelopes[i], config, cache)) != nullptr;
     else is_taken = is_taken && !config.is_in_maintenance;
     if (!is_taken) cut.left_out.push_back(i);
     else if (config.consensus != ConsensusKind::raft)
@@ -109,10 +132,7 @@ CutBlock cut_block(const ChannelConfig& config, const BlockSeal& parent, std::sp
   for (std::size_t i = 0; i < checks.size(); ++i)
     if (!*checks[i].holds) cut.left_out.push_back(signed_places[i]);
   std::ranges::sort(cut.left_out);
-  std::vector<std::string_view> taken;
-  for (std::uint32_t i = 0; i < envelopes.size(); ++i)
-    if (!std::ranges::binary_search(cut.left_out, i)) taken.emplace_back(*envelopes[i]);
-  cut.seal.data_hash = sha256_of_all(taken);
+  cut.seal.data_hash = sha256_of_all(take_within(config.batch.preferred_max_bytes, envelopes, cut));
   if (cut.next_config) cut.seal.last_config = cut.seal.number;
   return cut;
 }

@@ -32,11 +32,14 @@ struct BlockSeal {
 struct CutBlock {
   BlockSeal seal;
   std::vector<std::uint32_t> left_out;  // places in the proposal
+  std::vector<std::uint32_t> deferred;  // those of them that wait for another block
   ConfigPtr next_config;                // null: it stays
 };
 
 // An envelope is left out if its writer may not write, or if it is a configuration that does not follow from the
 // present one: both may have changed while it waited. Under Raft the signature that one consenter checked is believed.
+// One above the absolute size is left out too. What a leader proposes beyond the preferred bytes, and a configuration
+// that it does not propose alone, is deferred: it cannot make a large block, nor get rid of an envelope that way.
 CutBlock cut_block(const ChannelConfig& config, const BlockSeal& parent, std::span<const EnvelopeBytes> envelopes,
                    SignatureCache& cache);
 

@@ -45,6 +45,14 @@ Result<T> read_row(const kv::KvStore& store, const Bytes& key) {
 
 }  // namespace
 
+std::vector<Hash> OrderedBlock::settled() const {
+  const std::vector<Hash> listed = group::hashes_of(proposal.payload);
+  std::vector<Hash> hashes;
+  for (std::uint32_t i = 0; i < listed.size(); ++i)
+    if (!std::ranges::binary_search(deferred, i)) hashes.push_back(listed[i]);
+  return hashes;
+}
+
 Result<void> OrderedBlocks::begin(kv::KvStore& store, const Block& genesis, TimeMs now_ms) {
   kv::WriteBatch batch;
   batch.put(Bytes{kBeginningTag}, tars::encode(Beginning{encode(genesis), now_ms}));
@@ -78,7 +86,7 @@ Result<OrderedBlocks::Loaded> OrderedBlocks::load() {
     if (!one) return pass(one);
     const ProposalHead& of = one->proposal.head;
     restored.recent.push_back(
-        {number, of.epoch, of.first_view, group::hashes_of(number > last - span ? one->proposal.payload : Bytes())});
+        {number, of.epoch, of.first_view, number > last - span ? one->settled() : std::vector<Hash>()});
     if (number == last)
       restored.head = {number, one->certificate.proposal, one->certificate.header, of.time_ms, one->certificate};
   }

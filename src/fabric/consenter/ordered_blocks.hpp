@@ -18,9 +18,12 @@ struct OrderedBlock {
   BlockSeal seal;
   std::vector<std::uint32_t> left_out;
   std::string signatures;
+  std::vector<std::uint32_t> deferred;
+
+  std::vector<Hash> settled() const;  // the envelopes of its proposal that are not deferred
   static void fields(auto& self, auto&& field) {
     field(1, self.proposal), field(2, self.certificate), field(3, self.seal), field(4, self.left_out),
-        field(5, self.signatures);
+        field(5, self.signatures), field(6, self.deferred);
   }
 };
 
