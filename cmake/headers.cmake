@@ -14,7 +14,7 @@ function(share_headers owner)
   endforeach()
 endfunction()
 
-set(with_exceptions planted_host planted_committee)
+set(with_exceptions planted_host planted_committee planted_consenter channel_world)
 set(cores planted_cores)
 foreach(room IN LISTS HANSE_ROOMS)
   get_property(kind GLOBAL PROPERTY kind_${room})

@@ -39,3 +39,15 @@ list(TRANSFORM planted_committee_files PREPEND ${CMAKE_SOURCE_DIR}/src/computing
 add_library(planted_committee OBJECT EXCLUDE_FROM_ALL ${planted_committee_files} ${CMAKE_SOURCE_DIR}/src/protocol/rotation.cpp)
 target_link_libraries(planted_committee PRIVATE planted_cores)
 target_link_libraries(planted_host INTERFACE $<TARGET_OBJECTS:planted_committee>)
+
+# A channel's consenter upon the planted cores, and the world that runs it.
+file(GLOB planted_consenter_sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/fabric/consenter/*.cpp)
+list(FILTER planted_consenter_sources EXCLUDE REGEX "(_test|_bench|_fuzz)\\.cpp$")
+compile_together(planted_consenter planted_consenter_sources)
+add_library(planted_consenter STATIC EXCLUDE_FROM_ALL ${planted_consenter_sources})
+target_link_libraries(planted_consenter PUBLIC planted_host)
+file(GLOB channel_world_sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/sim/channel/*.cpp)
+compile_together(channel_world channel_world_sources)
+add_library(channel_world STATIC EXCLUDE_FROM_ALL ${channel_world_sources})
+target_compile_options(channel_world PRIVATE $<$<CONFIG:Release>:-O1>)   # its time goes into OpenSSL
+target_link_libraries(channel_world PUBLIC planted_consenter yaml room_sim)

@@ -77,6 +77,9 @@ if(TARGET hanse-sim AND TARGET hanse)
   add_test(NAME sim/channel COMMAND hanse-sim --channel --seeds 40 --threads 1 --twice-every 10)
   add_test(NAME sim/channel_byzantine COMMAND hanse-sim --channel --byzantine-only --seeds 40 --threads 1 --twice-every 10)
   add_test(NAME sim/channel_raft COMMAND hanse-sim --channel --consensus raft --seeds 30 --threads 1 --twice-every 10)
+  foreach(plant commit_not_durable no_ancestor_rule mix_views run_twice left_out_forgotten raft_vote_twice raft_half_is_majority)
+    add_test(NAME sim/channel_${plant} COMMAND hanse-sim --channel --plant ${plant} --threads 1)
+  endforeach()
   add_test(NAME sim/restored_nonce COMMAND hanse-sim --seed 717062)   # a leader seals upon proposals that it restored
   add_test(NAME sim/clocks_set_right COMMAND hanse-sim --seed 535865)   # most clocks jumped ahead and back
   add_test(NAME sim/plants COMMAND ${CMAKE_SOURCE_DIR}/tests/sim/plants $<TARGET_FILE:hanse-sim> $<TARGET_FILE:hanse>)

@@ -69,6 +69,7 @@ foreach(line IN LISTS room_lines)
       file(GLOB sources CONFIGURE_DEPENDS ${folder}/*.cpp)
     endif()
   endforeach()
+  list(FILTER sources EXCLUDE REGEX "/sim/channel/")   # a library of its own: planted_cores.cmake
   set(tests ${sources})
   set(benches ${sources})
   set(fuzzers ${sources})

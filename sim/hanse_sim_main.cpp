@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "base/plant.hpp"
+#include "sim/channel/run_seed.hpp"
 #include "sim/runner.hpp"
 #include "sim/whole/command.hpp"
 
@@ -35,7 +36,8 @@ int main(int argc, char** argv) {
   std::optional<int> nodes;
   std::string plant, output = "text", consensus = "pbft";
   bool trace = false, plants = false, byzantine_only = false, lost_quorum = false, all_probes = false, whole = false;
-  app.add_option("--seeds", options.count, "how many seeds to run")->capture_default_str();
+  bool in_channel = false;
+  const CLI::Option* seeds = app.add_option("--seeds", options.count, "how many seeds to run")->capture_default_str();
   app.add_option("--from", options.first, "the first of them")->capture_default_str();
   app.add_option("--seed", seed, "run this one only");
   app.add_flag("--trace", trace, "with --seed: one line for each event");
@@ -55,8 +57,11 @@ int main(int argc, char** argv) {
   app.add_flag("--all-probes", all_probes,
                "fail when a situation was not reached or, with --byzantine-only, a field was never changed");
   app.add_flag("--whole", whole, "the real group host on simulated machines; its own options: hanse-sim --whole --help");
+  app.add_flag("--channel", in_channel, "a Fabric channel of four organisations in place of a group")
+      ->excludes("--nodes", "--lost-quorum", "--all-probes");
   app.add_flag("--plants", plants, "list the planted bugs");
-  app.add_option("--plant", plant, "plant this bug; exit 0 when a checker catches it within 60 s of each core");
+  app.add_option("--plant", plant,
+                 "plant this bug; exit 0 when a checker catches it within --seeds, or 60 s of each core");
   app.add_option("-o,--output", output, "text or json")->check(CLI::IsMember({"text", "json"}))->capture_default_str();
   CLI11_PARSE(app, argc, argv);
   options.setup.sealers = nodes;
@@ -65,6 +70,9 @@ int main(int argc, char** argv) {
     return app.exit(CLI::ValidationError("--byzantine-only", "Raft tolerates no sealer that misbehaves"));
   if (lost_quorum && options.setup.consensus == ConsensusKind::raft)
     return app.exit(CLI::ValidationError("--lost-quorum", "under Raft, --whole has these runs"));
+  if (in_channel && options.setup.consensus == ConsensusKind::rpbft)
+    return app.exit(CLI::ValidationError("--channel", "a channel is ordered by pbft or raft"));
+  if (in_channel) options.world = {channel::run_seed, " --channel"};
   if (byzantine_only) options.setup.mood = sim::Mood::byzantine;
   if (lost_quorum) options.setup.mood = sim::Mood::lost_quorum;
   if (plants) return list_plants(output == "json");
@@ -72,12 +80,13 @@ int main(int argc, char** argv) {
     std::fprintf(stderr, "no planted bug is called %s; --plants lists them\n", plant.c_str());
     return 2;
   }
-  sim::report_crashes(plant.empty() ? 1 : 0, options.setup);
+  sim::report_crashes(plant.empty() ? 1 : 0, options.setup, options.world);
   if (seed) {
     sim::Probes probes;
-    return sim::show(sim::run_seed(*seed, options.setup, sim::trace_to_output(trace), &probes));
+    return sim::show(options.world.run(*seed, options.setup, sim::trace_to_output(trace), &probes));
   }
-  if (!plant.empty()) options.seconds_max = plant::kCaughtWithinSeconds, options.count = ~std::uint64_t{0} >> 1;
+  if (!plant.empty() && !*seeds)
+    options.seconds_max = plant::kCaughtWithinSeconds, options.count = ~std::uint64_t{0} >> 1;
   const auto report = sim::run_seeds(options);
   std::puts((output == "json" ? report.to_json(options) : report.to_text(options)).c_str());
   const auto& probes = report.probes;

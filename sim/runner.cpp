@@ -61,10 +61,11 @@ void work(Shared& shared, unsigned threads) {
     if (at >= shared.options.count) break;
     if (shared.time_is_up(threads)) break;
     const std::uint64_t seed = shared.options.first + at;
-    RunResult result = run_seed(seed, shared.options.setup, nullptr, &mine.probes);
+    running_seed = seed;
+    RunResult result = shared.options.world.run(seed, shared.options.setup, nullptr, &mine.probes);
     const auto every = shared.options.check_determinism_every;
     if (every > 0 && at % every == 0 && !result.violation &&
-        run_seed(seed, shared.options.setup, nullptr, nullptr).trace_hash != result.trace_hash)
+        shared.options.world.run(seed, shared.options.setup, nullptr, nullptr).trace_hash != result.trace_hash)
       result.violation = {"one-seed-one-trace", "two runs of this seed differ"};
     ++mine.seeds;
     mine.blocks += static_cast<std::uint64_t>(result.blocks), mine.steps += result.steps, mine.epochs += result.epochs;
@@ -106,8 +107,8 @@ Report run_seeds(const RunOptions& options) {
   return std::move(shared.report);
 }
 
-std::string replay_command(std::uint64_t seed, const Setup& setup, std::string_view plant) {
-  std::string command = fmt::format("hanse-sim --seed {} --trace", seed);
+std::string replay_command(std::uint64_t seed, const Setup& setup, std::string_view plant, WorldKind world) {
+  std::string command = fmt::format("hanse-sim --seed {} --trace{}", seed, world.flag);
   if (setup.mood == Mood::byzantine) command += " --byzantine-only";
   if (setup.mood == Mood::lost_quorum) command += " --lost-quorum";
   if (setup.sealers) command += fmt::format(" --nodes {}", *setup.sealers);
@@ -117,8 +118,8 @@ std::string replay_command(std::uint64_t seed, const Setup& setup, std::string_v
   return command;
 }
 
-void report_crashes(int status, const Setup& setup) {
-  const std::string replay = replay_command(0, setup, plant_name());
+void report_crashes(int status, const Setup& setup, WorldKind world) {
+  const std::string replay = replay_command(0, setup, plant_name(), world);
   const std::size_t seed = replay.find(" 0 ") + 1;
   crash_replay[0] = "replay: " + replay.substr(0, seed);
   crash_replay[1] = replay.substr(seed + 1) + "\n";
@@ -155,7 +156,7 @@ std::string Report::to_json(const RunOptions& options) const {
     out["violation"] = {{"invariant", failure->violation->invariant},
                         {"text", failure->violation->text},
                         {"seed", failure->seed},
-                        {"replay", replay_command(failure->seed, options.setup, plant_name())}};
+                        {"replay", replay_command(failure->seed, options.setup, plant_name(), options.world)}};
   return out.dump(2);
 }
 
@@ -165,18 +166,22 @@ std::string Report::to_text(const RunOptions& options) const {
       "after at most {} ms (seed {})\n",
       seeds, options.first, blocks, epochs, seconds, cpu_seconds, cpu_seconds > 0 ? double(seeds) / cpu_seconds : 0,
       healing_max / 1'000, healing_max_seed);
-  for (std::size_t i = 0; i < kProbes; ++i) out += fmt::format("  {:>9}  {}\n", probes.counts[i], kProbeTexts[i]);
+  const bool is_group = options.world.flag.empty();  // the situations that must be reached are a group's
+  for (std::size_t i = 0; i < kProbes; ++i)
+    if (is_group || probes.counts[i] > 0) out += fmt::format("  {:>9}  {}\n", probes.counts[i], kProbeTexts[i]);
   std::map<std::string, std::uint64_t> mutated;   // by message type
   for (const auto& [path, count] : probes.mutations) mutated[path.substr(0, path.find('.'))] += count.kept + count.signed_again;
   out += "changed fields:";
   for (const auto& [message, count] : mutated) out += fmt::format(" {} {}", message, count);
   out += '\n';
-  if (const auto missed = probes.not_mutated(); !missed.empty())
+  if (const auto missed = probes.not_mutated(); is_group && !missed.empty())
     out += fmt::format("{} fields were never changed, {} among them\n", missed.size(), missed.front());
-  for (const std::string& probe : probes.not_reached(options.setup.consensus)) out += "not reached: " + probe + '\n';
+  for (const std::string& probe : probes.not_reached(options.setup.consensus))
+    if (is_group) out += "not reached: " + probe + '\n';
   if (!failure) return out + "no violation";
   return out + fmt::format("VIOLATION of {} in seed {}: {}\nreplay: {}", failure->violation->invariant, failure->seed,
-                           failure->violation->text, replay_command(failure->seed, options.setup, plant_name()));
+                           failure->violation->text,
+                           replay_command(failure->seed, options.setup, plant_name(), options.world));
 }
 
 }  // namespace hanse::sim

@@ -12,6 +12,14 @@
 
 namespace hanse::sim {
 
+RunResult run_seed(std::uint64_t seed, const Setup& setup, const TraceSink& sink, Probes* probes);
+
+// What a seed is run in: a group, or a Fabric channel (sim/channel).
+struct WorldKind {
+  decltype(&run_seed) run = run_seed;
+  std::string_view flag;  // of hanse-sim, after a space
+};
+
 struct RunOptions {
   std::uint64_t first = 1;
   std::uint64_t count = 500;
@@ -19,6 +27,7 @@ struct RunOptions {
   unsigned threads = 0;                          // 0: as many as there are cores
   double seconds_max = 0;                        // of a core's time for each thread; 0: no limit
   std::uint64_t check_determinism_every = 0;     // every so many seeds is run twice; 0: none
+  WorldKind world;
 };
 
 struct Report {
@@ -34,10 +43,9 @@ struct Report {
   std::string to_text(const RunOptions& options) const;
 };
 
-RunResult run_seed(std::uint64_t seed, const Setup& setup, const TraceSink& sink, Probes* probes);
 Report run_seeds(const RunOptions& options);     // stops soon after a failure
-std::string replay_command(std::uint64_t seed, const Setup& setup, std::string_view plant);
+std::string replay_command(std::uint64_t seed, const Setup& setup, std::string_view plant, WorldKind world = {});
 // From now on a CHECK that fails, or a bad access, prints which seed it was and ends the process with `status`.
-void report_crashes(int status, const Setup& setup);
+void report_crashes(int status, const Setup& setup, WorldKind world = {});
 
 }  // namespace hanse::sim

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// hanse-sim --channel: one seed of a Fabric channel that four consenters order.
+#pragma once
+
+#include "sim/plan.hpp"
+#include "sim/probes.hpp"
+#include "sim/run_result.hpp"
+
+namespace hanse::channel {
+
+sim::RunResult run_seed(std::uint64_t seed, const sim::Setup& setup, const sim::TraceSink& sink, sim::Probes* probes);
+
+}  // namespace hanse::channel
