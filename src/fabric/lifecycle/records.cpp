@@ -37,11 +37,8 @@ std::string LifecycleRecords::metadata_of(const std::string& datatype, const Fie
   return encode(metadata);
 }
 
-std::string LifecycleRecords::value(const StateKey& key) {
-  auto found = simulation_.value(key);
-  if (!found && status_) status_ = pass(found);
-  return found ? std::move(*found) : "";
-}
+// An approval that this peer has lost is as none, so that it can be given again.
+std::string LifecycleRecords::value(const StateKey& key) { return simulation_.value(key).value_or(""); }
 
 StateData LifecycleRecords::data(const Place& place, const std::string& field) {
   return decode<StateData>(value(place.field(field))).value_or(StateData());
