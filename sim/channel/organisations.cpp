@@ -128,7 +128,8 @@ ChannelHistory make_history(ConsensusKind kind, bool moves_consenter, std::uint6
     fabric::ConfigGroup& orderer = tree.groups.at(fabric::kOrderer);
     fabric::set_value(orderer, "BatchSize", fabric::encode(draw_batch()));
     auto consenters = plan.consenters;
-    if (moves_consenter && sequence == 2) consenters.erase(consenters.begin() + seed % kOrganisations);
+    if (moves_consenter && sequence == 2)
+      consenters.erase(consenters.begin() + static_cast<std::ptrdiff_t>(seed % kOrganisations));
     fabric::set_consenters(orderer, kind, consenters);
     add_change(history, tree, prng.next());
   }

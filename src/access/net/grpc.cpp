@@ -102,7 +102,7 @@ Result<std::unique_ptr<GrpcServer>> GrpcServer::start(IoLoop& loop, GrpcServerCo
 GrpcServer::~GrpcServer() {
   ErrorCode ignored;
   impl_->shared->has_stopped = true;
-  impl_->acceptor.close(ignored);
+  std::ignore = impl_->acceptor.close(ignored);
 }
 
 std::uint16_t GrpcServer::port() const {

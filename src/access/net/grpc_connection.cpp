@@ -147,7 +147,7 @@ void GrpcConnection::flush() {
 void GrpcConnection::close(const std::string& why) {
   if (std::exchange(is_closed_, true)) return;
   ErrorCode ignored;
-  socket_.close(ignored);
+  std::ignore = socket_.close(ignored);
   for (const auto& [id, stream] : streams_) stream->connection_ = nullptr;
   for (const auto& [id, stream] : std::exchange(streams_, {})) end(*stream, {GrpcCode::unavailable, why});
 }

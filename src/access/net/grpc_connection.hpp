@@ -32,7 +32,7 @@ class GrpcConnection : public std::enable_shared_from_this<GrpcConnection> {
   GrpcStreamPtr open(const std::string& path, std::optional<std::chrono::milliseconds> time_max);
 
   bool count_unread(std::size_t bytes);  // false: the client has too much to read already
-  void queue(GrpcStream& stream);  // it has more to send
+  void queue(GrpcStream& stream);        // it has more to send
   void reset(GrpcStream& stream, GrpcStatus why);
 
  private:
@@ -67,7 +67,7 @@ class GrpcConnection : public std::enable_shared_from_this<GrpcConnection> {
   std::vector<GrpcStreamPtr> drained_;
   Bytes received_, plain_, sending_;
   std::size_t incoming_bytes_ = 0, unread_bytes_ = 0;  // of all its streams
-  bool is_ready_ = false;  // for HTTP/2: connected, and TLS is established
+  bool is_ready_ = false;                              // for HTTP/2: connected, and TLS is established
   bool has_heard_ = false, is_watching_ = false, is_flush_due_ = false, is_writing_ = false, is_closed_ = false;
 };
 

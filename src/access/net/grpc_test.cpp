@@ -30,8 +30,9 @@ class GrpcCalls : public testing::Test {
  protected:
   GrpcCalls() {
     GrpcMethods methods{
-        {"/echo", with_request([](const GrpcStreamPtr& stream, std::string text) { answer(*stream, text); })},
-        {"/long", with_request([](const GrpcStreamPtr& stream, auto) { answer(*stream, std::string(30u << 20, 0)); })},
+        {"/echo", with_request([](const GrpcStreamPtr& stream, const std::string& text) { answer(*stream, text); })},
+        {"/long",
+         with_request([](const GrpcStreamPtr& stream, const auto&) { answer(*stream, std::string(30u << 20, 0)); })},
         {"/refuse", [](const GrpcStreamPtr& stream) { stream->finish({GrpcCode::aborted, " 100% ü\n", {"\0\1", 2}}); }},
         {"/wait", [this](const GrpcStreamPtr& stream) {
            stream->on_end = [this](const GrpcStatus& status) { ended_.set_value(status.code); };

@@ -59,7 +59,8 @@ Result<std::string> StateRequests::read_several(const KeysRequest& request) {
   for (const std::string& key : request.keys) {
     auto value = read(ShimType::get_state, {key, request.collection});
     if (!value) return value;
-    if ((bytes += value->size()) > kAnswerBytesMax) return too_much();
+    bytes += value->size();
+    if (bytes > kAnswerBytesMax) return too_much();
     values.items.push_back(std::move(*value));
   }
   return encode(values);
@@ -106,7 +107,8 @@ Result<std::string> StateRequests::range(const RangeRequest& request) {
   QueryResponse response{.id = std::to_string(++iterator_count_)};
   std::size_t bytes = 0;
   while (auto row = response.results.size() < size_of(*page) ? cursor() : std::nullopt) {
-    if ((bytes += row->size()) > kAnswerBytesMax) return too_much();
+    bytes += row->size();
+    if (bytes > kAnswerBytesMax) return too_much();
     response.results.push_back({std::move(*row)});
   }
   if (scope->is_private()) return encode(response);
@@ -151,7 +153,7 @@ std::string StateRequests::next_results(const std::string& id) {
 }
 
 Result<std::string> StateRequests::answer(ShimType type, std::string_view payload) {
-  const auto with = [&]<class Request>(Request, const auto& handle) -> Result<std::string> {
+  const auto with = [&]<class Request>(const Request&, const auto& handle) -> Result<std::string> {
     auto request = decode<Request>(payload);
     return request ? handle(std::move(*request)) : within("unmarshal failed", request.error());
   };

@@ -9,8 +9,8 @@
 #include "fabric/commands/commands.hpp"
 #include "fabric/commands/organisations.hpp"
 #include "fabric/query/collation.hpp"
-#include "fabric/wire/envelopes.hpp"
 #include "fabric/transport/stores.hpp"
+#include "fabric/wire/envelopes.hpp"
 #include "management/cli/chain_options.hpp"
 #include "management/cli/node_process.hpp"
 

@@ -24,7 +24,7 @@ Result<PolicyPtr> endorsement_policy(LocalNetwork& network, const LocalNode& pee
   const auto definition = answer ? decode<QueriedDefinition<Approvals>>(*answer) : pass(answer);
   const auto named = definition ? decode<ApplicationPolicy>(definition->validation_parameter) : pass(definition);
   if (!named) return pass(named);
-  if (const PolicyPtr policy = policy_of(*named, config)) return policy;
+  if (PolicyPtr policy = policy_of(*named, config)) return policy;
   return fail(Code::bad_config, "the endorsement policy of {} cannot be read", chaincode);
 }
 

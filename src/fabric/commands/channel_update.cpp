@@ -23,7 +23,8 @@ struct UpdateOptions {
   std::optional<std::uint32_t> block_size;
 };
 
-constexpr std::chrono::milliseconds kTakesEffectWithin = std::chrono::seconds(30), kAskEvery = std::chrono::milliseconds(20);
+constexpr std::chrono::milliseconds kTakesEffectWithin = std::chrono::seconds(30),
+                                    kAskEvery = std::chrono::milliseconds(20);
 
 Result<void> for_each_assignment(const Assignments& all,
                                  const std::function<Result<void>(const std::string&, const std::string&)>& use) {
@@ -185,7 +186,8 @@ Result<cli::Answer> channel_update(const UpdateOptions& options) {
   }
   if (!next) return fail(Code::refused, "{}; --out FILE keeps it for other organisations to sign", next.error().text);
   if (const auto sent = (*network)->broadcast(**peer, **config, envelope); !sent) return pass(sent);
-  for (auto waited = std::chrono::milliseconds(0); waited < kTakesEffectWithin; waited += kAskEvery, std::this_thread::sleep_for(kAskEvery)) {
+  for (auto waited = std::chrono::milliseconds(0); waited < kTakesEffectWithin;
+       waited += kAskEvery, std::this_thread::sleep_for(kAskEvery)) {
     const auto now = (*network)->config(**peer, options.channel_id);
     if (now && (*now)->tree.sequence == (*config)->tree.sequence) continue;
     if (now && (*now)->tree != (*next)->tree)

@@ -187,7 +187,7 @@ Result<ConfigPtr> ChannelConfig::from(std::string channel_id, Config tree) {
   if (!is_channel_id(channel_id))
     return fail(Code::bad_config, "bad channel ID: '{:.300}' must be a to z, then up to 248 of these, digits, . and -",
                 printable(channel_id));
-  const auto config = std::make_shared<ChannelConfig>();
+  auto config = std::make_shared<ChannelConfig>();
   config->id = std::move(channel_id), config->tree = std::move(tree);
   const ConfigGroup& root = config->tree.channel_group;
   if (const auto good = check_shape(root); !good) return pass(good);

@@ -65,7 +65,8 @@ void Consenter::send_bodies(const std::optional<NodeId>& to, std::span<const Has
     const auto body = bodies_.find(hash);
     if (body == bodies_.end() || (were_asked_for && all_bytes > kAnswerBytesMax)) continue;
     piece.transactions.push_back({.bytes = to_bytes(*body->second)});
-    if ((piece_bytes += body->second->size()) > kMessageBytes) send_piece();
+    piece_bytes += body->second->size();
+    if (piece_bytes > kMessageBytes) send_piece();
   }
   send_piece();
 }

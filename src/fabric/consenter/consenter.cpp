@@ -112,7 +112,7 @@ void Consenter::take(const NodeId& from, SignedVote vote) {
   step(group::VoteReceived{from, std::move(vote.message), std::move(vote.signature)});
 }
 
-void Consenter::take(const NodeId& from, group::Bodies bodies) {
+void Consenter::take(const NodeId& from, const group::Bodies& bodies) {
   group::TransactionsAdmitted event{.from = from, .asked = bodies.asked};
   std::vector<std::string> envelopes;
   for (const EncodedTransaction& one : bodies.transactions) {

@@ -84,7 +84,7 @@ class Consenter {
   void step(group::Event event);
   void run();
   void take(const NodeId& from, SignedVote vote);
-  void take(const NodeId& from, group::Bodies bodies);
+  void take(const NodeId& from, const group::Bodies& bodies);
   void take(const NodeId& from, group::BlockReply reply);
   void take(const NodeId& from, const group::BodyRequest& request);
   void admit(group::TransactionsAdmitted event, std::vector<std::string> envelopes);

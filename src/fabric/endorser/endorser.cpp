@@ -62,9 +62,9 @@ Result<void> check_in_channel(const Invocation& invocation) {
 Result<std::string> package_for(const Invocation& invocation, const Chaincodes& chaincodes) {
   const std::string& name = invocation.chaincode;
   if (!invocation.simulation) return fail(Code::not_found, "could not get channel config for channel ''");
-  static_cast<void>(invocation.simulation->value(sequence_key(name)));
+  std::ignore = invocation.simulation->value(sequence_key(name));
   const Definition* definition = invocation.channel.definitions->find(name);
-  if (!definition) static_cast<void>(invocation.simulation->value(legacy_key(name)));
+  if (!definition) std::ignore = invocation.simulation->value(legacy_key(name));
   if (!definition) return fail(Code::not_found, "chaincode {:.200} not found", printable(name));
   if (!definition->package_id)
     return fail(Code::not_found,

@@ -49,8 +49,8 @@ Result<void> Simulation::note_write(std::size_t bytes) {
     return fail(Code::bad_request,
                 "txid [{}]: unsuppored transaction. Transaction has already performed {}. Writes are not allowed",
                 tx_id_, forbids_writes_);
-  if ((written_bytes_ += bytes + sizeof(KeyWrite)) > kWrittenBytesMax)
-    return fail(Code::too_large, "a transaction writes 100 MiB at most");
+  written_bytes_ += bytes + sizeof(KeyWrite);
+  if (written_bytes_ > kWrittenBytesMax) return fail(Code::too_large, "a transaction writes 100 MiB at most");
   has_written_ = true;
   return {};
 }

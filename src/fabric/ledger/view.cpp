@@ -5,7 +5,7 @@
 namespace hanse::fabric {
 
 Result<ViewPtr> LedgerView::of(std::shared_ptr<kv::KvStore> store, const LedgerView* same_indexes) {
-  const auto view = std::make_shared<LedgerView>();
+  auto view = std::make_shared<LedgerView>();
   view->rows = store->snapshot();
   view->store = std::move(store);
   RowReader reader(*view);

@@ -131,8 +131,8 @@ CommitReadiness approvals_of(const DefinitionArgs& definition, const LifecycleCa
   CommitReadiness readiness;
   for (const Organisation& one : call.channel.config->peers) {
     auto differing = call.records.mismatches(one.msp_id, definition);
-    if (!(readiness.approvals[one.msp_id] = differing.empty()))
-      readiness.mismatches[one.msp_id] = {std::move(differing)};
+    readiness.approvals[one.msp_id] = differing.empty();
+    if (!differing.empty()) readiness.mismatches[one.msp_id] = {std::move(differing)};
   }
   return readiness;
 }

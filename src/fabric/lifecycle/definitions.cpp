@@ -44,7 +44,7 @@ PolicyPtr policy_of(const ApplicationPolicy& policy, const ChannelConfig& config
 
 Result<std::shared_ptr<const Definitions>> Definitions::read(ViewPtr view, const ChannelConfig& config,
                                                              const std::string& own_msp_id) {
-  const auto all = std::make_shared<Definitions>();
+  auto all = std::make_shared<Definitions>();
   add_system_definitions(config, *all);
   Simulation simulation(std::move(view), "");
   LifecycleRecords records(simulation);

@@ -130,8 +130,10 @@ void SignatureCache::check(std::span<SignatureCheck> checks) {
   for (const auto& [one, name] : open) signatures.push_back({one->key, one->digest, one->signature});
   const std::vector<bool> good = p256::verify_each(signatures);
   lock.lock();
-  for (std::size_t i = 0; i < open.size(); ++i)
-    if (*(open[i].first->holds = good[i])) place(open[i].second) = open[i].second;
+  for (std::size_t i = 0; i < open.size(); ++i) {
+    open[i].first->holds = good[i];
+    if (good[i]) place(open[i].second) = open[i].second;
+  }
 }
 
 bool SignatureCache::holds(SignatureCheck one) {

@@ -55,7 +55,7 @@ Result<void> Orderer::join(const Block& config_block) {
   const auto channel = std::make_shared<OrderedChannel>(parts_, id);
   if (auto opened = channel->open(&config_block); !opened) {
     channel->close();
-    static_cast<void>(remove_channel_store(parts_.folder, id));
+    std::ignore = remove_channel_store(parts_.folder, id);
     return opened;
   }
   channels_[id] = channel;

@@ -42,7 +42,7 @@ void Neighbours::meet_all(std::function<void()> then) {
            now_ms - one.second.heard_of_ms > kForgetAfterMs;
   });
   const auto left = std::make_shared<std::size_t>(1);
-  const auto count_down = [left, then] {
+  const auto count_down = [left, then = std::move(then)] {
     if (--*left == 0 && then) then();
   };
   for (auto& [address, contact] : contacts_) {
@@ -65,12 +65,13 @@ void Neighbours::meet(const std::string& address, Contact& contact, const std::f
   contact.neighbour.client = *client;
   Standing own = own_();
   own.waits = then != nullptr;
-  (*client)->call(kMeet, signed_message(encode(own)), std::chrono::seconds(3), [this, end](const net::GrpcAnswer& answer) {
-    if (!answer) return end(nullptr, "", answer.error().message);
-    open(*answer, nullptr, [end](const IdentityPtr& peer, const std::string& standing) {
-      end(peer, standing, "it is no peer of the channel, or its clock is wrong");
-    });
-  });
+  (*client)->call(kMeet, signed_message(encode(own)), std::chrono::seconds(3),
+                  [this, end](const net::GrpcAnswer& answer) {
+                    if (!answer) return end(nullptr, "", answer.error().message);
+                    open(*answer, nullptr, [end](const IdentityPtr& peer, const std::string& standing) {
+                      end(peer, standing, "it is no peer of the channel, or its clock is wrong");
+                    });
+                  });
 }
 
 void Neighbours::note(const std::string& address, const IdentityPtr& peer, std::string_view standing,

@@ -115,7 +115,8 @@ void PrivateData::ask(const std::shared_ptr<Search>& search, const Neighbour& ne
   if (asked.refs.empty()) return;
   ++search->unanswered;
   neighbour.client->call(
-      kFetchPrivate, neighbours_.signed_message(encode(asked)), std::chrono::seconds(10), [search](const net::GrpcAnswer& answer) {
+      kFetchPrivate, neighbours_.signed_message(encode(asked)), std::chrono::seconds(10),
+      [search](const net::GrpcAnswer& answer) {
         for (const PrivateValue& value : decode<PrivateValues>(answer.value_or("")).value_or(PrivateValues()).values)
           while (auto wanted = search->open.extract(row_key(RowTag::transient, ref_of(value))))
             search->found.writes.emplace_back(std::move(wanted.mapped()),

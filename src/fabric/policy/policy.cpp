@@ -32,7 +32,8 @@ Principal read_principal(const MspPrincipal& wire, std::size_t& combined_count) 
       out.msp_id = identity->msp_id, out.fingerprint = identity->fingerprint, out.unit.name = identity->name;
   } else if (wire.kind == PrincipalKind::combined) {
     const auto combined = decode<CombinedPrincipal>(wire.principal);
-    if (combined && (combined_count += combined->principals.size()) <= kCombinedCountMax)
+    if (combined) combined_count += combined->principals.size();
+    if (combined && combined_count <= kCombinedCountMax)
       for (const MspPrincipal& one : combined->principals) out.all.push_back(read_principal(one, combined_count));
   }
   return out;

@@ -49,7 +49,7 @@ TEST(PolicyText, NumbersPrincipalsAsThePeerCommandDoes) {
 
 TEST(Policy, IsJudgedAHundredDeepAndNoDeeper) {
   std::string text = "'A.peer'";
-  for (int depth = 0; depth < 100; ++depth) text = "OR('B.peer', " + text + ")";
+  for (int depth = 0; depth < 100; ++depth) text.insert(0, "OR('B.peer', ").append(")");
   EXPECT_TRUE(policy_in(text).holds(signed_by({member("A", 1)})));
   EXPECT_FALSE(policy_in(text).holds(signed_by({member("C", 1)})));
   EXPECT_FALSE(parse_policy("AND(" + text + ")"));

@@ -10,7 +10,6 @@
 namespace hanse::fabric {
 namespace {
 
-using console::Call;
 using console::Json;
 
 constexpr std::uint64_t kBlocksLookedAtMax = 5'000;  // for one page
@@ -120,7 +119,7 @@ Json transaction_json(const TxOutcome& tx, std::uint64_t block) {
 }
 
 // A page has whole blocks, the newest first.
-Result<Json> transactions_json(const LedgerView& view, const Call& call) {
+Result<Json> transactions_json(const LedgerView& view, const console::Call& call) {
   RowReader reader(view);
   Json items = Json::array();
   const std::string id = in_lower_case(call.arguments.text("id"));
@@ -144,12 +143,12 @@ Result<Json> transactions_json(const LedgerView& view, const Call& call) {
 
 std::vector<console::Method> methods_for(const Roles& roles) {
   using console::Kind;
-  const auto channels = [roles](const Call&) {
+  const auto channels = [roles](const console::Call&) {
     Result<Json> list;
     roles.loop.run_and_wait([&] { list = channels_json(roles); });
     return list;
   };
-  const auto transactions = [roles](const Call& call) -> Result<Json> {
+  const auto transactions = [roles](const console::Call& call) -> Result<Json> {
     ViewPtr view;
     roles.loop.run_and_wait([&] {
       if (const PeerChannel* channel = roles.peer ? roles.peer->find(call.arguments.text("channel")) : nullptr)

@@ -179,8 +179,7 @@ void Service::Impl::look() {
     if (file.extension() != ".block") continue;
     if (const auto joined = join(file); !joined) {
       around.log.error("{} is not joined: {}", file.string(), joined.error().text);
-      static_cast<void>(
-          write_small_file(fs::path(file).replace_extension("refused"), joined.error().text, kPublicMode));
+      std::ignore = write_small_file(fs::path(file).replace_extension("refused"), joined.error().text, kPublicMode);
     }
     fs::remove(file, ignored);
   }

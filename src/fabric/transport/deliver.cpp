@@ -160,7 +160,7 @@ void BlockSource::wake_followers() {
 std::function<void()> feed(net::IoLoop& loop, const GrpcStreamPtr& stream, BlockSource& source,
                            std::function<bool()> send_next) {
   const auto owned = std::make_shared<Feed>(loop, *stream, std::move(send_next));
-  const auto wake = [weak = std::weak_ptr(owned)] {
+  auto wake = [weak = std::weak_ptr(owned)] {
     const auto known = weak.lock();
     if (known) known->run_soon();
     return known != nullptr;

@@ -61,10 +61,11 @@ bool Surroundings::is_timely(const ChannelHeader& header) const {
 
 void broadcast_to(net::GrpcClient& orderer, const Envelope& envelope,
                   std::move_only_function<void(BroadcastResponse)> then) {
-  orderer.call(kBroadcast, encode(envelope), std::chrono::seconds(10), [then = std::move(then)](const net::GrpcAnswer& answer) mutable {
-    if (!answer) return then({Status::service_unavailable, answer.error().message});
-    then(decode<BroadcastResponse>(*answer).value_or(BroadcastResponse()));
-  });
+  orderer.call(kBroadcast, encode(envelope), std::chrono::seconds(10),
+               [then = std::move(then)](const net::GrpcAnswer& answer) mutable {
+                 if (!answer) return then({Status::service_unavailable, answer.error().message});
+                 then(decode<BroadcastResponse>(*answer).value_or(BroadcastResponse()));
+               });
 }
 
 }  // namespace hanse::fabric

@@ -144,7 +144,8 @@ class SerialPass {
   void apply(Examined& tx, const Version& version) {
     for (NotedWrite& write : tx.writes) {
       const Change* earlier = latest(write.key);
-      std::optional<StateRow> row = earlier ? earlier->row : std::move(write.committed);
+      std::optional<StateRow> row = std::move(write.committed);
+      if (earlier) row = earlier->row;
       if (!write.value && !row) continue;
       if (write.value && write.value->is_delete) {
         row.reset();

@@ -9,6 +9,7 @@ namespace hanse::fabric {
 using protobuf::decode;
 using protobuf::encode;
 
+// NOLINTNEXTLINE(performance-enum-size): the wire may bring any number of 32 bits
 enum class Status : std::int32_t {
   unknown = 0,
   success = 200,
@@ -19,6 +20,7 @@ enum class Status : std::int32_t {
   service_unavailable = 503,
 };
 
+// NOLINTNEXTLINE(performance-enum-size): the wire may bring any number of 32 bits
 enum class HeaderType : std::int32_t {
   message = 0,
   config = 1,

@@ -6,7 +6,9 @@
 
 namespace hanse::fabric {
 
+// NOLINTNEXTLINE(performance-enum-size): the wire may bring any number of 32 bits
 enum class PrincipalKind : std::int32_t { role = 0, unit = 1, identity = 2, anonymity = 3, combined = 4 };
+// NOLINTNEXTLINE(performance-enum-size): the wire may bring any number of 32 bits
 enum class Role : std::int32_t { member = 0, admin = 1, client = 2, peer = 3, orderer = 4 };
 
 struct MspPrincipal {

@@ -26,7 +26,7 @@ FUZZ_TARGET(fabric_messages, .per_byte = 256) {
   check_round_trip<ApplicationPolicy>(bytes), check_round_trip<KeySet>(bytes), check_round_trip<InvocationSpec>(bytes);
   if (const auto block = decode<Block>(bytes)) (void)last_config_of(*block), (void)hash_of(block->header);
   if (is_canonical_envelope(bytes)) CHECK(encode(*decode<Envelope>(bytes)) == bytes);
-  (void)open_payload(bytes);
+  std::ignore = open_payload(bytes);
   if (const auto proposal = open_proposal({std::string(bytes)})) {
     const auto payload = open_payload(transaction_payload(*proposal, {}));
     CHECK(payload && payload->channel.tx_id == proposal->channel.tx_id);

@@ -6,6 +6,7 @@
 
 namespace hanse::fabric {
 
+// NOLINTNEXTLINE(performance-enum-size): the wire may bring any number of 32 bits
 enum class ShimType : std::int32_t {
   undefined = 0,
   register_chaincode = 1,
