@@ -42,11 +42,12 @@ void Neighbours::meet_all(std::function<void()> then) {
            now_ms - one.second.heard_of_ms > kForgetAfterMs;
   });
   const auto left = std::make_shared<std::size_t>(1);
+  const bool waits = then != nullptr;
   const auto count_down = [left, then = std::move(then)] {
     if (--*left == 0 && then) then();
   };
   for (auto& [address, contact] : contacts_) {
-    if (then && contact.question_count < kQuestionsMax) ++*left, meet(address, contact, count_down);
+    if (waits && contact.question_count < kQuestionsMax) ++*left, meet(address, contact, count_down);
     else meet(address, contact);
   }
   count_down();
