@@ -90,7 +90,7 @@ void Consenter::on_message(const NodeId& from, BytesView bytes) {
                       message ? "a Commit lacks its seal" : message.error().text);
   if (auto* vote = std::get_if<SignedVote>(&*message)) return take(from, std::move(*vote));
   auto& peer = std::get<group::PeerMessage>(*message);
-  if (auto* bodies = std::get_if<group::Bodies>(&peer)) take(from, std::move(*bodies));
+  if (const auto* bodies = std::get_if<group::Bodies>(&peer)) take(from, *bodies);
   else if (auto* reply = std::get_if<group::BlockReply>(&peer)) take(from, std::move(*reply));
   else if (const auto* request = std::get_if<group::BodyRequest>(&peer)) take(from, *request);
   else step(group::PeerReceived{from, std::move(peer)});
