@@ -21,7 +21,8 @@ TEST(Envelope, IsCanonicalInOneEncodingOnly) {
   const std::string payload = encode(Envelope{"payload", ""}), signature = encode(Envelope{"", "signature"});
   const std::string both = payload + signature;
   EXPECT_TRUE(is_canonical_envelope(both));
-  for (const std::string& bytes : {payload, signature + payload, both + both, both + "\x18\x01", payload + std::string("\x12\x81\0s", 4)})
+  for (const std::string& bytes :
+       {payload, signature + payload, both + both, both + "\x18\x01", payload + std::string("\x12\x81\0s", 4)})
     EXPECT_FALSE(is_canonical_envelope(bytes));
 }
 
