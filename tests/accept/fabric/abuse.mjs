@@ -35,7 +35,6 @@ const kCases = {
       await define(network, { name: `deep${depth}`, validationParameter: chaincodePolicy(nested(depth)) }, network.probe.package.id);
       for (const [org, code] of [[0, 'ENDORSEMENT_POLICY_FAILURE'], [1, 'VALID']]) {
         const proposed = network.propose([['put', 'k', '1']], { chaincode: `deep${depth}` });
-        await network.send(1, network.propose([]));
         assert((await network.send(0, proposed, await network.endorse(proposed, [network.orgs[org]]))).code === code, `it is not ${code}`);
       }
     }
