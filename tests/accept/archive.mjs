@@ -61,6 +61,7 @@ async function expectNotKept(list) {
 
 // A transaction after the old ones is indexed, fees are told as far back as they are kept, and nothing went wrong.
 async function expectWorking(chain, node) {
+  await chain.agree(20_000);  // a node that is behind would give the nonce of an earlier transaction
   const { transactionHash, blockNumber } = await send(chain.web3(node), late);
   await until('the index has a new transaction', 20_000, async () =>
     (await api(chain, node, `transactions?address=${late.address}`)).items[0].hash === transactionHash);
