@@ -152,6 +152,7 @@ void Byzantine::spoil(CertifiedBlock& block) {
 // Whoever deceives with a proposal has to give it out, and to vote for the block that the others make of it.
 void Byzantine::on_receive(NodeNumber from, BytesView bytes) {
   const fabric::ConsenterMessage message = fabric::decode_message(bytes).value();
+  if (std::holds_alternative<fabric::Introduction>(message)) return;
   if (const auto* peer = std::get_if<group::PeerMessage>(&message)) {
     if (const auto* bodies = std::get_if<group::Bodies>(peer))
       for (const EncodedTransaction& one : bodies->transactions) holds(one.bytes);

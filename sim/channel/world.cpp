@@ -20,6 +20,7 @@ ordering::GroupName group_name_of(const ChannelHistory& history) {
 std::string describe_bytes(BytesView bytes) {
   const auto message = fabric::decode_message(bytes);
   if (!message) return "bytes that are no message";
+  if (std::holds_alternative<fabric::Introduction>(*message)) return "Introduction";
   const auto* vote = std::get_if<fabric::SignedVote>(&*message);
   return vote ? sim::describe(vote->message) : sim::describe(std::get<group::PeerMessage>(*message));
 }
@@ -42,8 +43,8 @@ World::World(sim::Plan plan, sim::TraceSink sink)
     for (int twin = 0; twin <= int{own.twin}; ++twin) {
       Orderer& orderer = *orderers_.emplace_back(new Orderer{
           node, twin == 1, {prng_, [](whole::Boundary) { return true; }}, sim::Clock(own), {node, violations_}});
-      // The store has no date, as in a group's run: a consenter that takes a block for older than it falls silent.
-      CHECK(fabric::OrderedBlocks::begin(*open_store(orderer.disk), history_.genesis, 0));
+
+      CHECK(fabric::OrderedBlocks::begin(*open_store(orderer.disk), history_.genesis, orderer.clock.wall(0)));
       if (!own.byzantine) continue;
       trace(fmt::format("n{} is byzantine (traits {:#x}){}", node, own.traits, twin == 1 ? ", twice" : ""));
       orderer.byzantine.emplace(plan_, node, name_, probes_, prng_.next(),
@@ -173,7 +174,7 @@ void World::send(Orderer& from, const std::optional<NodeId>& to, BytesView bytes
   }
   for (NodeNumber peer = 0; peer < kOrganisations; ++peer) {
     if (from.process->links[peer] == 0 || (to && *to != ids_[peer])) continue;
-    if (from.byzantine) from.byzantine->send(peer, message);
+    if (from.byzantine && !std::holds_alternative<fabric::Introduction>(message)) from.byzantine->send(peer, message);
     else transmit(from, peer, to_bytes(bytes));
   }
 }

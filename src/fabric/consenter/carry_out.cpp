@@ -97,6 +97,7 @@ void Consenter::on(const group::Persist& effect) {
     cut = &found->second;
   }
   if (const auto written = blocks_.add_record(effect, cut->seal, cut->envelopes); !written) failure_ = written.error();
+  witnesses_.reset();  // the core has come back from a lost log by itself
   const std::uint64_t ticket = held_.next_ticket();
   if (ordering::is_promise(effect.record)) promise_ticket_ = ticket;
 }
@@ -168,6 +169,8 @@ void Consenter::on(group::Append& effect) {
                                ? signature_by(keys_.identity, cut.seal)
                                : signatures_by_quorum(cut.seal, digest, of, *config_),
                            cut.deferred};
+  note_in_new_store(of);
+  if (failure_) return;
   if (const auto written = blocks_.add_block(block, cut.envelopes); !written) return void(failure_ = written.error());
   if (effect.barrier) held_.next_ticket();
   if (const std::size_t refused = cut.left_out.size() - cut.deferred.size(); refused > 0)

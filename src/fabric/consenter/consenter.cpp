@@ -17,22 +17,40 @@ constexpr BlockNumber kFetchedAheadMax = 256, kUnsyncedBlocksMax = 4;
 Result<std::unique_ptr<Consenter>> Consenter::open(kv::KvStore& store, const OrdererKeys& keys, SignatureCache& cache,
                                                    group::GroupLimits limits, ConsenterRoutes routes, Log log) {
   std::unique_ptr<Consenter> self(new Consenter(store, keys, cache, std::move(routes), std::move(log)));
-  auto loaded = self->blocks_.load();
+  self->limits_ = limits;
+  if (const auto restored = self->restore(); !restored) return pass(restored);
+  self->asked_.number = static_cast<BlockNumber>(self->head_.number);
+  return self;
+}
+
+Result<void> Consenter::restore() {
+  auto loaded = blocks_.load();
   if (!loaded) return pass(loaded);
-  const auto key = keys.voter(*loaded->config).identity().p256_key;
+  const auto key = keys_.voter(*loaded->config).identity().p256_key;
   if (!key) return fail(Code::bad_key, "an orderer needs keys of P-256");
   group::Restored& restored = loaded->restored;
-  self->self_ = restored.self = *key;
-  self->name_ = {restored.config.suite, restored.config.chain_id, restored.config.group_id};
-  self->config_ = loaded->config, self->genesis_ = loaded->genesis;
-  self->head_ = loaded->head, self->head_proposal_ = restored.head.proposal;
-  self->asked_.number = restored.head.number;
-  self->listed_ = std::move(loaded->proposed);
-  for (const auto& [proposal, envelopes] : self->listed_)
-    for (const EnvelopeBytes& one : envelopes) self->bodies_[sha256_of({*one})] = one;
-  for (const BlockSeal& seal : loaded->voted_for) self->seals_[seal.hash()] = seal;
-  self->core_.emplace(std::move(restored), limits);
-  return self;
+  self_ = restored.self = *key;
+  name_ = {restored.config.suite, restored.config.chain_id, restored.config.group_id};
+  config_ = loaded->config, genesis_ = loaded->genesis;
+  head_ = loaded->head, head_proposal_ = restored.head.proposal;
+  bodies_.clear(), lacking_bodies_.clear(), cuts_.clear(), witnesses_.reset();
+  listed_ = std::move(loaded->proposed);
+  for (const auto& [proposal, envelopes] : listed_)
+    for (const EnvelopeBytes& one : envelopes) bodies_[sha256_of({*one})] = one;
+  for (const BlockSeal& seal : loaded->voted_for) seals_[seal.hash()] = seal;
+  store_id_ = loaded->store_id, stores_ = std::move(loaded->stores);
+  StoreRank& rank = stores_.own_rank;
+  if (rank == StoreRank::unconfirmed && height() == 1 && config_->consenters.size() == 1 && keys_.votes_in(*config_)) {
+    rank = StoreRank::unwitnessed;
+    if (auto saved = blocks_.save(stores_); !saved) return saved;
+  }
+  if (rank == StoreRank::unwitnessed) restored.begun_ms = store_id_;
+  if ((rank == StoreRank::unconfirmed || rank == StoreRank::later) && restored.records.empty()) {
+    restored.records.emplace_back(group::VotesLostRecord{static_cast<std::uint64_t>(store_id_)});
+    if (rank == StoreRank::unconfirmed) witnesses_.emplace(self_, store_id_);
+  }
+  core_.emplace(std::move(restored), limits_);
+  return {};
 }
 
 void Consenter::start() {
@@ -72,10 +90,15 @@ void Consenter::ask_for_sync() {
 void Consenter::on_tick(TimeMs now_ms, TimeMs overshoot_ms) {
   if (static_cast<BlockNumber>(head_.number) > asked_.number) ask_for_sync();
   for (const auto& [hash, proposal] : std::exchange(lacking_bodies_, {})) on(group::Execute{proposal});
+  now_ms_ = now_ms;
+  vote_if_confirmed({now_ms, overshoot_ms});
   step(group::Tick{now_ms, overshoot_ms});
 }
 
-void Consenter::on_peer(const NodeId& peer, bool is_connected) { step(group::PeerChanged{peer, is_connected}); }
+void Consenter::on_peer(const NodeId& peer, bool is_connected) {
+  if (is_connected && !failure_) introduce(peer, witnesses_.has_value());
+  step(group::PeerChanged{peer, is_connected});
+}
 
 void Consenter::on_synced(const SyncPoint& point) {
   if (failure_) return;
@@ -89,6 +112,7 @@ void Consenter::on_message(const NodeId& from, BytesView bytes) {
     return log_.debug("a message of another consenter is dropped: {}",
                       message ? "a Commit lacks its seal" : message.error().text);
   if (auto* vote = std::get_if<SignedVote>(&*message)) return take(from, std::move(*vote));
+  if (const auto* introduction = std::get_if<Introduction>(&*message)) return take(from, *introduction);
   auto& peer = std::get<group::PeerMessage>(*message);
   if (const auto* bodies = std::get_if<group::Bodies>(&peer)) take(from, *bodies);
   else if (auto* reply = std::get_if<group::BlockReply>(&peer)) take(from, std::move(*reply));

@@ -81,6 +81,7 @@ class Consenter {
       : blocks_(store), keys_(keys), cache_(cache), routes_(std::move(routes)), log_(std::move(log)) {}
 
   // consenter.cpp: what comes in
+  Result<void> restore();  // makes the core from the store
   void step(group::Event event);
   void run();
   void take(const NodeId& from, SignedVote vote);
@@ -89,6 +90,13 @@ class Consenter {
   void take(const NodeId& from, const group::BodyRequest& request);
   void admit(group::TransactionsAdmitted event, std::vector<std::string> envelopes);
   std::uint32_t id_of(const NodeId& consenter) const;
+
+  // introductions.cpp: whether a new store may vote
+  void introduce(const NodeId& to, bool is_question);
+  void take(const NodeId& from, const Introduction& introduction);
+  void note_in_new_store(const Certificate& certificate);
+  void vote_if_confirmed(const group::Tick& tick);
+  void save_stores();
 
   // carry_out.cpp: what the core asks for
   void carry_out(group::Effects& effects);
@@ -119,6 +127,7 @@ class Consenter {
   SignatureCache& cache_;
   const ConsenterRoutes routes_;
   const Log log_;
+  group::GroupLimits limits_;
   std::optional<group::GroupCore> core_;
   ordering::GroupName name_;
   NodeId self_;
@@ -136,6 +145,11 @@ class Consenter {
   std::map<Hash, BlockSeal> seals_;  // by their hash
   std::set<Hash> newcomers_;         // bodies that the pool has not accepted yet
   std::multimap<Hash, Reply> replies_;
+
+  StoreId store_id_ = 0;
+  KnownStores stores_;
+  std::optional<Witnesses> witnesses_;  // while the store is unconfirmed and has no record
+  TimeMs now_ms_ = 0, introduced_ms_ = 0;
 
   node::HeldSends<Outgoing> held_;
   std::uint64_t promise_ticket_ = 0;

@@ -13,6 +13,7 @@ namespace {
 
 // Beside the tag of the consensus log.
 constexpr std::uint8_t kEnvelopesTag = 0x85, kOrderedTag = 0x86, kBeginningTag = 0xa0, kHeadTag = 0xa1;
+constexpr std::uint8_t kStoresTag = 0xa3;  // 0xa2 is the orderer's
 
 struct Beginning {
   std::string genesis;
@@ -55,7 +56,8 @@ std::vector<Hash> OrderedBlock::settled() const {
 
 Result<void> OrderedBlocks::begin(kv::KvStore& store, const Block& genesis, TimeMs now_ms) {
   kv::WriteBatch batch;
-  batch.put(Bytes{kBeginningTag}, tars::encode(Beginning{encode(genesis), now_ms}));
+  batch.put(Bytes{kBeginningTag}, tars::encode(Beginning{encode(genesis), std::max<TimeMs>(now_ms, 1)}));
+  batch.put(Bytes{kStoresTag}, tars::encode(KnownStores{StoreRank::unconfirmed}));
   batch.put(Bytes{kHeadTag}, tars::encode(BlockSeal{.data_hash = Hash::of(as_bytes(genesis.header.data_hash))}));
   return store.write(batch, true);
 }
@@ -77,7 +79,12 @@ Result<OrderedBlocks::Loaded> OrderedBlocks::load() {
   group::Restored& restored = loaded.restored;
   restored.config = group_config_of(**config, loaded.genesis);
   restored.head = {0, head->hash(), head->hash()};
-  restored.begun_ms = beginning->time_ms;
+  loaded.store_id = beginning->time_ms;
+  const auto has_stores = store_.get(Bytes{kStoresTag});
+  if (!has_stores) return pass(has_stores);
+  auto stores = *has_stores ? read_row<KnownStores>(store_, {kStoresTag}) : KnownStores();
+  if (!stores) return pass(stores);
+  loaded.stores = std::move(*stores);
   const auto last = static_cast<BlockNumber>(head->number),
              span = static_cast<BlockNumber>(restored.config.block_limit_span);
   const BlockNumber back = std::max(span, ordering::history_needed((*config)->consensus));
@@ -114,6 +121,12 @@ Result<void> OrderedBlocks::load_records(Loaded& loaded) {
   loaded.restored.next_position = log_.next_position();
   log_.forget_loaded();
   return {};
+}
+
+Result<void> OrderedBlocks::save(const KnownStores& stores) {
+  kv::WriteBatch batch;
+  batch.put(Bytes{kStoresTag}, tars::encode(stores));
+  return store_.write(batch, false);
 }
 
 void OrderedBlocks::add_envelopes(kv::WriteBatch& batch, const ProposalKey& key, const EnvelopeList& envelopes) {

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "fabric/consenter/cut_block.hpp"
+#include "fabric/consenter/first_store.hpp"
 #include "scheduling/group/events.hpp"
 #include "storage/ledger/consensus_log.hpp"
 
@@ -42,14 +43,17 @@ class OrderedBlocks {
     Hash genesis;
     std::map<ProposalKey, EnvelopeList> proposed;
     std::vector<BlockSeal> voted_for;
+    StoreId store_id = 0;
+    KnownStores stores;
   };
 
   static Result<void> begin(kv::KvStore& store, const Block& genesis, TimeMs now_ms);
   static Result<bool> has_begun(const kv::KvStore& store);
 
   explicit OrderedBlocks(kv::KvStore& store) : store_(store) {}
-  Result<Loaded> load();  // once, first
+  Result<Loaded> load();  // first
 
+  Result<void> save(const KnownStores& stores);
   Result<void> add_record(const group::Persist& persist, const BlockSeal& seal, const EnvelopeList& envelopes);
   Result<void> add_block(const OrderedBlock& block, const EnvelopeList& envelopes);
 

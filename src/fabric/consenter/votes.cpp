@@ -75,6 +75,7 @@ bool has_its_seals(const ConsenterMessage& message) {
     const auto* reply = std::get_if<group::BlockReply>(peer);
     return !reply || std::ranges::all_of(reply->blocks, has_seals, &CertifiedBlock::certificate);
   }
+  if (std::holds_alternative<Introduction>(message)) return true;
   const auto& vote = std::get<SignedVote>(message);
   return std::visit(
       [&]<class Kind>(const Kind& one) {

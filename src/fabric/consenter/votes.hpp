@@ -7,6 +7,7 @@
 // view, as a decision needs. It carries the seal, because the core asks for checks by digest alone.
 #pragma once
 #include "fabric/consenter/cut_block.hpp"
+#include "fabric/consenter/first_store.hpp"
 #include "scheduling/group/events.hpp"
 
 namespace hanse::fabric {
@@ -17,7 +18,7 @@ struct SignedVote {
   static void fields(auto& self, auto&& field) { field(1, self.message), field(2, self.signature); }
 };
 
-using ConsenterMessage = std::variant<SignedVote, group::PeerMessage>;
+using ConsenterMessage = std::variant<SignedVote, group::PeerMessage, Introduction>;
 
 inline constexpr std::size_t kConsenterMessageBytesMax = 32u << 20;
 

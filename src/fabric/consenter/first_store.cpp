@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/consenter/first_store.hpp"
+
+#include <algorithm>
+
+namespace hanse::fabric {
+namespace {
+
+constexpr TimeMs kObjectWithinMs = 1'000;
+
+bool is_consenter(const ChannelConfig& config, const NodeId& node) {
+  return std::ranges::count(config.consenters, node, &ConsenterEntry::vote_key) > 0;
+}
+
+}  // namespace
+
+StoreId KnownStores::first_of(const NodeId& consenter) const {
+  const auto found = std::ranges::find(first_stores, consenter, &std::pair<NodeId, StoreId>::first);
+  return found == first_stores.end() ? 0 : found->second;
+}
+
+bool is_dispensable(const ChannelConfig& config, const NodeId& consenter) {
+  const std::size_t count = config.consenters.size();
+  return is_consenter(config, consenter) && quorum_weight(config.consensus, count) < count;
+}
+
+bool Witnesses::answered(const NodeId& from, const Introduction& answer, TimeMs now_ms) {
+  if (answer.your_first_store == 0) return false;
+  Answer& kept = answers_.try_emplace(from, Answer{true, answer.height, now_ms}).first->second;
+  kept.height = std::min(kept.height, answer.height);
+  return answer.your_first_store != store_ && std::exchange(kept.confirms, false);
+}
+
+// A crash may take the last blocks from a consenter that has named them.
+bool Witnesses::is_awaited(const NodeId& consenter, std::uint64_t height) const {
+  const auto found = answers_.find(consenter);
+  return consenter != self_ && (found == answers_.end() || found->second.height > height);
+}
+
+bool Witnesses::let_it_vote(const ChannelConfig& config, std::uint64_t height, bool was_dispensable,
+                            TimeMs now_ms) const {
+  if (!is_consenter(config, self_)) return false;
+  std::size_t level = 0, confirming = 0, objecting = 0;
+  TimeMs last_ms = 0;
+  for (const auto& [consenter, answer] : answers_) {
+    if (!is_consenter(config, consenter)) continue;
+    level += answer.height <= height;
+    confirming += answer.height <= height && answer.confirms;
+    objecting += !answer.confirms;
+    last_ms = std::max(last_ms, answer.at_ms);
+  }
+  const std::size_t count = config.consenters.size(), quorum = quorum_weight(config.consensus, count);
+  // As in a group: where every quorum has always needed a member, its silence would be the end.
+  if (quorum == count && !was_dispensable) return level + 1 == count;
+  if (confirming + 1 < quorum) return false;
+  if (config.consensus != ConsensusKind::raft) return true;
+  // Nobody lies here. Two bare majorities of an odd count may share only this consenter, so the rest get a moment.
+  return objecting == 0 && (2 * confirming >= count || level + 1 == count || now_ms - last_ms >= kObjectWithinMs);
+}
+
+}  // namespace hanse::fabric
