@@ -7,7 +7,7 @@
 #include "base/hex.hpp"
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
-#include "fabric/query/collation.hpp"
+#include "fabric/lifecycle/json_file.hpp"
 #include "fabric/query/rich_query.hpp"
 #include "fabric/wire/envelopes.hpp"
 
@@ -19,18 +19,10 @@ constexpr std::size_t kLabelSizeMax = 150;  // with its hash it names a file
 Result<Json> json_in(const Files& files, const std::string& name) {
   const auto file = files.find(name);
   if (file == files.end()) return fail(Code::bad_request, "did not find {} in the package", name);
-  const auto text = decode_text(file->second, name);
-  if (!text) return pass(text);
-  auto object = parse_object(*text);
-  if (!object) return fail(Code::bad_request, "could not unmarshal {} as json: it is no JSON object", name);
-  return Result<Json>(std::in_place, std::move(*object));
-}
-
-// Go reads the names of members in any case.
-const Json* member_of(const Json& object, std::string_view name) {
-  for (const auto& [key, value] : object.items())
-    if (in_lower_case(key) == name) return &value;
-  return nullptr;
+  auto json = parse_json_file(file->second, name);
+  if (json && json->is_object()) return json;
+  return fail(Code::bad_request, "could not unmarshal {} as json: {}", name,
+              json ? "it is no JSON object" : json.error().text);
 }
 
 std::string text_in(const Json& object, std::string_view name) {
@@ -38,24 +30,25 @@ std::string text_in(const Json& object, std::string_view name) {
   return value && value->is_string() ? value->get<std::string>() : "";
 }
 
-std::string with_variable(std::string_view text, const std::string& variable, const std::string& meaning) {
-  const std::string mark = "{{." + variable + "}}";
+// Go's templates allow blanks inside the braces. What names no variable stays as it is.
+std::string with_variables(std::string_view text, const std::map<std::string, std::string>& variables) {
   std::string out;
-  for (std::size_t at; (at = text.find(mark)) != text.npos; text.remove_prefix(at + mark.size()))
-    out.append(text.substr(0, at)).append(meaning);
+  for (std::size_t opens, closes; (closes = text.find("}}", opens = text.find("{{"))) != text.npos;
+       text.remove_prefix(closes + 2)) {
+    const std::string_view mark = trimmed(text.substr(opens + 2, closes - opens - 2));
+    const auto found = mark.starts_with('.') ? variables.find(std::string(mark.substr(1))) : variables.end();
+    if (found == variables.end()) out.append(text.substr(0, closes + 2));
+    else out.append(text.substr(0, opens)).append(found->second);
+  }
   return out.append(text);
 }
 
 Result<ServiceAddress> service_in(const Files& code, const std::map<std::string, std::string>& variables) {
   const auto json = json_in(code, "connection.json");
   if (!json) return pass(json);
-  const auto text = [&](std::string_view name) {
-    std::string value = text_in(*json, name);
-    for (const auto& [variable, meaning] : variables) value = with_variable(value, variable, meaning);
-    return value;
-  };
+  const auto text = [&](std::string_view name) { return with_variables(text_in(*json, name), variables); };
   const Json* tls = member_of(*json, "tls_required");
-  if (tls && !tls->is_boolean() && !tls->is_null())
+  if (tls && !tls->is_boolean())
     return fail(Code::bad_request, "tls_required in connection.json must be true or false, without quotes");
   ServiceAddress service{std::string(trimmed(text("address"))),
                          text("domain"),
@@ -79,8 +72,9 @@ Result<std::vector<Index>> indexes_in(const Files& code) {
   for (const auto& [name, saved] : code) {
     if (!name.starts_with(kFolder) || !name.ends_with(".json") || !name.contains("/indexes/") || name.contains("/._"))
       continue;
-    const auto text = decode_text(saved, name);
-    const auto fields = text ? parse_index(*text) : pass(text);
+    const auto json = parse_json_file(saved, name);
+    if (!json) return fail(Code::bad_request, "{}", json.error().text);
+    const auto fields = parse_index(json->dump());
     if (!fields) return within(printable(name), fields.error());
     std::string_view rest = std::string_view(name).substr(kFolder.size());
     rest = rest.starts_with(kCollections) ? rest.substr(kCollections.size()) : "";

@@ -74,6 +74,18 @@ TEST(ChaincodePackage, ReplacesAVariableWhereverItStands) {
             "peer0.peer0:1");
 }
 
+TEST(ChaincodePackage, ReplacesAVariableWithBlanksInItsBraces) {
+  EXPECT_EQ(service_package(R"({"address": "{{ .peer }}:1"})").value().package.service.address, "peer0:1");
+}
+
+TEST(ChaincodePackage, NamesTheLineThatIsNoJson) {
+  const std::string text = "{\n\"address\": \"a:1\",\n}";
+  for (const auto& opened :
+       {service_package(text),
+        open_package(make_package("a", "node", {{"META-INF/statedb/couchdb/indexes/a.json", text}}))})
+    EXPECT_TRUE(!opened && opened.error().text.contains("line 3"));
+}
+
 TEST(ChaincodePackage, RefusesAConnectionThatCannotBeMadeAsItAsks) {
   for (const char* text :
        {"", "[]", "{}", R"({"address": "{{.other}}:1"})", R"({"address": "a:1", "tls_required": true})",
