@@ -4,6 +4,7 @@
 
 #include <yaml-cpp/yaml.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <set>
 
@@ -14,11 +15,16 @@ namespace {
 
 namespace fs = std::filesystem;
 
+// What file managers and downloads leave beside a file.
+bool is_litter(const std::string& name) {
+  return name.starts_with('.') || name == "Thumbs.db" || name == "desktop.ini" || name.ends_with(":Zone.Identifier");
+}
+
 std::set<fs::path> files_in(const fs::path& folder) {
   std::set<fs::path> files;
   std::error_code absent;
   for (const auto& entry : fs::directory_iterator(folder, absent))
-    if (entry.is_regular_file(absent) && !entry.path().filename().string().starts_with('.')) files.insert(entry.path());
+    if (entry.is_regular_file(absent) && !is_litter(entry.path().filename())) files.insert(entry.path());
   return files;
 }
 
@@ -31,11 +37,16 @@ Result<void> read_all(const fs::path& folder, std::vector<std::string>& texts) {
   return {};
 }
 
+std::string text_in(const YAML::Node& node, const char* key) {
+  return !node || !node[key] || node[key].IsNull() ? "" : node[key].as<std::string>();
+}
+
 Result<UnitIdentifier> unit_in(const YAML::Node& node, const fs::path& folder) {
-  const auto file = node["Certificate"].as<std::string>("");
+  std::string file = text_in(node, "Certificate");
+  std::ranges::replace(file, '\\', '/');  // as cryptogen writes it on Windows
   const auto certificate = file.empty() ? Result<std::string>() : read_pem_file(folder / file);
-  if (!certificate) return pass(certificate);
-  return UnitIdentifier{*certificate, node["OrganizationalUnitIdentifier"].as<std::string>()};
+  if (!certificate) return within((folder / "config.yaml").string(), certificate.error());
+  return UnitIdentifier{*certificate, text_in(node, "OrganizationalUnitIdentifier")};
 }
 
 Result<void> read_units(const fs::path& folder, FabricMspConfig& config) try {
@@ -48,20 +59,24 @@ Result<void> read_units(const fs::path& folder, FabricMspConfig& config) try {
     config.units.push_back(*unit);
   }
   const YAML::Node nodes = root["NodeOUs"];
-  if (!nodes || !nodes["Enable"].as<bool>(false)) return {};
+  bool is_enabled = false;
+  if (!text_in(nodes, "Enable").empty() && !YAML::convert<bool>::decode(nodes["Enable"], is_enabled))
+    return fail(Code::bad_config, "{}: Enable of NodeOUs must be true or false", (folder / "config.yaml").string());
+  if (!is_enabled) return {};
   NodeUnits& units = config.node_units.emplace(NodeUnits{.enable = true});
   for (const auto& [key, into] : {std::pair("ClientOUIdentifier", &units.client),
                                   {"PeerOUIdentifier", &units.peer},
                                   {"AdminOUIdentifier", &units.admin},
                                   {"OrdererOUIdentifier", &units.orderer}}) {
-    if (!nodes[key]) continue;
+    if (text_in(nodes[key], "OrganizationalUnitIdentifier").empty()) continue;
     const auto unit = unit_in(nodes[key], folder);
     if (!unit) return pass(unit);
     *into = *unit;
   }
   return {};
 } catch (const YAML::Exception& problem) {
-  return fail(Code::bad_config, "{}: {}", (folder / "config.yaml").string(), problem.what());
+  return fail(Code::bad_config, "{}: {}; YAML is indented with plain blanks, not with tabs",
+              (folder / "config.yaml").string(), problem.what());
 }
 
 }  // namespace
@@ -80,6 +95,24 @@ Result<FabricMspConfig> read_msp_folder(const std::string& msp_id, const std::st
   std::error_code absent;
   if (fs::exists(fs::path(folder) / "config.yaml", absent))
     if (const auto read = read_units(folder, config); !read) return pass(read);
+  return config;
+}
+
+Result<FabricMspConfig> read_node_msp(const std::string& msp_id, const std::string& folder,
+                                      const std::string& tls_cert_file) {
+  auto config = read_msp_folder(msp_id, folder);
+  if (!config || !config->tls_root_certs.empty()) return config;
+  fs::path tls = fs::path(tls_cert_file).parent_path();
+  if (tls.filename() == "signcerts") tls = tls.parent_path();
+  auto read = read_all(tls / "tlscacerts", config->tls_root_certs);
+  if (read) read = read_all(tls / "tlsintermediatecerts", config->tls_intermediate_certs);
+  if (!read) return pass(read);
+  if (!config->tls_root_certs.empty()) return config;
+  const auto copied = read_pem_file(tls / "ca.crt");
+  if (!copied)
+    return fail(Code::bad_config, "{}/tlscacerts/ needs the authority of {}, since {}", folder, tls_cert_file,
+                copied.error().text);
+  config->tls_root_certs = {*copied};
   return config;
 }
 

@@ -8,6 +8,9 @@ namespace hanse::fabric {
 
 // Errors name the file: io, bad_encoding, bad_config, bad_key.
 Result<FabricMspConfig> read_msp_folder(const std::string& msp_id, const std::string& folder);
+// Fabric CA leaves a node's MSP folder without TLS authorities. They are then those beside its TLS certificate.
+Result<FabricMspConfig> read_node_msp(const std::string& msp_id, const std::string& folder,
+                                      const std::string& tls_cert_file);
 Result<Signer> read_signer(const std::string& msp_id, const std::string& folder);
 
 }  // namespace hanse::fabric
