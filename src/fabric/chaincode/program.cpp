@@ -7,52 +7,84 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <csignal>
 #include <cstring>
 #include <filesystem>
+#include <ranges>
+#include <set>
 
+#include "base/text_encoding.hpp"
 #include "management/console/run_program.hpp"
 
 namespace hanse::fabric {
 namespace {
 
 namespace fs = std::filesystem;
-using Words = std::vector<std::string>;
 
 constexpr std::chrono::seconds kBuildTimeMax{900};
-constexpr std::size_t kShownBytesMax = 2000;
+constexpr std::size_t kShownFirstBytes = 1500, kShownLastBytes = 1000;
 
 bool has(const std::string& folder, const char* name) {
   std::error_code absent;
   return fs::exists(fs::path(folder) / name, absent);
 }
 
-// By the conventions of Fabric's images: chaincode.jar, or the only jar of a package that brings its libraries.
-std::string jar_in(const std::string& source) {
-  for (const char* place : {"target/chaincode.jar", "build/libs/chaincode.jar", "chaincode.jar"})
-    if (has(source, place)) return place;
-  std::error_code absent;
-  for (const auto& entry : fs::directory_iterator(source, absent))
-    if (entry.path().extension() == ".jar") return "./" + entry.path().filename().string();
-  return "";
-}
+bool uses_gradle(const std::string& source) { return has(source, "build.gradle") || has(source, "build.gradle.kts"); }
 
-std::vector<Words> build_steps(const ChaincodeProgram& program) {
-  const std::string& source = program.source;
-  if (program.type == "golang")
-    return {{"go", "build", "-o", program.output + "/chaincode", "--", program.path.empty() ? "." : program.path}};
-  if (program.type == "java") {
-    if (has(source, "pom.xml")) return {{"mvn", "--quiet", "--batch-mode", "-DskipTests", "package"}};
-    if (has(source, "build.gradle") || has(source, "build.gradle.kts"))
-      return {{"gradle", "--no-daemon", "--quiet", "shadowJar"}};
+// As in Fabric's image: the chaincode.jar that a build leaves, or all jars of a package that has no build.
+std::set<std::string> jars_in(const std::string& source) {
+  if (uses_gradle(source) || has(source, "pom.xml")) {
+    for (const char* place : {"build/libs/chaincode.jar", "target/chaincode.jar"})
+      if (has(source, place)) return {place};
     return {};
   }
-  const bool is_compiled = has(source, "tsconfig.json") && (!has(source, "dist") || has(source, "node_modules"));
+  std::set<std::string> jars;
+  std::error_code error;
+  for (fs::recursive_directory_iterator at(source, error), end; !error && at != end; at.increment(error))
+    if (at->path().extension() == ".jar") jars.insert("./" + at->path().lexically_relative(source).string());
+  return jars;
+}
+
+// A project's wrapper names the version that its plugins need. Packages keep no modes, so the shell runs it.
+std::vector<Words> java_steps(const std::string& source) {
+  Words words;
+  if (uses_gradle(source)) {
+    const bool is_wrapped = has(source, "gradlew") && has(source, "gradle/wrapper/gradle-wrapper.jar");
+    words = is_wrapped ? Words{"sh", "gradlew"} : Words{"gradle"};
+    words.insert(words.end(), {"--no-daemon", "--quiet", "shadowJar"});
+  } else if (has(source, "pom.xml")) {
+    words = has(source, "mvnw") && has(source, ".mvn/wrapper") ? Words{"sh", "mvnw"} : Words{"mvn"};
+    words.insert(words.end(), {"--quiet", "--batch-mode", "-Dmaven.test.skip=true", "package"});
+  }
+  if (words.empty()) return {};
+  return {words};
+}
+
+std::vector<Words> node_steps(const ChaincodeProgram& program) {
+  const bool is_compiled = has(program.source, "tsconfig.json") && (program.is_edited || !has(program.source, "dist"));
   std::vector<Words> steps;
-  if (!has(source, "node_modules"))
+  if (!has(program.source, "node_modules"))
     steps.push_back({"npm", "install", "--no-audit", "--no-fund", is_compiled ? "--include=dev" : "--omit=dev"});
   if (is_compiled) steps.push_back({"npm", "run", "--if-present", "build"});
   return steps;
+}
+
+bool is_in_path(const std::string& tool) {
+  const char* const path = std::getenv("PATH");
+  return !path || std::ranges::any_of(std::views::split(std::string_view(path), ':'), [&](const auto& folder) {
+    return has(std::string(folder.begin(), folder.end()), tool.c_str());
+  });
+}
+
+// Compilers name the cause first, and build tools last.
+std::string excerpt_of(std::string_view said, const std::string& source) {
+  const std::string folder = fs::path(source) / "";
+  std::string text;
+  for (const auto part : std::views::split(said, folder)) text.append(part.begin(), part.end());
+  if (text.size() > kShownFirstBytes + kShownLastBytes)
+    text.replace(kShownFirstBytes, text.size() - kShownFirstBytes - kShownLastBytes, "\n...\n");
+  return std::string(trimmed(text));
 }
 
 std::vector<char*> pointers_to(Words& words) {
@@ -83,26 +115,53 @@ Result<std::string> type_of_source(const std::string& folder) {
   return fail(Code::not_found, "{} has no go.mod, package.json, pom.xml or build.gradle", folder);
 }
 
+// Neither a Go workspace nor a repository above a node's folder has anything to do with a package in it.
+std::vector<Words> build_steps(const ChaincodeProgram& program) {
+  if (program.type == "java") return java_steps(program.source);
+  if (program.type == "node") return node_steps(program);
+  Words words{"go",
+              "build",
+              "-buildmode=exe",
+              "-buildvcs=false",
+              "-o",
+              program.output + "/chaincode",
+              "--",
+              program.path.empty() ? "." : program.path};
+  if (!program.is_edited) words.insert(words.begin(), "GOWORK=off");
+  return {words};
+}
+
+Words start_words(const ChaincodeProgram& program, const std::string& peer_address) {
+  if (program.type == "golang") return {program.output + "/chaincode", "-peer.address=" + peer_address};
+  if (program.type == "node") return {"npm", "start", "--silent", "--", "--peer.address", peer_address};
+  const std::set<std::string> jars = jars_in(program.source);
+  std::string all;
+  for (const std::string& jar : jars) all += (all.empty() ? "" : ":") + jar;
+  if (jars.size() == 1) return {"java", "-jar", all, "--peerAddress", peer_address};
+  return {"java", "-cp", all, "org.hyperledger.fabric.contract.ContractRouter", "--peerAddress", peer_address};
+}
+
 Result<void> build(const ChaincodeProgram& program, const std::stop_token& stop) {
+  if (!has(program.source, ".")) return fail(Code::not_found, "the package's code.tar.gz has no folder src/");
   for (Words words : build_steps(program)) {
-    const std::string tool = words.front();
+    const auto named = std::ranges::find_if(words, [](const std::string& word) { return !word.contains('='); });
+    if (!is_in_path(*named)) return fail(Code::not_found, "{} is not installed, or not in PATH", *named);
+    const std::string tool = *named == "sh" ? named[1] : *named;
     words.insert(words.begin(), {"env", "--chdir", program.source});
     const auto ended = console::run_program({.words = std::move(words), .time_max = kBuildTimeMax}, stop);
-    if (!ended) return pass(ended);
-    const std::string said = ended->output + ended->errors;
+    if (!ended) return fail(ended.error().code, "{}: {}", tool, ended.error().text);
     if (!ended->succeeded)
-      return fail(Code::execution_failed, "{} failed: {}", tool,
-                  said.substr(said.size() - std::min(said.size(), kShownBytesMax)));
+      return fail(Code::execution_failed, "{} failed:\n{}", tool,
+                  excerpt_of(ended->output + ended->errors, program.source));
   }
-  if (program.type == "java" && jar_in(program.source).empty())
-    return fail(Code::execution_failed, "the build left no chaincode.jar");
+  if (program.type == "java" && jars_in(program.source).empty())
+    return fail(Code::execution_failed,
+                "there is no jar to run: Gradle must leave build/libs/chaincode.jar, and Maven target/chaincode.jar");
   return {};
 }
 
 Result<ChaincodeProcess> ChaincodeProcess::start(const ChaincodeProgram& program, const Peer& peer) {
-  Words words = program.type == "golang" ? Words{program.output + "/chaincode", "-peer.address=" + peer.address}
-                : program.type == "node" ? Words{"npm", "start", "--silent", "--", "--peer.address", peer.address}
-                                         : Words{"java", "-jar", jar_in(program.source), "--peerAddress", peer.address};
+  Words words = start_words(program, peer.address);
   Words environment = environment_for(peer);
   posix_spawn_file_actions_t files;
   posix_spawnattr_t attributes;

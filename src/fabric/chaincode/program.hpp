@@ -6,21 +6,28 @@
 
 #include <stop_token>
 #include <utility>
+#include <vector>
 
 #include "base/result.hpp"
 
 namespace hanse::fabric {
 
 struct ChaincodeProgram {
-  std::string type;    // golang, node or java
-  std::string source;  // its folder
-  std::string path;    // of a Go program's main package; empty: the folder itself
-  std::string output;  // a folder for what is built beside the source
+  std::string type;        // golang, node or java
+  std::string source;      // its folder
+  std::string path;        // of a Go program's main package; empty: the folder itself
+  std::string output;      // a folder for what is built beside the source
+  bool is_edited = false;  // a developer's own folder, not that of a package
 };
+
+// Each is run in the source's folder. A word NAME=VALUE before the program's name sets a variable.
+using Words = std::vector<std::string>;
+std::vector<Words> build_steps(const ChaincodeProgram& program);
+Words start_words(const ChaincodeProgram& program, const std::string& peer_address);
 
 Result<std::string> type_of_source(const std::string& folder);  // by go.mod, package.json, pom.xml or build.gradle
 
-// Errors: execution_failed with the end of what the toolchain said, not_found (it is not installed), timeout.
+// Errors: execution_failed with the beginning and the end of what the toolchain said, not_found, timeout.
 Result<void> build(const ChaincodeProgram& program, const std::stop_token& stop);
 
 // Ends with its owner, with all that it has started.
