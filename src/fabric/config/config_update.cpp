@@ -85,8 +85,9 @@ Result<void> check_reads(const Elements& present, const Elements& read) {
   return {};
 }
 
+// Without signers no policy is asked.
 Result<void> check_changes(const ChannelConfig& config, const Elements& present, const Elements& changes,
-                           const Signers& signers) {
+                           const Signers* signers) {
   if (changes.empty()) return fail(Code::bad_request, "delta set was empty -- update would have no effect");
   for (const auto& [key, element] : changes) {
     if (element.mod_policy.empty())
@@ -109,15 +110,25 @@ Result<void> check_changes(const ChannelConfig& config, const Elements& present,
         config.policy(old.mod_policy.starts_with('/') ? old.mod_policy : old.home + "/" + old.mod_policy);
     if (!policy)
       return fail(Code::bad_request, "unexpected missing policy {} for item {}", printable(old.mod_policy), key);
-    if (const auto good = policy->check(signers); !good)
+    if (const auto good = signers ? policy->check(*signers) : Result<void>(); !good)
       return fail(Code::bad_request, "policy for {} not satisfied: {}", key, good.error().text);
   }
   return {};
 }
 
-Result<ConfigGroup> authorised_tree(const ChannelConfig& config, const ConfigUpdateEnvelope& envelope,
-                                    SignatureCache& cache) {
-  const auto update = unmarshal<ConfigUpdate>(envelope.config_update, "ConfigUpdate");
+Result<Signers> signers_of(const ChannelConfig& config, const ConfigUpdateEnvelope& envelope, SignatureCache& cache) {
+  if (envelope.signatures.size() > kSignersMax) return fail(Code::bad_request, "more than {} signatures", kSignersMax);
+  Signers signers;
+  for (const ConfigSignature& one : envelope.signatures)
+    if (const auto header = decode<SignatureHeader>(one.signature_header))
+      if (auto signer =
+              signer_of(config, cache, header->creator, {one.signature_header, envelope.config_update}, one.signature))
+        signers.add(std::move(signer));
+  return signers;
+}
+
+Result<ConfigGroup> updated_tree(const ChannelConfig& config, std::string_view config_update, const Signers* signers) {
+  const auto update = unmarshal<ConfigUpdate>(config_update, "ConfigUpdate");
   if (!update) return pass(update);
   if (update->channel_id != config.id)
     return fail(Code::bad_request, "ConfigUpdate for channel '{:.300}' but envelope for channel '{}'",
@@ -133,13 +144,6 @@ Result<ConfigGroup> authorised_tree(const ChannelConfig& config, const ConfigUpd
   std::erase_if(changes, [&](const auto& one) {
     return read->contains(one.first) && read->at(one.first).version == one.second.version;
   });
-  if (envelope.signatures.size() > kSignersMax) return fail(Code::bad_request, "more than {} signatures", kSignersMax);
-  Signers signers;
-  for (const ConfigSignature& one : envelope.signatures)
-    if (const auto header = decode<SignatureHeader>(one.signature_header))
-      if (auto signer =
-              signer_of(config, cache, header->creator, {one.signature_header, envelope.config_update}, one.signature))
-        signers.add(std::move(signer));
   if (const auto good = check_changes(config, *present, changes, signers); !good)
     return within("error validating DeltaSet", good.error());
   for (const auto& [key, element] : changes) (*present)[key] = element;
@@ -224,6 +228,36 @@ bool compare_groups(const ConfigGroup* from, const ConfigGroup& to, ConfigGroup&
   return true;
 }
 
+Result<ConfigPtr> config_after(const ChannelConfig& config, ConfigGroup tree) {
+  auto next = ChannelConfig::from(config.id, {config.tree.sequence + 1, std::move(tree)});
+  if (!next) return next;
+  auto good = check_msp_ids(config.peers, (*next)->peers, "application");
+  if (good) good = check_msp_ids(config.orderers, (*next)->orderers, "orderer");
+  if (good) good = check_ordering(config, **next);
+  return good ? next : pass(good);
+}
+
+template <class Item>
+void list_differences(const std::map<std::string, Item>& from, const std::map<std::string, Item>& to,
+                      const std::string& path, std::vector<std::string>& lines) {
+  for (const auto& [name, item] : from)
+    if (!to.contains(name)) lines.push_back(fmt::format("removes {}{}", path, name));
+  for (const auto& [name, item] : to) {
+    const auto old = from.find(name);
+    if (old == from.end()) {
+      lines.push_back(fmt::format("adds {}{}", path, name));
+    } else if constexpr (std::is_same_v<Item, ConfigGroup>) {
+      const std::string below = path + name + "/";
+      if (old->second.mod_policy != item.mod_policy) lines.push_back(fmt::format("changes {}mod_policy", below));
+      list_differences(old->second.groups, item.groups, below, lines);
+      list_differences(old->second.values, item.values, below, lines);
+      list_differences(old->second.policies, item.policies, "the policy " + below, lines);
+    } else if (old->second != item) {
+      lines.push_back(fmt::format("changes {}{}", path, name));
+    }
+  }
+}
+
 }  // namespace
 
 Result<ConfigPtr> apply_update(const ChannelConfig& config, const Envelope& update, SignatureCache& cache) {
@@ -231,14 +265,20 @@ Result<ConfigPtr> apply_update(const ChannelConfig& config, const Envelope& upda
   const auto envelope =
       payload ? unmarshal<ConfigUpdateEnvelope>(payload->data, "ConfigUpdateEnvelope") : pass(payload);
   if (!envelope) return within("error converting envelope to config update", envelope.error());
-  auto tree = authorised_tree(config, *envelope, cache);
+  const auto signers = signers_of(config, *envelope, cache);
+  auto tree = signers ? updated_tree(config, envelope->config_update, &*signers) : pass(signers);
   if (!tree) return within("error authorizing update", tree.error());
-  auto next = ChannelConfig::from(config.id, {config.tree.sequence + 1, std::move(*tree)});
-  if (!next) return next;
-  auto good = check_msp_ids(config.peers, (*next)->peers, "application");
-  if (good) good = check_msp_ids(config.orderers, (*next)->orderers, "orderer");
-  if (good) good = check_ordering(config, **next);
-  return good ? next : pass(good);
+  return config_after(config, std::move(*tree));
+}
+
+Result<std::vector<std::string>> preview_update(const ChannelConfig& config, std::string_view config_update) {
+  auto tree = updated_tree(config, config_update, nullptr);
+  const auto next = tree ? config_after(config, std::move(*tree)) : pass(tree);
+  if (!next) return pass(next);
+  std::vector<std::string> lines;
+  list_differences<ConfigGroup>({{"Channel", config.tree.channel_group}}, {{"Channel", (*next)->tree.channel_group}},
+                                "/", lines);
+  return lines;
 }
 
 Result<ConfigPtr> next_config(const ChannelConfig& config, std::string_view config_envelope, SignatureCache& cache) {

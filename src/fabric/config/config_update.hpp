@@ -10,6 +10,10 @@ namespace hanse::fabric {
 // What an envelope of type CONFIG_UPDATE makes of the configuration. Errors: bad_request, in Fabric's words.
 Result<ConfigPtr> apply_update(const ChannelConfig& config, const Envelope& update, SignatureCache& cache);
 
+// What a ConfigUpdate would do with enough signatures, a line for each element: "adds /Channel/Application/Org3MSP".
+// Errors: those of apply_update() that no signature would mend.
+Result<std::vector<std::string>> preview_update(const ChannelConfig& config, std::string_view config_update);
+
 // The data of an envelope of type CONFIG, which must follow from its own last update.
 Result<ConfigPtr> next_config(const ChannelConfig& config, std::string_view config_envelope, SignatureCache& cache);
 
