@@ -76,13 +76,22 @@ struct GrpcServer::Impl : std::enable_shared_from_this<Impl> {
     acceptor.async_accept([self = shared_from_this()](ErrorCode error, Tcp::socket socket) {
       if (self->shared->has_stopped) return;
       if (error) return self->loop.after(kAcceptPause, [self] { self->accept(); });
-      if (self->shared->connection_count < self->shared->config.connection_count_max) {
+      if (self->make_room()) {
         const auto connection = std::make_shared<GrpcConnection>(self->loop, TlsRole::accepted, self->shared);
         connection->begin(std::move(socket));
         connection->watch();
       }
       self->accept();
     });
+  }
+
+  // Clients of gRPC connect again by themselves at their next call.
+  bool make_room() const {
+    if (shared->connections.size() < shared->config.connection_count_max) return true;
+    GrpcConnection* const idlest = *std::ranges::min_element(shared->connections, {}, &GrpcConnection::idle_since);
+    if (idlest->idle_since() == GrpcConnection::Clock::time_point::max()) return false;
+    idlest->close("the connection was closed");
+    return true;
   }
 
   IoLoop& loop;

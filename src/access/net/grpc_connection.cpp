@@ -31,7 +31,7 @@ void keep_alive(int descriptor) {
 GrpcConnection::GrpcConnection(IoLoop& loop, TlsRole role, std::shared_ptr<GrpcShared> shared)
     : loop_(loop), is_server_(role == TlsRole::accepted), shared_(std::move(shared)), socket_(loop.context().io) {
   if (shared_->config.tls) tls_.emplace(shared_->config.tls, role);
-  ++shared_->connection_count;
+  shared_->connections.insert(this);
   nghttp2_option* options = nullptr;
   CHECK(nghttp2_option_new(&options) == 0);
   nghttp2_option_set_no_closed_streams(options, 1);
@@ -51,7 +51,7 @@ GrpcConnection::~GrpcConnection() {
   for (const auto& [id, stream] : streams_)
     stream->on_message = {}, stream->on_half_close = {}, stream->on_drained = {}, stream->on_end = {};
   nghttp2_session_del(session_);
-  --shared_->connection_count;
+  shared_->connections.erase(this);
 }
 
 void GrpcConnection::watch() {
@@ -146,6 +146,7 @@ void GrpcConnection::flush() {
 
 void GrpcConnection::close(const std::string& why) {
   if (std::exchange(is_closed_, true)) return;
+  shared_->connections.erase(this);
   ErrorCode ignored;
   std::ignore = socket_.close(ignored);
   for (const auto& [id, stream] : streams_) stream->connection_ = nullptr;

@@ -5,6 +5,7 @@
 #include <nghttp2/nghttp2.h>
 
 #include <unordered_map>
+#include <unordered_set>
 
 #include "access/net/grpc.hpp"
 #include "access/net/io_context.hpp"
@@ -15,12 +16,15 @@ namespace hanse::net {
 struct GrpcShared {
   GrpcServerConfig config;
   GrpcMethods methods;
-  std::size_t connection_count = 0, incoming_bytes = 0;
+  std::unordered_set<GrpcConnection*> connections;  // that are not closed
+  std::size_t incoming_bytes = 0;
   bool has_stopped = false;
 };
 
 class GrpcConnection : public std::enable_shared_from_this<GrpcConnection> {
  public:
+  using Clock = std::chrono::steady_clock;
+
   GrpcConnection(IoLoop& loop, TlsRole role, std::shared_ptr<GrpcShared> shared);
   GrpcConnection(const GrpcConnection&) = delete;
   ~GrpcConnection();
@@ -28,6 +32,7 @@ class GrpcConnection : public std::enable_shared_from_this<GrpcConnection> {
   void watch();  // from here on deadlines count; on a server for as long as there are any
   void begin(Tcp::socket socket);
   void close(const std::string& why);
+  Clock::time_point idle_since() const { return streams_.empty() ? idle_since_ : Clock::time_point::max(); }
   bool takes_calls() const { return !is_closed_ && nghttp2_session_check_request_allowed(session_) != 0; }
   GrpcStreamPtr open(const std::string& path, std::optional<std::chrono::milliseconds> time_max);
 
@@ -36,8 +41,6 @@ class GrpcConnection : public std::enable_shared_from_this<GrpcConnection> {
   void reset(GrpcStream& stream, GrpcStatus why);
 
  private:
-  using Clock = std::chrono::steady_clock;
-
   void read();
   Result<void> take(BytesView received);
   Result<void> take_plain(BytesView bytes);
@@ -59,6 +62,7 @@ class GrpcConnection : public std::enable_shared_from_this<GrpcConnection> {
   const bool is_server_;
   const std::shared_ptr<GrpcShared> shared_;
   const Clock::time_point made_at_ = Clock::now();
+  Clock::time_point idle_since_ = made_at_;
   Tcp::socket socket_;
   std::optional<TlsEngine> tls_;
   std::shared_ptr<const TlsPeer> peer_ = std::make_shared<TlsPeer>();

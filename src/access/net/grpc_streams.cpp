@@ -16,9 +16,6 @@ constexpr std::size_t kMessageBytesMax = 8000;  // clients refuse longer trailer
 constexpr std::size_t kPathBytesMax = 256;
 constexpr std::size_t kUnreadBytesMax = 256u << 20;  // on one connection of a server
 
-// A message that has begun holds memory that other clients may need.
-std::chrono::seconds time_to_arrive(std::size_t size) { return std::chrono::seconds(60 + size / (128u << 10)); }
-
 nghttp2_nv header(std::string_view name, std::string_view value) {
   const auto bytes = [](std::string_view text) { return const_cast<std::uint8_t*>(as_bytes(text).data()); };
   return {bytes(name), bytes(value), name.size(), value.size(), NGHTTP2_NV_FLAG_NONE};
@@ -165,6 +162,7 @@ std::string GrpcConnection::take_incoming(GrpcStream& stream) {
 // The caller holds the stream.
 void GrpcConnection::end(GrpcStream& stream, const GrpcStatus& otherwise) {
   streams_.erase(stream.id_);
+  if (streams_.empty()) idle_since_ = Clock::now();
   take_incoming(stream);
   unread_bytes_ -= stream.queued_bytes();
   stream.connection_ = nullptr;
@@ -223,7 +221,8 @@ void GrpcConnection::on_data(GrpcStream& stream, std::string_view data) {
       return refuse(GrpcCode::resource_exhausted,
                     fmt::format("received message larger than max ({} vs. {})", size, kGrpcMessageBytesMax));
     if (!take_up_to(kPrefixBytes + size)) {
-      if (is_server_ && !stream.deadline_) stream.deadline_ = Clock::now() + time_to_arrive(size);
+      if (is_server_ && !stream.deadline_)  // it holds memory that other clients may need
+        stream.deadline_ = Clock::now() + shared_->config.arrival_time + std::chrono::seconds(size / (128u << 10));
       if (shared_->incoming_bytes <= shared_->config.incoming_bytes_max || incoming_bytes_ <= kKeptBytesMax) return;
       take_incoming(stream);
       return refuse(GrpcCode::resource_exhausted, "too many long messages arrive at once");

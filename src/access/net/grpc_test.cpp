@@ -28,7 +28,8 @@ GrpcStatus status_of(const GrpcAnswer& answer) { return answer ? GrpcStatus() : 
 
 class GrpcCalls : public testing::Test {
  protected:
-  GrpcCalls() {
+  explicit GrpcCalls(GrpcServerConfig config = {.incoming_bytes_max = 1u << 20}) {
+    config.address = {"127.0.0.1", 0};
     GrpcMethods methods{
         {"/echo", with_request([](const GrpcStreamPtr& stream, const std::string& text) { answer(*stream, text); })},
         {"/long",
@@ -38,8 +39,7 @@ class GrpcCalls : public testing::Test {
            stream->on_end = [this](const GrpcStatus& status) { ended_.set_value(status.code); };
          }}};
     loop_.run_and_wait([&] {
-      server_ =
-          GrpcServer::start(loop_, {.address = {"127.0.0.1", 0}, .incoming_bytes_max = 1u << 20}, methods).value();
+      server_ = GrpcServer::start(loop_, config, methods).value();
       port_ = server_->port();
       client_.emplace(loop_, HostPort{"127.0.0.1", port_}, nullptr);
     });
@@ -103,13 +103,28 @@ TEST_F(GrpcCalls, AreRefusedWhenManyShortMessagesNeverEnd) {
   EXPECT_TRUE(call("/echo", std::string(40'000, 'x'))[0]) << "another connection has its share";
 }
 
-// It takes a minute: --gtest_also_run_disabled_tests.
-TEST_F(GrpcCalls, DISABLED_EndWhenAMessageThatHasBegunStalls) {
+class StrictGrpcCalls : public GrpcCalls {
+ protected:
+  StrictGrpcCalls() : GrpcCalls({.connection_count_max = 1, .arrival_time = std::chrono::seconds(0)}) {}
+};
+
+TEST_F(StrictGrpcCalls, EndWhenAMessageThatHasBegunStalls) {
   RawClient raw(port_);
   raw.say(preface_ + request_headers(1, "/wait") + http2_frame(0, 0, 1, {"\0\0\0\0\2x", 6}));
   auto code = ended_.get_future();
-  ASSERT_EQ(code.wait_for(std::chrono::seconds(70)), std::future_status::ready);
+  ASSERT_EQ(code.wait_for(std::chrono::seconds(50)), std::future_status::ready);
   EXPECT_EQ(code.get(), GrpcCode::deadline_exceeded);
+}
+
+TEST_F(StrictGrpcCalls, TakeThePlaceOfAConnectionWithoutCallsAndOfNoOther) {
+  RawClient raw(port_);
+  const std::string ping = http2_frame(6, 0, 0, "12345678");
+  raw.say(preface_ + request_headers(1, "/wait") + ping);
+  ASSERT_TRUE(raw.hear("12345678").ends_with("12345678"));
+  EXPECT_EQ(status_of(call("/echo", "")[0]).code, GrpcCode::unavailable);
+  raw.say(http2_frame(3, 0, 1, {"\0\0\0\x08", 4}));
+  ended_.get_future().wait();
+  EXPECT_TRUE(call("/echo", "")[0]);
 }
 
 TEST_F(GrpcCalls, AreRefusedWhileTheirConnectionHasTooMuchUnread) {

@@ -12,10 +12,14 @@
 
 namespace hanse::net {
 
-IoLoop::IoLoop() : context_(std::make_unique<Context>()) {
-  context_->thread = std::thread([io = &context_->io] {
+IoLoop::IoLoop(Rest rest) : context_(std::make_unique<Context>()) {
+  context_->thread = std::thread([io = &context_->io, rest = std::move(rest)] {
     pthread_setname_np(pthread_self(), "network");
-    io->run();
+    if (!rest) return void(io->run());
+    while (io->run_one() > 0) {
+      io->poll();
+      if (!io->stopped()) std::this_thread::sleep_for(rest());
+    }
   });
 }
 
@@ -45,9 +49,9 @@ void IoLoop::after(std::chrono::milliseconds delay, Task task) {
 
 bool IoLoop::is_current() const { return context_->io.get_executor().running_in_this_thread(); }
 
-IoPool::IoPool(std::size_t thread_count) {
+IoPool::IoPool(std::size_t thread_count, const Rest& rest) {
   do {
-    loops_.push_back(std::make_unique<IoLoop>());
+    loops_.push_back(std::make_unique<IoLoop>(rest));
   } while (loops_.size() < thread_count);
 }
 

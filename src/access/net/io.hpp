@@ -16,12 +16,15 @@
 namespace hanse::net {
 
 using Task = std::move_only_function<void()>;
+// How long a loop that has nothing to do leaves what comes next to gather; asked on the loop. Being woken for each message
+// costs more than the message, and work that stands in a long line gains nothing by it.
+using Rest = std::function<std::chrono::microseconds()>;
 
 class IoLoop {
  public:
   struct Context;   // io_context.hpp, for the sources of this room
 
-  IoLoop();
+  explicit IoLoop(Rest rest = {});
   ~IoLoop();
 
   void post(Task task);                                       // any thread; runs on the loop's thread
@@ -37,7 +40,7 @@ class IoLoop {
 
 class IoPool {
  public:
-  explicit IoPool(std::size_t thread_count);   // at least one is started
+  explicit IoPool(std::size_t thread_count, const Rest& rest = {});  // at least one is started
   ~IoPool();
   void stop();                                 // joins all threads; tasks that have not run never do
 
