@@ -17,104 +17,98 @@ namespace hanse::p256 {
 namespace {
 
 using Number = OpensslHandle<BIGNUM, BN_free>;
+using Point = OpensslHandle<EC_POINT, EC_POINT_free>;
+using Wide = unsigned __int128;
 
-Number number_of(BytesView bytes) {
-  Number out(BN_bin2bn(bytes.data(), static_cast<int>(bytes.size()), nullptr));
+constexpr lanes::Words256 kOrder{{0xf3b9cac2fc632551, 0xbce6faada7179e84, 0xffffffffffffffff, 0xffffffff00000000}};
+
+U256 order() { return lanes::number_of(kOrder); }
+
+// a b / 2^256 modulo n (Montgomery's product), where b is below n. Of public numbers only.
+U256 product(const U256& a, const U256& b) {
+  constexpr std::uint64_t kMinusInverse = 0xccd1c8aaee00bc4f;  // of n, modulo 2^64
+  static_assert(kOrder.word[0] * kMinusInverse == ~std::uint64_t{0});
+  std::array<std::uint64_t, 9> sum{};
+  const auto add = [&sum](std::size_t at, std::uint64_t factor, const std::uint64_t (&words)[4]) {
+    Wide carry = 0;
+    for (std::size_t i = 0; at + i < sum.size(); ++i, carry >>= 64) {
+      carry += (i < 4 ? static_cast<Wide>(factor) * words[i] : 0) + sum[at + i];
+      sum[at + i] = static_cast<std::uint64_t>(carry);
+    }
+  };
+  for (std::size_t i = 0; i < 4; ++i) add(i, a.limbs[i], b.limbs), add(i, sum[i] * kMinusInverse, kOrder.word);
+  U256 out;
+  std::ranges::copy(std::span(sum).subspan(4, 4), out.limbs);
+  if (sum[8] != 0 || out >= order()) std::ignore = subtract_from(out, order());
+  return out;
+}
+
+struct Equation {     // of_generator G + of_key key has x = r modulo n
+  std::size_t index;  // of the signature
+  U256 r, s, of_generator, of_key;
+};
+
+// Those whose r and s are from 1 to n - 1, with all inverses by one (Montgomery's trick).
+std::vector<Equation> equations_of(std::span<const Signature> signatures) {
+  std::vector<Equation> out;
+  U256 all = 1;
+  for (std::size_t i = 0; i < signatures.size(); ++i) {
+    const BytesView wire = signatures[i].r_and_s;
+    if (wire.size() != 64) continue;
+    const U256 r = U256::from_be(wire.first(32)), s = U256::from_be(wire.last(32));
+    if (r.is_zero() || s.is_zero() || r >= order() || s >= order()) continue;
+    out.push_back({i, r, s, {}, std::exchange(all, product(all, s))});
+  }
+  if (out.empty()) return out;
+  U256 radix;  // 2^256 modulo n, by which each inverse is too large, so that a product with it is plain
+  std::ignore = subtract_from(radix, order());
+  all = lanes::quotient(radix, all, order());
+  for (auto one = out.rbegin(); one != out.rend(); ++one) {
+    const U256 inverse = product(all, one->of_key);
+    all = product(all, one->s);
+    one->of_generator = product(U256::from_be(signatures[one->index].digest), inverse);
+    one->of_key = product(one->r, inverse);
+  }
+  return out;
+}
+
+Number number_of(const U256& words) {
+  Number out(BN_bin2bn(words.to_be().bytes.data(), Hash::kSize, nullptr));
   CHECK(out != nullptr);
   return out;
 }
-U256 words_of(const Number& number) {
-  Hash bytes;
-  CHECK(BN_bn2binpad(number.get(), bytes.bytes.data(), 32) == 32);
-  return U256::from_be(bytes);
+
+bool holds_by_openssl(const Equation& one, const PublicKey& key) {
+  thread_local const OpensslHandle<EC_GROUP, EC_GROUP_free> kGroup(EC_GROUP_new_by_curve_name(NID_X9_62_prime256v1));
+  const EC_GROUP* const group = kGroup.get();
+  const OpensslHandle<BN_CTX, BN_CTX_free> context(BN_CTX_new());
+  const Point sum(EC_POINT_new(group)), point(EC_POINT_new(group));
+  const Number x(BN_new());
+  CHECK(context && sum && point && x);
+  std::array<std::uint8_t, 65> encoded{0x04};
+  std::ranges::copy(key.bytes, encoded.begin() + 1);
+  if (EC_POINT_oct2point(group, point.get(), encoded.data(), encoded.size(), context.get()) != 1) return false;
+  CHECK(EC_POINT_mul(group, sum.get(), number_of(one.of_generator).get(), point.get(), number_of(one.of_key).get(), context.get()) == 1);
+  if (EC_POINT_is_at_infinity(group, sum.get()) == 1) return false;
+  CHECK(EC_POINT_get_affine_coordinates(group, sum.get(), x.get(), nullptr, context.get()) == 1);
+  CHECK(BN_nnmod(x.get(), x.get(), EC_GROUP_get0_order(group), context.get()) == 1);
+  return BN_cmp(x.get(), number_of(one.r).get()) == 0;
 }
 
-struct Equation {                                     // (digest / s) G + (r / s) key has x = r modulo n
-  std::size_t index;                                  // of the signature
-  Number r, s, inverse_of_s;
-};
-
-// The curve, and numbers modulo its order.
-class Verifier {
- public:
-  explicit Verifier(std::span<const Signature> signatures) : signatures_(signatures) {
-    CHECK(group_ != nullptr && context_ != nullptr && point_ != nullptr && key_ != nullptr);
-    order_ = EC_GROUP_get0_order(group_.get());
-  }
-
-  // Those whose r and s are from 1 to n - 1, with all inverses by one (Montgomery's trick).
-  std::vector<Equation> equations() const {
-    std::vector<Equation> out;
-    for (std::size_t i = 0; i < signatures_.size(); ++i) {
-      const BytesView wire = signatures_[i].r_and_s;
-      if (wire.size() != 64) continue;
-      Number r = number_of(wire.first(32)), s = number_of(wire.last(32));
-      const auto is_good = [&](const Number& one) { return !BN_is_zero(one.get()) && BN_cmp(one.get(), order_) < 0; };
-      if (is_good(r) && is_good(s)) out.push_back({i, std::move(r), std::move(s), Number(BN_new())});
-    }
-    if (out.empty()) return out;
-    Number all = number_of({});
-    BN_one(all.get());
-    for (Equation& one : out) {
-      CHECK(BN_copy(one.inverse_of_s.get(), all.get()) != nullptr);
-      all = product(all, one.s);
-    }
-    all = number_of(lanes::quotient(U256(1), words_of(all), words_of(Number(BN_dup(order_)))).to_be());
-    for (auto one = out.rbegin(); one != out.rend(); ++one) {
-      one->inverse_of_s = product(all, one->inverse_of_s);
-      all = product(all, one->s);
-    }
-    return out;
-  }
-  Number of_generator(const Equation& one) const { return product(number_of(signatures_[one.index].digest), one.inverse_of_s); }
-  Number of_key(const Equation& one) const { return product(one.r, one.inverse_of_s); }
-
-  bool holds(const Equation& one) const {
-    const PublicKey& key = signatures_[one.index].key;
-    std::uint8_t encoded[65] = {0x04};
-    std::memcpy(encoded + 1, key.bytes.data(), 64);
-    if (EC_POINT_oct2point(group_.get(), key_.get(), encoded, sizeof encoded, context_.get()) != 1) return false;
-    CHECK(EC_POINT_mul(group_.get(), point_.get(), of_generator(one).get(), key_.get(), of_key(one).get(), context_.get()) == 1);
-    if (EC_POINT_is_at_infinity(group_.get(), point_.get())) return false;
-    const Number x(BN_new());
-    CHECK(EC_POINT_get_affine_coordinates(group_.get(), point_.get(), x.get(), nullptr, context_.get()) == 1);
-    CHECK(BN_nnmod(x.get(), x.get(), order_, context_.get()) == 1);
-    return BN_cmp(x.get(), one.r.get()) == 0;
-  }
-
- private:
-  Number product(const Number& a, const Number& b) const {
-    Number out(BN_new());
-    CHECK(BN_mod_mul(out.get(), a.get(), b.get(), order_, context_.get()) == 1);
-    return out;
-  }
-
-  const std::span<const Signature> signatures_;
-  static inline thread_local const OpensslHandle<EC_GROUP, EC_GROUP_free> group_{
-      EC_GROUP_new_by_curve_name(NID_X9_62_prime256v1)};
-  const OpensslHandle<BN_CTX, BN_CTX_free> context_{BN_CTX_new()};
-  const OpensslHandle<EC_POINT, EC_POINT_free> point_{EC_POINT_new(group_.get())}, key_{EC_POINT_new(group_.get())};
-  const BIGNUM* order_;
-};
-
 // An x that is r + n, below p, is left to OpenSSL: one in 2^32 of those that can have it.
-void verify_by_lanes(std::span<const Equation> equations, std::span<const Signature> signatures, const Verifier& verifier,
+void verify_by_lanes(std::span<const Equation> equations, std::span<const Signature> signatures,
                      const lanes::Engine& engine, std::vector<bool>& good) {
-  static const U256 kPrime = [] {
-    U256 out;
-    std::ranges::copy(lanes::P256::kPrime.word, out.limbs);
-    return out;
-  }();
+  const U256 prime = lanes::number_of(lanes::P256::kPrime);
   lanes::VerifyEight eights[lanes::kEightsMax] = {};
   for (std::size_t i = 0; i < equations.size(); ++i) {
     lanes::VerifyEight& eight = eights[i / lanes::kLanes];
     const std::size_t lane = i % lanes::kLanes;
     const BytesView key = signatures[equations[i].index].key;
     const U256 x = U256::from_be(key.first(32)), y = U256::from_be(key.last(32));
-    if (x >= kPrime || y >= kPrime) continue;
-    lanes::put(eight.key_x, lane, x), lanes::put(eight.key_y, lane, y), lanes::put(eight.x, lane, words_of(equations[i].r));
-    lanes::put(eight.factors.number[lanes::Factors::kOfG], lane, words_of(verifier.of_generator(equations[i])));
-    lanes::put(eight.factors.number[lanes::Factors::kOfP], lane, words_of(verifier.of_key(equations[i])));
+    if (x >= prime || y >= prime) continue;
+    lanes::put(eight.key_x, lane, x), lanes::put(eight.key_y, lane, y), lanes::put(eight.x, lane, equations[i].r);
+    lanes::put(eight.factors.number[lanes::Factors::kOfG], lane, equations[i].of_generator);
+    lanes::put(eight.factors.number[lanes::Factors::kOfP], lane, equations[i].of_key);
     eight.in_use = static_cast<std::uint8_t>(eight.in_use | 1u << lane);
   }
   engine.verify_p256(eights, (equations.size() + lanes::kLanes - 1) / lanes::kLanes, lanes::generator_table(lanes::Group::p256, engine));
@@ -126,21 +120,20 @@ void verify_by_lanes(std::span<const Equation> equations, std::span<const Signat
 
 std::vector<bool> verify_each(std::span<const Signature> signatures, Lanes lanes) {
   std::vector<bool> good(signatures.size());
-  const Verifier verifier(signatures);
-  auto equations = verifier.equations();
+  auto equations = equations_of(signatures);
   const lanes::Engine* const engine =
       lanes == Lanes::if_able && !lanes::engines().empty() ? &lanes::engines().front() : nullptr;
   if (engine) {
     std::erase_if(equations, [&](const Equation& one) -> bool {
-      return good[one.index] = lanes::has_x_by_table(signatures[one.index].key, words_of(verifier.of_generator(one)),
-                                                     words_of(verifier.of_key(one)), words_of(one.r), *engine);
+      return good[one.index] = lanes::has_x_by_table(signatures[one.index].key, one.of_generator,
+                                                     one.of_key, one.r, *engine);
     });
     lanes::in_chunks(std::span<const Equation>(equations), engine->recovered_min, [&](std::span<const Equation> chunk) {
-      verify_by_lanes(chunk, signatures, verifier, *engine, good);
+      verify_by_lanes(chunk, signatures, *engine, good);
     });
   }
   for (const Equation& one : equations) {
-    if (!good[one.index]) good[one.index] = verifier.holds(one);
+    if (!good[one.index]) good[one.index] = holds_by_openssl(one, signatures[one.index].key);
     if (good[one.index] && engine) lanes::count_p256_signature(signatures[one.index].key, *engine);
   }
   return good;
