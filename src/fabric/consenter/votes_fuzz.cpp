@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "base/fuzz_target.hpp"
+#include "fabric/consenter/votes.hpp"
+
+FUZZ_TARGET(fabric_consenter_messages, .per_byte = 256) {
+  using namespace hanse::fabric;
+  const auto message = decode_message(input);
+  if (!message) return;
+  const hanse::Bytes written = encode_message(*message);
+  const auto again = decode_message(written);
+  CHECK(again && encode_message(*again) == written && has_its_seals(*again) == has_its_seals(*message));
+  if (const auto* vote = std::get_if<SignedVote>(&*message))
+    CHECK(vote_check({}, 1, {}, vote->signature).holds != true);
+}
