@@ -42,12 +42,13 @@ async function measure(network, pids) {
 
   // One step for all, then the next: this process cannot do all three as fast as the nodes take them.
   const many = proposals(option('txs', 4000)), blocks = new Set(), began = now();
+  const steps = [], step = async work => steps.push((await cpuForEach(many.length, pids, () => inFlight(many, work))).all);
   const cpu = await cpuForEach(many.length, pids, async () => {
-    await inFlight(many, async (one, i) => { one.prepared = await network.prepare(i, one); });
-    await inFlight(many, (one, i) => network.peers[i].submit(one, one.prepared));
-    await inFlight(many, async (one, i) => blocks.add(valid(await network.status(i, one))));
+    await step(async (one, i) => { one.prepared = await network.prepare(i, one); });
+    await step((one, i) => network.peers[i].submit(one, one.prepared));
+    await step(async (one, i) => blocks.add(valid(await network.status(i, one))));
   });
-  console.log(`flat out: ${Math.round(many.length / (now() - began) * 1000)} a second in ${blocks.size} blocks, ${cpu.all} µs of CPU each ${JSON.stringify(cpu.threads)}`);
+  console.log(`flat out: ${Math.round(many.length / (now() - began) * 1000)} a second in ${blocks.size} blocks, ${cpu.all} µs of CPU each (by step ${steps.join(' + ')}) ${JSON.stringify(cpu.threads)}`);
 
   const paced = proposals(option('seconds', 10) * kRate), start = now();
   let times;
