@@ -55,8 +55,9 @@ bool Witnesses::let_it_vote(const ChannelConfig& config, std::uint64_t height, b
   if (quorum == count && !was_dispensable) return level + 1 == count;
   if (confirming + 1 < quorum) return false;
   if (config.consensus != ConsensusKind::raft) return true;
-  // Nobody lies here. Two bare majorities of an odd count may share only this consenter, so the rest get a moment.
-  return objecting == 0 && (2 * confirming >= count || level + 1 == count || now_ms - last_ms >= kObjectWithinMs);
+  // Nobody lies here, but two bare majorities of an odd count may share only this consenter. Such a one may only found
+  // a channel, after the rest have had a moment to object.
+  return objecting == 0 && (2 * confirming >= count || (height == 1 && now_ms - last_ms >= kObjectWithinMs));
 }
 
 }  // namespace hanse::fabric
