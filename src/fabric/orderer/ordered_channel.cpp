@@ -34,6 +34,7 @@ Result<void> OrderedChannel::open(const Block* joined_with) {
   const auto config = block ? ChannelConfig::from(*block) : pass(block);
   const auto has_begun = config ? OrderedBlocks::has_begun(*store_) : pass(config);
   if (!has_begun) return pass(has_begun);
+  if (auto named = check_store_name(id_, (*config)->id); !named) return named;
   joined_with_ = *block, joined_config_ = *config;
   if (!*has_begun && block->header.number > 0) return {};
   const auto begun = *has_begun ? Result<void>() : OrderedBlocks::begin(*store_, *block, parts_.runtime.wall_ms());

@@ -86,6 +86,7 @@ Result<void> Peer::open(const std::string& channel_id, const Block* genesis) {
   const auto store = open_channel_store(parts_.folder, channel_id);
   auto state = store ? Committer::open(*store, genesis, parts_.msp_id()) : pass(store);
   if (!state) return pass(state);
+  if (auto named = check_store_name(channel_id, state->config->id); !named) return named;
   channels_[channel_id] = std::make_shared<PeerChannel>(parts_, std::move(*state));
   unopened_.erase(channel_id);
   return {};

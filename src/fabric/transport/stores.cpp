@@ -32,6 +32,12 @@ Result<std::shared_ptr<kv::KvStore>> open_channel_store(const std::string& folde
   return kv::open_rocksdb(path, kStoreMemory);
 }
 
+Result<void> check_store_name(const std::string& name, const std::string& channel_id) {
+  if (name == channel_id) return {};
+  return fail(Code::bad_config, "the folder {} holds the channel {}: move it out of fabric/, and restart the node",
+              name, channel_id);
+}
+
 // Renamed first, so that a crash leaves no half of a store.
 Result<void> remove_channel_store(const std::string& folder, const std::string& channel_id) {
   const std::string path = folder + "/" + channel_id, removed = folder + "/_removed";
