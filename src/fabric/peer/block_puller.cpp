@@ -9,6 +9,7 @@ namespace {
 
 constexpr std::uint64_t kAhead = 16;  // blocks that wait for the committer, and as many that are asked for
 constexpr TimeMs kWithheldAfterMs = 3'000, kSilentAfterMs = 60'000;
+constexpr TimeMs kStandsAfterMs = 15'000;  // a stream to somebody who does not answer has ended by then
 
 }  // namespace
 
@@ -24,6 +25,9 @@ void BlockPuller::tick() {
   else if (now_ms - heard_ms_ > kWithheldAfterMs && std::ranges::any_of(neighbours_.alive(), is_ahead))
     give_up_source("other peers have later blocks");
   else if (now_ms - heard_ms_ > kSilentAfterMs) give_up_source("");
+  const bool has_source = own ? own->height() == next_ : stream_ && now_ms - heard_ms_ > kStandsAfterMs;
+  if (!problem_.empty() && has_source && std::ranges::none_of(neighbours_.alive(), is_ahead))
+    problem_.clear();  // the channel is idle
   if (!own_ && !stream_) choose_source();
   pull();
 }

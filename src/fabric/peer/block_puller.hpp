@@ -24,7 +24,7 @@ class BlockPuller {
   void on_refused(const Error& why);
 
   std::uint64_t received_height() const { return next_; }
-  const std::string& problem() const { return problem_; }  // of the last source that failed, until a block comes
+  const std::string& problem() const { return problem_; }  // of the last source that failed, until another serves
 
  private:
   void choose_source();
