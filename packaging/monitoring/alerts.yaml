@@ -24,6 +24,18 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} cannot go on in group {{ $labels.group }}: somebody must act there"
+      - alert: HanseChannelStopped
+        expr: hanse_channel_problem{problem=~"no_quorum|stalled|halted|disk_failing|misconduct"} == 1
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }}: the Fabric channel {{ $labels.channel }} does not go on ({{ $labels.problem }})"
+      - alert: HanseChannelTrouble
+        expr: hanse_channel_problem{problem=~"behind|not_member|votes_lost|certificate"} == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} reports {{ $labels.problem }} for Fabric {{ $labels.channel }}: `hanse doctor` says why"
       - alert: HanseDuplicateKey
         expr: hanse_problem{problem="duplicate_key"} == 1
         labels: {severity: critical}

@@ -46,7 +46,7 @@ std::string lines(const All& all, Severity least) {
       if (problem.severity < least) continue;
       std::string text = problem.text;
       std::ranges::replace(text, '\n', ' ');
-      out += fmt::format("{}: {}\n", group.group_id, text);
+      out += fmt::format("{}{}{}\n", group.group_id, group.group_id.empty() ? "" : ": ", text);
     }
   return out;
 }
@@ -62,19 +62,28 @@ net::HttpResponse readiness(const All& all) {
   return why_not.empty() ? plain(200, "ready\n") : plain(503, std::move(why_not));
 }
 
+void write_problems(JsonWriter& json, const std::vector<Problem>& problems) {
+  json.key("problems").begin_array();
+  for (const Problem& problem : problems) {
+    json.begin_object().key("problem").text(port::name_of(problem.kind));
+    json.key("severity").text(rpc::name_of(problem.severity));
+    json.key("text").text(problem.text).key("fix").text(problem.fix).end_object();
+  }
+  json.end_array();
+}
+
 net::HttpResponse problems(const All& all) {
   JsonWriter json;
   json.begin_object().key("groups").begin_array();
   for (const GroupProblems& group : all) {
-    json.begin_object().key("group").text(group.group_id).key("problems").begin_array();
-    for (const Problem& problem : group.problems) {
-      json.begin_object().key("problem").text(port::name_of(problem.kind));
-      json.key("severity").text(rpc::name_of(problem.severity));
-      json.key("text").text(problem.text).key("fix").text(problem.fix).end_object();
-    }
-    json.end_array().end_object();
+    if (group.group_id.empty()) continue;
+    write_problems(json.begin_object().key("group").text(group.group_id), group.problems);
+    json.end_object();
   }
-  return {.body = json.end_array().end_object().take() + "\n"};
+  json.end_array();
+  if (const auto rest = std::ranges::find(all, "", &GroupProblems::group_id); rest != all.end())
+    write_problems(json, rest->problems);
+  return {.body = json.end_object().take() + "\n"};
 }
 
 std::string traffic_metrics(const std::vector<GroupEndpoint>& groups) {

@@ -7,6 +7,7 @@
 //               nothing else by it. The text names what is wrong all the same
 //   /readyz     503 when a transaction that is sent here would not be decided
 //   /problems   all of it as JSON, with what to do
+// An endpoint without the id of a group has the problems that are no group's: those of Fabric's channels.
 #pragma once
 
 #include <memory>

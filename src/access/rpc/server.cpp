@@ -227,7 +227,7 @@ Result<std::unique_ptr<Server>> Server::start(RpcConfig config, std::vector<Grou
 }
 
 void Server::add_group(const GroupEndpoint& group) {
-  if (parts_->native_groups) parts_->native_groups->add(group);
+  if (parts_->native_groups && group.node) parts_->native_groups->add(group);  // else only its health is shown
   const std::lock_guard lock(parts_->monitored_mutex);
   parts_->monitored.push_back(group);
 }

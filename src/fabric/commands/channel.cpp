@@ -58,6 +58,10 @@ Result<cli::Answer> channel_new(NewOptions options) {
   const auto made = make_nodes(options);
   const auto network = made ? LocalNetwork::open(options.folder) : pass(made);
   if (!network) return pass(network);
+  for (const auto& [folder, settings] : (*network)->nodes())
+    if (!options.does_not_join && std::ranges::count(settings.files.stores(), id, &node::ChannelStore::id) > 0)
+      return fail(Code::in_use, "{} has joined a channel {} already: `peer channel fetch 0` gives its first block",
+                  folder, id);
   const bool is_bft = options.consensus.empty() ? (*network)->nodes().size() >= 4 : options.consensus == "pbft";
   options.channel.consensus = is_bft ? ConsensusKind::pbft : ConsensusKind::raft;
   const auto block = genesis_of(**network, options.channel);
@@ -106,15 +110,20 @@ Result<cli::Answer> channel_list(const std::string& folder) {
     if (!listed)
       answer.exit_code = cli::kFailed, answer.text += fmt::format("{}  {}\n", node, listed.error().text),
       all.push_back({{"node", node}, {"error", listed.error().text}});
-    const std::vector<std::string> stored = channels_in(peer->settings.data_folder + "/peer");
+    const std::vector<std::string> stored = channels_in(peer->settings.files.role_folder(node::kPeerRole));
     std::set<std::string> closed(stored.begin(), stored.end());
     for (const auto& [id] : decode<ChannelList>(listed.value_or("")).value_or(ChannelList()).channels) {
       closed.erase(id);
-      const auto info = decode<BlockchainInfo>((*network)->ask(*peer, {"", "qscc", {"GetChainInfo", id}}).value_or(""))
-                            .value_or(BlockchainInfo());
-      answer.text += fmt::format("{}  {}  {}  {} block(s)\n", node, peer->settings.peer->msp_id, id, info.height);
+      const auto told = (*network)->ask(*peer, {"", "qscc", {"GetChainInfo", id}});
+      const auto info = told ? decode<BlockchainInfo>(*told) : pass(told);
+      if (!info) {
+        answer.exit_code = cli::kFailed, answer.text += fmt::format("{}  {}  {}\n", node, id, info.error().text);
+        all.push_back({{"node", node}, {"channel", id}, {"error", info.error().text}});
+        continue;
+      }
+      answer.text += fmt::format("{}  {}  {}  {} block(s)\n", node, peer->settings.peer->msp_id, id, info->height);
       all.push_back(
-          {{"node", node}, {"organisation", peer->settings.peer->msp_id}, {"channel", id}, {"blocks", info.height}});
+          {{"node", node}, {"organisation", peer->settings.peer->msp_id}, {"channel", id}, {"blocks", info->height}});
     }
     for (const std::string& id : listed ? closed : std::set<std::string>()) {
       constexpr const char* kClosed = "its store does not open; the node's log says why";

@@ -153,15 +153,15 @@ Result<std::vector<std::string>> join_nodes(const LocalNetwork& network, const s
   const std::string name = "/" + to_hex(sha256_of({block})).substr(0, 16) + ".block";
   for (const LocalNode& node : network.nodes()) {
     std::error_code ignored;
-    fs::create_directories(join_folder_of(node.settings), ignored);
-    if (const auto written = write_small_file(join_folder_of(node.settings) + name, block, kPublicMode); !written)
+    fs::create_directories(node.settings.files.join_folder(), ignored);
+    if (const auto written = write_small_file(node.settings.files.join_folder() + name, block, kPublicMode); !written)
       return pass(written);
   }
   std::vector<std::string> outcomes;
   Result<void> all_joined;
   for (const LocalNode& node : network.nodes()) {
     const bool runs = cli::is_serving(node.folder);
-    const auto joined = runs ? wait_for_joining(join_folder_of(node.settings) + name, node.folder) : Result<void>();
+    const auto joined = runs ? wait_for_joining(node.settings.files.join_folder() + name, node.folder) : Result<void>();
     if (all_joined) all_joined = joined;
     outcomes.emplace_back(runs ? "joined" : "joins at its next start");
   }

@@ -96,9 +96,11 @@ Result<void> change_consenters(ConfigGroup& root, const ChannelConfig& config, c
   const auto address_of = [](const BftConsenter& one) {
     return net::to_text({one.host, static_cast<std::uint16_t>(one.port)});
   };
+  std::string addresses;
+  for (const BftConsenter& one : all) addresses += (addresses.empty() ? "" : ", ") + address_of(one);
   if (!options.removed_consenter.empty() &&
       std::erase_if(all, [&](const BftConsenter& one) { return address_of(one) == options.removed_consenter; }) == 0)
-    return fail(Code::not_found, "no consenter has the address {}", options.removed_consenter);
+    return fail(Code::not_found, "no consenter has the address {}; they are {}", options.removed_consenter, addresses);
   for (const Organisation& one : config.orderers)
     if (Addresses left{one.addresses}; std::erase(left.addresses, options.removed_consenter) > 0)
       set_value(orderer.groups.at(one.group), "Endpoints", encode(left));

@@ -10,6 +10,7 @@
 #include "fabric/msp/msp_folder.hpp"
 #include "fabric/wire/envelopes.hpp"
 #include "management/cli/chain_files.hpp"
+#include "management/cli/node_process.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -84,8 +85,11 @@ std::vector<const LocalNode*> LocalNetwork::peers() const {
 }
 
 Result<const LocalNode*> LocalNetwork::peer_of(const std::string& msp_id) const {
-  for (const LocalNode* node : peers())
-    if (msp_id.empty() || node->settings.peer->msp_id == msp_id) return node;
+  std::vector<const LocalNode*> fitting = peers();
+  std::erase_if(fitting,
+                [&](const LocalNode* node) { return !msp_id.empty() && node->settings.peer->msp_id != msp_id; });
+  std::ranges::stable_partition(fitting, cli::is_serving, &LocalNode::folder);
+  if (!fitting.empty()) return fitting.front();
   return fail(Code::not_found, "the folder has no peer{}", msp_id.empty() ? "" : " of " + msp_id);
 }
 
@@ -108,11 +112,16 @@ Result<std::string> LocalNetwork::call(const LocalNode& from, const Target& to, 
         path, request, path == kProcessProposal ? kInstallWithin : kAnswerWithin, [&](net::GrpcAnswer answer) {
           if (answer) return answered.set_value(std::move(*answer));
           const bool is_away = answer.error().code == GrpcCode::unavailable && answer.error().details.empty();
+          const std::string why = in_words(answer.error());
           answered.set_value(fail(is_away ? Code::unreachable : Code::refused, "{}{}",
-                                  is_away ? target.address + ": " : "", in_words(answer.error())));
+                                  is_away && !why.starts_with(target.address) ? target.address + ": " : "", why));
         });
   });
-  return answered.get_future().get();
+  auto answer = answered.get_future().get();
+  if (answer || answer.error().code != Code::unreachable || !to.address.empty() || cli::running_process(from.folder))
+    return answer;
+  return fail(Code::unreachable, "{}; {} does not run here: hanse chain start {}", answer.error().text,
+              cli::folder_name(from.folder), from.folder);
 }
 
 Result<std::string> LocalNetwork::ask_at(const LocalNode& from, const std::string& address,

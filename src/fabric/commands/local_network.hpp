@@ -37,7 +37,7 @@ class LocalNetwork {
 
   const std::vector<LocalNode>& nodes() const { return nodes_; }
   std::vector<const LocalNode*> peers() const;
-  Result<const LocalNode*> peer_of(const std::string& msp_id) const;  // empty: the first
+  Result<const LocalNode*> peer_of(const std::string& msp_id) const;  // empty: of any; the first that runs
 
   // Errors: what the chaincode, a peer or an orderer answered, in words.
   Result<std::string> ask(const LocalNode& peer, const Call& call);  // that peer alone

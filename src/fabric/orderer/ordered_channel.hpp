@@ -42,6 +42,8 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   Result<std::string> block(std::uint64_t number) const override;
   OrderingStatus status() const;
   bool is_ordering() const;
+  const Consenter* consenter() const { return consenter_.get(); }       // null: it does not run
+  const std::shared_ptr<kv::KvStore>& store() const { return store_; }  // null: it is not open
 
   void submit(Consenter::Submission submission);
   void take_link(const GrpcStreamPtr& stream);  // which has named this channel

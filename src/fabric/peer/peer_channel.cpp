@@ -150,13 +150,20 @@ Standing PeerChannel::standing() const {
   return own;
 }
 
-std::vector<std::string> PeerChannel::problems() const {
-  std::vector<std::string> all;
-  if (!store_problem_.empty()) all.push_back("blocks cannot be committed: " + store_problem_);
-  if (!puller_.problem().empty()) all.push_back(puller_.problem());
+std::vector<port::Problem> PeerChannel::problems() const {
+  using port::ProblemKind, port::Severity;
+  std::vector<port::Problem> all;
+  if (!store_problem_.empty())
+    all.push_back({ProblemKind::disk_failing, Severity::error, "blocks cannot be committed: " + store_problem_,
+                   "free some disk space, or look at the disk: the peer tries again each second"});
+  if (!puller_.problem().empty())
+    all.push_back({ProblemKind::behind, Severity::warning, puller_.problem(),
+                   "it goes on to its next source; if this stays, look at the channel's orderers"});
   if (private_data_.missing_count() > 0)
-    all.push_back(fmt::format("{} or more private values are missing, which no connected peer has given yet",
-                              private_data_.missing_count()));
+    all.push_back({ProblemKind::behind, Severity::warning,
+                   fmt::format("{} or more private values are missing, which no connected peer has given yet",
+                               private_data_.missing_count()),
+                   "start a peer of the collection that has them"});
   return all;
 }
 

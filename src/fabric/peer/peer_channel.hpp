@@ -5,6 +5,7 @@
 #pragma once
 #include "fabric/peer/block_puller.hpp"
 #include "fabric/peer/private_data.hpp"
+#include "protocol/ports/health_port.hpp"
 
 namespace hanse::fabric {
 
@@ -23,7 +24,7 @@ class PeerChannel final : public BlockSource {
   const ChannelState& state() const { return state_; }
   Standing standing() const;
   std::uint64_t earlier_height() const { return heights_.front(); }  // two meetings ago: a peer that has less is behind
-  std::vector<std::string> problems() const;
+  std::vector<port::Problem> problems() const;
 
   // Calls `then` once the blocks are committed that have arrived, and those up to `height`; or after two seconds.
   void when_current(std::uint64_t height, std::move_only_function<void()> then);

@@ -14,7 +14,6 @@ using console::Json;
 
 constexpr std::uint64_t kBlocksLookedAtMax = 5'000;  // for one page
 constexpr std::size_t kShownBytesMax = 1'000;
-constexpr std::int64_t kExpiryWarningS = 30L * 86'400;
 
 constexpr const char* kChannelsShape =
     "[{channel:text consensus:text ordering?:{kind:text consenters:integer may_fail:integer} problems:[text] "
@@ -64,19 +63,6 @@ Json peer_json(PeerChannel& channel, const Peer& peer) {
   return json;
 }
 
-// Calls add(channel, severity, text) for each.
-void for_each_problem(const Roles& roles, const auto& add) {
-  if (roles.orderer)
-    for (const auto& [id, channel] : roles.orderer->channels())
-      if (const std::string problem = channel->status().problem; !problem.empty())
-        add(id, port::Severity::error, "its orderer: " + problem);
-  if (!roles.peer) return;
-  for (const auto& [id, why] : roles.peer->unopened())
-    add(id, port::Severity::error, "its peer: the store does not open: " + why);
-  for (const auto& [id, channel] : roles.peer->channels())
-    for (const std::string& problem : channel->problems()) add(id, port::Severity::warning, "its peer: " + problem);
-}
-
 Json channels_json(const Roles& roles) {
   std::map<std::string, Json> all;
   const auto entry = [&](const std::string& id, const ConfigPtr& config) -> Json& {
@@ -95,9 +81,8 @@ Json channels_json(const Roles& roles) {
       entry(id, channel->config())["orderer"] = {
           {"relation", status.relation}, {"status", status.status}, {"blocks", channel->height()}};
     }
-  for_each_problem(roles, [&](const std::string& id, port::Severity, const std::string& text) {
-    entry(id, nullptr)["problems"].push_back(text);
-  });
+  for (const auto& [id, problems] : problems_of(roles))
+    for (const port::Problem& one : problems) entry(id, nullptr)["problems"].push_back(one.text);
   Json list = Json::array();
   for (auto& [id, json] : all) list.push_back(std::move(json));
   return list;
@@ -175,24 +160,6 @@ std::vector<console::Method> methods_for(const Roles& roles) {
            transactions,
            "of a Fabric channel, with their endorsers, and why one is invalid; in the blocks below `before`",
            kTransactionsShape}};
-}
-
-std::vector<port::Problem> problems_of(const Roles& roles) {
-  std::vector<port::Problem> all;
-  for_each_problem(roles, [&](const std::string& id, port::Severity severity, const std::string& text) {
-    all.push_back({severity == port::Severity::error ? port::ProblemKind::stalled : port::ProblemKind::behind, severity,
-                   fmt::format("The Fabric channel {}, at {}.", id, text),
-                   "The node's log says more; see docs/FABRIC.md, \"When something is wrong\"."});
-  });
-  for (const Signer* own :
-       {roles.peer ? &roles.peer->parts().signer : nullptr, roles.orderer ? &roles.orderer->keys().identity : nullptr,
-        roles.orderer ? &roles.orderer->keys().tls : nullptr})
-    if (own && own->identity().has_expired(wall_ms() + kExpiryWarningS * 1000))
-      all.push_back({port::ProblemKind::certificate, port::Severity::warning,
-                     fmt::format("The Fabric certificate of {} has expired, or will within 30 days.",
-                                 shown(own->identity().name)),
-                     "Have it certified again for the same key, and restart the node."});
-  return all;
 }
 
 }  // namespace hanse::fabric

@@ -9,9 +9,11 @@
 #include "access/net/http_server.hpp"
 #include "crypto/pem_file.hpp"
 #include "fabric/gateway/gateway.hpp"
-#include "fabric/msp/msp_folder.hpp"
+#include "fabric/service/backup.hpp"
+#include "fabric/service/examine.hpp"
+#include "fabric/service/marks.hpp"
 #include "fabric/service/pages.hpp"
-#include "fabric/service/settings.hpp"
+#include "fabric/service/waiting_packages.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -20,23 +22,14 @@ namespace fs = std::filesystem;
 
 constexpr auto kLookEvery = std::chrono::milliseconds(250);
 
-struct Credentials {
-  Msp msp;
-  Signer signer;
-  TlsIdentity tls;
-};
-
-Result<Credentials> read_credentials(const RoleSettings& role) {
-  auto config = read_msp_folder(role.msp_id, role.msp_folder);
-  auto msp = config ? Msp::from(std::move(*config)) : pass(config);
-  const auto signer = msp ? read_signer(role.msp_id, role.msp_folder) : pass(msp);
-  const auto tls = signer ? read_tls(role) : pass(signer);
-  if (!tls) return pass(tls);
-  const auto own = msp->identify(decode<SerializedIdentity>(signer->identity().serialized)->certificate);
-  if (!own || !own->is_valid())
-    return fail(Code::bad_certificate, "{}: its own MSP refuses the certificate in signcerts/: {}", role.msp_folder,
-                own ? own->problem : own.error().text);
-  return Credentials{std::move(*msp), *signer, *tls};
+// A block of that number that it has already must be this one.
+Result<void> check_same_channel(const BlockSource* joined, const Block& block) {
+  if (!joined || block.header.number >= joined->height()) return {};
+  const auto bytes = joined->block(block.header.number);
+  const auto own = bytes ? decode<Block>(*bytes) : pass(bytes);
+  if (!own || hash_of(own->header) == hash_of(block.header)) return own ? Result<void>() : pass(own);
+  return fail(Code::wrong_genesis, "it has joined another channel of that name, whose block {} is not this one",
+              block.header.number);
 }
 
 }  // namespace
@@ -58,9 +51,19 @@ struct Service::Impl {
 
   Result<void> start_orderer();
   Result<void> start_peer();
-  Result<void> listen(const std::string& host, std::uint16_t port, const TlsIdentity* tls, net::GrpcMethods methods);
+  Result<void> listen(net::HostPort address, std::shared_ptr<const net::TlsContext> tls, net::GrpcMethods methods);
   Result<void> join(const std::string& block_file);
+  void join_waiting();
+  void keep_marks();
+  ChannelProblems find_problems() const;
   void look();
+  void handle(port::GetProblems, port::ReplyTo<port::GetProblems> reply) const {
+    std::unique_lock lock(problems_mutex);
+    std::vector<port::Problem> found = problems;
+    lock.unlock();
+    reply(std::move(found));
+  }
+  Roles roles() const { return {loop, peer ? &*peer : nullptr, orderer ? &*orderer : nullptr}; }
 
   const Settings settings;
   node::Runtime& runtime;
@@ -75,45 +78,41 @@ struct Service::Impl {
   std::unique_ptr<node::Jobs> queries;
   std::optional<Chaincodes> chaincodes;
   std::optional<Peer> peer;
+  std::optional<WaitingPackages> waiting_packages;
   std::optional<Endorser> endorser;
   std::optional<Gateway> gateway;
   std::vector<std::unique_ptr<net::GrpcServer>> servers;
   std::unique_ptr<net::HttpServer> admin_server;
   std::vector<console::Method> console_methods;
+  const std::vector<CertificateLife> certificates = certificate_lives(settings);
+  Marks marks{settings.files};
+  ProblemReport report{around.metrics, around.log};
   mutable std::mutex problems_mutex;
   std::vector<port::Problem> problems;
 };
 
-Result<void> Service::Impl::listen(const std::string& host, std::uint16_t port, const TlsIdentity* tls,
+Result<void> Service::Impl::listen(net::HostPort address, std::shared_ptr<const net::TlsContext> tls,
                                    net::GrpcMethods methods) {
-  const auto context = tls ? net::grpc_server_tls(tls->certificate, tls->key) : nullptr;
-  auto server = context ? net::GrpcServer::start(loop, {{host, port}, *context}, std::move(methods)) : pass(context);
+  auto server = net::GrpcServer::start(loop, {std::move(address), std::move(tls)}, std::move(methods));
   if (!server) return pass(server);
   servers.push_back(std::move(*server));
   return {};
 }
 
 Result<void> Service::Impl::start_orderer() {
-  const auto own = read_credentials(*settings.orderer);
-  const auto by_tls = own ? Signer::from("", own->tls.certificate.text, own->tls.key.text) : pass(own);
-  if (!by_tls) return own ? within(settings.orderer->tls_key_file, by_tls.error()) : pass(own);
-  const auto admins =
-      settings.admin_ca_file.empty() ? own->msp.tls_authorities() : read_pem_file(settings.admin_ca_file);
-  if (!admins) return pass(admins);
-  const net::PemFile authorities{
-      settings.admin_ca_file.empty() ? settings.orderer->msp_folder + "/tlscacerts" : settings.admin_ca_file, *admins};
-  const auto admin_tls = net::TlsContext::from(
-      {.authorities = authorities, .certificate = own->tls.certificate, .key = own->tls.key}, net::TlsPeers::clients);
-  if (!admin_tls) return pass(admin_tls);
+  const auto own = read_orderer_credentials(settings);
+  if (!own) return pass(own);
   orderer_dialer.emplace(loop, own->tls, settings.reached_at);
-  orderer.emplace(
-      OrdererParts{around, runtime, *orderer_dialer, {own->signer, *by_tls}, settings.data_folder + "/orderer"});
-  if (auto listens = listen(settings.listen_host, settings.orderer->port, &own->tls, orderer->methods()); !listens)
+  orderer.emplace(OrdererParts{
+      around, runtime, *orderer_dialer, {own->signer, own->by_tls}, settings.files.role_folder(node::kOrdererRole)});
+  if (auto listens = listen({settings.listen_host, settings.orderer->port}, own->server_tls, orderer->methods());
+      !listens)
     return listens;
   auto server = net::HttpServer::start(
-      io, {.host = settings.listen_host, .port = settings.admin_port, .tls = *admin_tls, .plain = net::Plain::none},
+      io, {.host = settings.listen_host, .port = settings.admin_port, .tls = own->admin_tls, .plain = net::Plain::none},
       [this](const net::HttpRequest& request, net::HttpReply reply) {
         answer_participation(*orderer, request, std::move(reply));
+        keep_marks();
       });
   if (!server) return pass(server);
   admin_server = std::move(*server);
@@ -136,24 +135,26 @@ Result<void> Service::Impl::start_peer() {
   };
   queries = runtime.client_jobs();
   chaincodes.emplace(
-      ChaincodeSettings{fs::absolute(settings.data_folder + "/packages"), settings.peer->msp_id,
-                        fmt::format("127.0.0.1:{}", settings.chaincode_port), own->tls, settings.variables,
+      ChaincodeSettings{fs::absolute(settings.files.packages_folder()), settings.peer->msp_id,
+                        fmt::format("{}:{}", kChaincodeHost, settings.chaincode_port), own->tls, settings.variables,
                         settings.builds_chaincode, settings.is_development, settings.chaincode_timeout_ms},
       SessionParts{loop, runtime, *queries, queries_stop.get_token(), invoke}, around.log.with("chaincode"));
   chaincodes->load();
   peer_dialer.emplace(loop, own->tls, settings.reached_at);
-  peer.emplace(PeerParts{around, runtime, *peer_dialer, *chaincodes, own->signer, settings.data_folder + "/peer",
-                         settings.peer_address, settings.bootstrap, own_orderer},
-               std::move(own->msp));
+  peer.emplace(
+      PeerParts{around, runtime, *peer_dialer, *chaincodes, own->signer, settings.files.role_folder(node::kPeerRole),
+                settings.peer_address, settings.bootstrap, own_orderer},
+      std::move(own->msp));
   endorser.emplace(*peer);
   gateway.emplace(*peer, *endorser,
                   [this](Envelope envelope, auto reply) { orderer->broadcast(std::move(envelope), std::move(reply)); });
   net::GrpcMethods methods = peer->methods();
   methods.merge(endorser->methods()), methods.merge(gateway->methods());
-  auto listens = listen(settings.listen_host, settings.peer->port, &own->tls, std::move(methods));
-  if (listens) listens = listen("127.0.0.1", settings.chaincode_port, nullptr, chaincodes->methods());
+  auto listens = listen({settings.listen_host, settings.peer->port}, own->server_tls, std::move(methods));
+  if (listens) listens = listen({kChaincodeHost, settings.chaincode_port}, nullptr, chaincodes->methods());
   if (!listens) return listens;
   peer->start();
+  waiting_packages.emplace(*peer, settings.files.install_folder());
   around.log.info("the Fabric peer of {} serves on port {}", settings.peer->msp_id, settings.peer->port);
   return {};
 }
@@ -167,15 +168,17 @@ Result<void> Service::Impl::join(const std::string& block_file) {
   const bool orders = orderer && orderer->keys().votes_in(**config);
   const bool peers = peer && (!orders || ((*config)->organisation(settings.peer->msp_id) && block->header.number == 0));
   if (!orders && !peers) return fail(Code::bad_config, "the configuration does not name this orderer as a consenter");
-  Result<void> joined;
-  if (orders && !orderer->find((*config)->id)) joined = orderer->join(*block);
+  auto joined = check_same_channel(orders ? orderer->find((*config)->id).get() : nullptr, *block);
+  if (joined && peers) joined = check_same_channel(peer->find((*config)->id), *block);
+  if (joined && orders && !orderer->find((*config)->id)) joined = orderer->join(*block);
   if (joined && peers && !peer->find((*config)->id)) joined = peer->join(*block);
   return joined;
 }
 
-void Service::Impl::look() {
+// A block that is put into that folder is joined, and then removed; one that is refused gives way to NAME.refused.
+void Service::Impl::join_waiting() {
   std::error_code ignored;
-  for (const fs::path& file : std::set<fs::path>(fs::directory_iterator(join_folder_of(settings), ignored), {})) {
+  for (const fs::path& file : std::set<fs::path>(fs::directory_iterator(settings.files.join_folder(), ignored), {})) {
     if (file.extension() != ".block") continue;
     if (const auto joined = join(file); !joined) {
       around.log.error("{} is not joined: {}", file.string(), joined.error().text);
@@ -183,7 +186,42 @@ void Service::Impl::look() {
     }
     fs::remove(file, ignored);
   }
-  auto found = problems_of({loop, peer ? &*peer : nullptr, orderer ? &*orderer : nullptr});
+}
+
+void Service::Impl::keep_marks() {
+  Marks::Joined joined;
+  if (peer)
+    for (const auto& [id, channel] : peer->channels()) joined[{node::kPeerRole, id}];
+  if (orderer)
+    for (const auto& [id, channel] : orderer->channels()) {
+      std::optional<OrdererMark>& mark = joined[{node::kOrdererRole, id}];
+      if (const ConfigPtr config = channel->config()) mark = mark_for(*config, orderer->keys().votes_in(*config));
+    }
+  marks.keep(joined);
+}
+
+ChannelProblems Service::Impl::find_problems() const {
+  ChannelProblems all = problems_of(roles());
+  for (auto& [id, problems] : all)
+    for (port::Problem& one : problems) one.text = fmt::format("channel {}, at {}", id, one.text);
+  for (const node::ChannelStore& store : settings.files.lost())
+    all[store.id].push_back(lost_store_problem(settings.files, store));
+  for (const CertificateLife& one : certificates)
+    if (const auto problem = expiry_problem(one, wall_ms())) all[""].push_back(*problem);
+  if (waiting_packages)
+    for (const std::string& failure : waiting_packages->failures())
+      all[""].push_back({port::ProblemKind::behind, port::Severity::warning, failure,
+                         "mend that and restart the node; or remove the file, if the package is not needed"});
+  return all;
+}
+
+void Service::Impl::look() {
+  join_waiting();
+  keep_marks();
+  const ChannelProblems by_channel = find_problems();
+  report.tell(by_channel, runtime.steady_ms());
+  std::vector<port::Problem> found;
+  for (const auto& [id, of_one] : by_channel) found.insert(found.end(), of_one.begin(), of_one.end());
   const std::lock_guard lock(problems_mutex);
   problems = std::move(found);
   loop.after(kLookEvery, [this] { look(); });
@@ -203,8 +241,7 @@ Result<std::unique_ptr<Service>> Service::start(const std::string& node_folder, 
     if (started) impl->look();
   });
   if (!started) return pass(started);
-  impl->console_methods =
-      methods_for({impl->loop, impl->peer ? &*impl->peer : nullptr, impl->orderer ? &*impl->orderer : nullptr});
+  impl->console_methods = methods_for(impl->roles());
   return std::unique_ptr<Service>(new Service(std::move(impl)));
 }
 
@@ -213,9 +250,19 @@ Service::~Service() = default;
 
 std::span<const console::Method> Service::console_methods() const { return impl_->console_methods; }
 
-std::vector<port::Problem> Service::problems() const {
-  const std::lock_guard lock(impl_->problems_mutex);
-  return impl_->problems;
+port::Caller<port::HealthPort> Service::health() { return port::local<port::HealthPort>(*impl_); }
+
+Result<void> Service::copy_stores(const std::string& to) const {
+  OpenStores open;
+  impl_->loop.run_and_wait([&] {
+    if (impl_->peer)
+      for (const auto& [id, channel] : impl_->peer->channels())
+        open[{node::kPeerRole, id}] = channel->state().view->store;
+    if (impl_->orderer)
+      for (const auto& [id, channel] : impl_->orderer->channels())
+        if (channel->store()) open[{node::kOrdererRole, id}] = channel->store();
+  });
+  return fabric::copy_stores(impl_->settings.files, open, to);
 }
 
 }  // namespace hanse::fabric

@@ -6,6 +6,7 @@
 #include <memory>
 #include <span>
 
+#include "access/port/caller.hpp"
 #include "base/log.hpp"
 #include "base/metrics.hpp"
 #include "node/runtime/runtime.hpp"
@@ -25,7 +26,9 @@ class Service {
   ~Service();
 
   std::span<const console::Method> console_methods() const;  // for a console that stops before it
-  std::vector<port::Problem> problems() const;               // any thread
+  port::Caller<port::HealthPort> health();                   // for callers that stop before it; any thread
+  // For a backup, as fabric::copy_stores(). Any thread but its own.
+  Result<void> copy_stores(const std::string& to) const;
 
  private:
   struct Impl;

@@ -71,18 +71,12 @@ void read_peer(Reading& in, Settings& out) {
 
 }  // namespace
 
-std::string settings_file_in(const std::string& node_folder) { return node_folder + "/fabric.ini"; }
-
-bool has_settings(const std::string& node_folder) {
-  std::error_code absent;
-  return std::filesystem::exists(std::filesystem::symlink_status(settings_file_in(node_folder), absent));
-}
-
 Result<Settings> parse_settings(std::string_view saved, const std::string& node_folder) {
   auto file = ConfigFile::parse(saved, settings_file_in(node_folder));
   if (!file) return pass(file);
   Reading in{*file, node_folder, {}};
-  Settings out{in.path("fabric"), file->text_or("fabric", "listen_host", "127.0.0.1"),
+  Settings out{{node_folder},
+               file->text_or("fabric", "listen_host", "127.0.0.1"),
                static_cast<std::int64_t>(in.take(file->number_or("fabric", "time_window_s", 900, 1, 1ull << 32)))};
   for (const std::string& name : file->keys("addresses"))
     out.reached_at[in.address("addresses", name, name)] = in.address("addresses", name, in.text("addresses", name));

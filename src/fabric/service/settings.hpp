@@ -8,8 +8,11 @@
 #include <vector>
 
 #include "fabric/transport/transport.hpp"
+#include "node/folder/channel_stores.hpp"
 
 namespace hanse::fabric {
+
+inline constexpr const char* kChaincodeHost = "127.0.0.1";
 
 struct RoleSettings {
   std::uint16_t port = 0;
@@ -17,7 +20,7 @@ struct RoleSettings {
 };
 
 struct Settings {
-  std::string data_folder;
+  node::ChannelFiles files;
   std::string listen_host;
   std::int64_t time_window_s = 0;
   std::map<std::string, std::string> reached_at;
@@ -35,16 +38,15 @@ struct Settings {
   std::string admin_ca_file;  // empty: the TLS authorities of the orderer's MSP
 };
 
-std::string settings_file_in(const std::string& node_folder);
-bool has_settings(const std::string& node_folder);
+inline std::string settings_file_in(const std::string& node_folder) {
+  return node::ChannelFiles{node_folder}.settings_file();
+}
+inline bool has_settings(const std::string& node_folder) { return node::ChannelFiles{node_folder}.has_settings(); }
 
 // Paths come back ready to open. Errors name file, line and key: io, bad_config.
 Result<Settings> load_settings(const std::string& node_folder);
 Result<Settings> parse_settings(std::string_view saved, const std::string& node_folder);
 
 Result<TlsIdentity> read_tls(const RoleSettings& role);
-
-// A block that is put there is joined, and then removed; one that is refused gives way to NAME.refused with the reason.
-inline std::string join_folder_of(const Settings& settings) { return settings.data_folder + "/join"; }
 
 }  // namespace hanse::fabric

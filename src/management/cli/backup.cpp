@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "node/folder/backup.hpp"
-
 #include <CLI/CLI.hpp>
 
 #include "base/hex.hpp"
@@ -9,25 +7,27 @@
 #include "management/cli/command.hpp"
 #include "management/cli/node_process.hpp"
 #include "management/cli/site_standby.hpp"
-#include "node/folder/channel_stores.hpp"
 #include "node/folder/closed_group.hpp"
-#include "node/folder/copy_request.hpp"
+#include "node/process/channels.hpp"
 
 namespace hanse::cli {
 namespace {
 
-constexpr auto kCopiedWithin = std::chrono::seconds(60);
+std::string line_of(const std::string& name, std::string_view verb, std::uint64_t number, const Hash& block,
+                    bool silent) {
+  return fmt::format(
+      "{}  {} up to block {} ({:.18}…){}\n", name, verb, number, to_hex0x(block),
+      silent ? "; it votes again once the others have decided some 16 more blocks, or under Raft after an election"
+             : "");
+}
 
-Answer report(const node::BackedUpGroups& groups, std::string_view folder, std::string_view verb) {
+Answer report(const node::BackedUp& all, std::string_view folder, std::string_view verb) {
   Answer answer;
   JsonWriter json;
   json.begin_object().key("folder").text(folder).key("groups").begin_array();
-  for (const node::BackedUpGroup& group : groups) {
-    answer.text += fmt::format(
-        "{}  {} up to block {} ({:.18}…){}\n", group.id, verb, group.number, to_hex0x(group.block),
-        group.silent
-            ? "; it votes again once the others have decided some 16 more blocks, or under Raft after an election"
-            : "");
+  if (all.groups.empty() && verb == "restored") answer.text = "the groups have their stores, which stay as they are\n";
+  for (const node::BackedUpGroup& group : all.groups) {
+    answer.text += line_of(group.id, verb, static_cast<std::uint64_t>(group.number), group.block, group.silent);
     json.begin_object()
         .key("group")
         .text(group.id)
@@ -36,6 +36,12 @@ Answer report(const node::BackedUpGroups& groups, std::string_view folder, std::
         .key("block_hash")
         .hex(group.block);
     json.key("silent").boolean(group.silent).end_object();
+  }
+  json.end_array().key("channels").begin_array();
+  for (const auto& [store, number, block, silent] : all.channels) {
+    answer.text += line_of(fmt::format("channel {}, its {}", store.id, store.role), verb, number, block, silent);
+    json.begin_object().key("channel").text(store.id).key("role").text(store.role).key("block_number").number(number);
+    json.key("block_hash").hex(block).key("silent").boolean(silent).end_object();
   }
   answer.json = json.end_array().end_object().take();
   return answer;
@@ -49,20 +55,18 @@ Result<Answer> back_up_process(const std::string& node_folder, const std::string
   if (const auto local = node::check_ledger_is_local(*config); !local) return pass(local);
   if (config->storage == node::StorageEngine::memory)
     return fail(Code::not_supported, "{} keeps its blocks in memory: there is nothing to back up", node_folder);
-  Result<node::BackedUpGroups> written;
+  Result<node::BackedUp> written;
   if (running_process(node_folder)) {
-    written = node::write_backup(*config, to, [](const node::GroupFolder& group) {
-      return node::request_copy(group.data_folder, kCopiedWithin);
-    });
+    written = node::back_up_node(*config, to, true);
   } else {
     const auto lock = NodeLock::take(node_folder);  // so that nobody starts it meanwhile
     if (!lock) return pass(lock);
-    written = node::write_backup(*config, to, node::copy_closed_store);
+    written = node::back_up_node(*config, to, false);
   }
   if (!written) return pass(written);
-  if (!node::channel_stores_in(node_folder).empty())
-    fmt::print(stderr, "warning: Fabric's channels are not in this backup: copy {}/fabric while the node is stopped\n",
-               node_folder);
+  const node::ChannelFiles channels{node_folder};
+  for (const node::ChannelStore& store : channels.lost())
+    fmt::print(stderr, "warning: {} is gone, and not in this backup\n", channels.folder_of(store));
   return report(*written, to, "backed up");
 }
 
@@ -77,7 +81,7 @@ Result<Answer> restore(const std::string& from, const std::string& node_folder, 
   if (const auto local = node::check_ledger_is_local(*config); !local) return pass(local);
   const auto lock = NodeLock::take(node_folder);
   if (!lock) return pass(lock);
-  const auto restored = node::restore_backup(from, *config, votes);
+  const auto restored = node::restore_node(from, *config, votes);
   if (!restored) return pass(restored);
   return report(*restored, node_folder, "restored");
 }
@@ -103,7 +107,7 @@ void add_backup(Commands& commands) {
   restored.add_option("FROM", options->backup, "what `hanse backup` wrote")->required();
   restored.add_option("DIR", options->node, "the node's folder, with its keys; the node does not run")->required();
   restored.add_flag("--votes", options->votes,
-                    "let it vote at once: only where every member of the group is restored from a backup");
+                    "let it vote at once: only where every member of the group or channel is restored from a backup");
 }
 
 }  // namespace hanse::cli

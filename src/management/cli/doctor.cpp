@@ -15,6 +15,7 @@
 #include "management/cli/node_process.hpp"
 #include "management/cli/site_addresses.hpp"
 #include "node/folder/folder_access.hpp"
+#include "node/process/channels.hpp"
 #include "protocol/genesis.hpp"
 
 namespace hanse::cli {
@@ -98,6 +99,7 @@ Findings examine(const Patient& node) {
   look_at_certificates(node, now, out);
   look_at_keys(node, out);
   look_at_data(node, out);
+  look_at_channels(node, out);
   look_at_ports(node, out);
   look_at_peers(node, out);
   look_at_version(node, out);
@@ -130,6 +132,8 @@ Result<std::vector<Examined>> examine_folder(const std::string& folder) {
     if (!out[i].findings.empty()) continue;  // the rest would only follow from that
     patients[i].stopped_peers = stopped;
     examinations.push_back(std::async(std::launch::async, [&patient = patients[i], &examined = out[i]] {
+      const auto now = std::chrono::floor<std::chrono::milliseconds>(std::chrono::system_clock::now());
+      patient.channels = node::examine_channels(patient.config.folder, now.time_since_epoch().count());
       examined.findings = examine(patient);
       examined.notes = open_groups(patient.config, examined.runs);
     }));

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "management/cli/command.hpp"
+#include "node/folder/channel_reports.hpp"
 #include "node/folder/node_config.hpp"
 
 namespace hanse::cli {
@@ -30,6 +31,7 @@ struct Patient {
   node::NodeConfig config;
   std::optional<pid_t> pid;                  // set: a node runs in the folder
   std::vector<std::string> stopped_peers;    // host:port of nodes of the same chain folder that do not run
+  node::ChannelExamination channels = {};
 };
 
 constexpr std::uint64_t kFreeBytesMin = 1ull << 30, kFreeBytesLow = 5ull << 30;
@@ -38,6 +40,7 @@ constexpr std::uint64_t kFreeBytesMin = 1ull << 30, kFreeBytesLow = 5ull << 30;
 void look_at_certificates(const Patient& node, std::chrono::system_clock::time_point now, Findings& out);
 void look_at_keys(const Patient& node, Findings& out);
 void look_at_mode(const std::string& path, Findings& out);
+void look_at_channels(const Patient& node, Findings& out);
 void look_at_data(const Patient& node, Findings& out);
 // doctor_machine.cpp
 void look_at_clock(const Patient& node, std::chrono::system_clock::time_point now, Findings& out);

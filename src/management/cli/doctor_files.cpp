@@ -17,7 +17,6 @@
 #include "management/cli/doctor.hpp"
 #include "management/cli/governance.hpp"
 #include "node/folder/certificates.hpp"
-#include "node/folder/channel_stores.hpp"
 #include "node/folder/copy_request.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/group_status.hpp"
@@ -205,9 +204,16 @@ void look_at_data(const Patient& node, Findings& out) {
   if (node.config.storage == node::StorageEngine::memory) return;
   for (const node::GroupFolder& group : node.config.groups) look_at_store(group.data_folder, node, out);
   look_at_rotation(node.config, out);
+}
+
+void look_at_channels(const Patient& node, Findings& out) {
+  for (const auto& [is_error, subject, text, fix] : node.channels.findings)
+    out.push_back({is_error, subject, text, fix});
+  for (const std::string& file : node.channels.key_files) look_at_mode(file, out);
   if (node.pid) return;
-  for (const std::string& store : node::channel_stores_in(node.config.folder))
-    if (const auto good = read_store(store); !good)
+  const node::ChannelFiles files{node.config.folder};
+  for (const node::ChannelStore& store : files.stores())
+    if (const auto good = read_store(files.folder_of(store)); !good)
       out.push_back({true, "data", good.error().text,
                      good.error().code == Code::corrupt ? "see docs/FABRIC.md, \"When something is wrong\""
                                                         : fix_of(good.error().code)});

@@ -73,8 +73,8 @@ class Socket {
   std::string problem_;
 };
 
-// What the node itself finds wrong. Its certificates are looked at as files, which may be newer than those that it
-// read.
+// What the node itself finds wrong. The certificates of its groups are looked at as files, which may be newer than
+// those that it read.
 void ask_health(const node::NodeConfig& config, Findings& out) {
   const auto problems = ask_problems(config.rpc);
   if (!problems)
@@ -82,16 +82,30 @@ void ask_health(const node::NodeConfig& config, Findings& out) {
                           problems.error().code == Code::not_supported ? "set it in config.ini and start the node again"
                                                                        : "look at its log"});
   for (const NodeProblem& one : *problems)
-    if (one.name != "certificate")
+    if ((one.name != "certificate" || one.group.empty()) && std::ranges::count(out, one.text, &Finding::text) == 0)
       out.push_back({one.severity != "warning", one.name,
                      one.group.empty() ? one.text : fmt::format("{}: {}", one.group, one.text), one.fix});
+}
+
+// Those that two keys of one node name.
+void look_at_collisions(const std::vector<ListenPort>& ports, Findings& out) {
+  for (auto one = ports.begin(); one != ports.end(); ++one)
+    for (auto earlier = ports.begin(); earlier != one; ++earlier)
+      if (ports_collide(*one, *earlier))
+        out.push_back({true, "port", fmt::format("port {} ({}) is also {}", one->number, one->key, earlier->key),
+                       "give one of the two another port"});
 }
 
 }  // namespace
 
 void look_at_ports(const Patient& node, Findings& out) {
   if (node.pid && stands_by(process_at(node.config.folder, Role::node))) return ask_health(node.config, out);
-  for (const ListenPort& port : listen_ports(node.config)) {
+  std::vector<ListenPort> ports = listen_ports(node.config);
+  const std::size_t of_config = ports.size();
+  for (const auto& [key, host, number] : node.channels.ports) ports.push_back({key, host, number});
+  if (!node.pid) look_at_collisions(ports, out);
+  for (std::size_t i = 0; i < ports.size(); ++i) {
+    const ListenPort& port = ports[i];
     Socket socket(node.pid ? net::reachable_host(port.host) : port.host, port.number, !node.pid);
     const std::string problem = node.pid ? socket.connect() : socket.listen();
     if (problem.empty()) continue;
@@ -100,7 +114,8 @@ void look_at_ports(const Patient& node, Findings& out) {
       out.push_back({true, "port", fmt::format("the node runs but does not answer at {}: {}", at, problem), "look at its log; start it again"});
     else
       out.push_back({true, "port", fmt::format("{} cannot be listened on: {}", at, problem),
-                     fmt::format("stop who uses it (ss -ltnp 'sport = :{}') or change config.ini", port.number)});
+                     fmt::format("stop who uses it (ss -ltnp 'sport = :{}') or change {}", port.number,
+                                 i < of_config ? "config.ini" : "fabric.ini")});
   }
   if (node.pid) ask_health(node.config, out);
 }

@@ -51,7 +51,10 @@ std::vector<NodeProblem> of_older_node(const rpc::RpcConfig& config) {
 
 std::vector<NodeProblem> parse_problems(const std::string& page) {
   std::vector<NodeProblem> out;
-  for (const Json& group : list_in(Json::parse(page, nullptr, false), "groups"))
+  const Json all = Json::parse(page, nullptr, false);
+  Json groups = list_in(all, "groups");
+  groups.push_back(all);  // which has those that are no group's
+  for (const Json& group : groups)
     for (const Json& one : list_in(group, "problems"))
       out.push_back({text_in(group, "group"), text_in(one, "problem"), text_in(one, "severity"), text_in(one, "text"),
                      text_in(one, "fix")});

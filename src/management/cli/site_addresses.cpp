@@ -47,6 +47,11 @@ std::vector<ListenPort> listen_ports(const node::NodeConfig& config) {
   return ports;
 }
 
+bool ports_collide(const ListenPort& one, const ListenPort& other) {
+  const auto is_wildcard = [](const std::string& host) { return net::reachable_host(host) != host; };
+  return one.number == other.number && (one.host == other.host || is_wildcard(one.host) || is_wildcard(other.host));
+}
+
 Result<ProcessConfig> load_process_config(const LocalProcess& process) {
   if (is_node(process.role)) {
     const auto config = node::load_node_config(process.folder);

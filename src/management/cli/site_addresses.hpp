@@ -15,6 +15,7 @@ struct ListenPort {
   std::uint16_t number = 0;
 };
 std::vector<ListenPort> listen_ports(const node::NodeConfig& config);  // without those that take any free port
+bool ports_collide(const ListenPort& one, const ListenPort& other);
 
 // What the configurations of all roles have in common.
 struct ProcessConfig {

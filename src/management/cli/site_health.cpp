@@ -103,11 +103,6 @@ ProcessHealth health_of_one(const LocalProcess& process) {
   return health;
 }
 
-bool ports_collide(const ListenPort& one, const ListenPort& other) {
-  const auto is_wildcard = [](const std::string& host) { return net::reachable_host(host) != host; };
-  return one.number == other.number && (one.host == other.host || is_wildcard(one.host) || is_wildcard(other.host));
-}
-
 void add_port_collisions(ProcessHealth& health, const ProcessHealth& other) {
   for (const ListenPort& own : health.config.ports)
     for (const ListenPort& theirs : other.config.ports)

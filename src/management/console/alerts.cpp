@@ -41,14 +41,18 @@ std::string member_name(const std::map<NodeId, std::string>& names, const NodeId
   return known == names.end() ? to_hex(node).substr(0, 16) : known->second;
 }
 
-void find_in_group(const GroupFacts& facts, std::vector<Finding>& found) {
-  const std::string& group = facts.config.group_id;
+void find_in_problems(const std::string& group, const std::vector<port::Problem>& problems,
+                      std::vector<Finding>& found) {
   std::map<port::ProblemKind, int> counts;
-  for (const port::Problem& problem : facts.problems) {
+  for (const port::Problem& problem : problems) {
     const std::string kind(port::name_of(problem.kind));
     found.push_back({fmt::format("{}/{}/{}", group, kind, counts[problem.kind]++), kind,
                      problem.severity >= port::Severity::error, group, problem.text, problem.fix, kSettlesWithinMs});
   }
+}
+
+void find_in_group(const GroupFacts& facts, std::vector<Finding>& found) {
+  find_in_problems(facts.config.group_id, facts.problems, found);
   if (!is_member(facts.config, facts.self)) return;
   for (const NodeId& node : members_of(facts.config))
     if (node != facts.self) find_in_member(facts, node, found);

@@ -41,6 +41,9 @@ struct Rule {
 std::vector<NodeId> members_of(const GroupConfig& config);  // sealers, candidates, observers
 std::string member_name(const std::map<NodeId, std::string>& names, const NodeId& node);  // or its first digits
 
+// `group` is empty for those that are no group's.
+void find_in_problems(const std::string& group, const std::vector<port::Problem>& problems,
+                      std::vector<Finding>& found);
 void find_in_group(const GroupFacts& facts, std::vector<Finding>& found);
 void find_by_rule(const Rule& rule, const Series& series, std::vector<Finding>& found);
 

@@ -29,6 +29,7 @@ struct Surroundings {
   Registry& metrics;
   Log log;
   std::span<const Method> more_methods;  // of another part of the node, for pages of its own
+  port::Caller<port::HealthPort> more_health = {};  // of that part; null: there is none
 };
 
 inline TimeMs wall_ms() {

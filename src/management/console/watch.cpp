@@ -72,6 +72,8 @@ void Watch::look() {
   std::vector<Finding> found = standing_;
   const std::vector<Ledger> ledgers = node_.ledgers();
   for (const Ledger& ledger : ledgers) look_at(ledger, now, found);
+  if (node_.more_health)
+    if (const auto problems = port::ask(node_.more_health, port::GetProblems{})) find_in_problems("", *problems, found);
   const auto rates_since = [&](const Moment& then) {
     return with_rates(now.series, then.series, std::chrono::duration<double>(now.at - then.at).count());
   };

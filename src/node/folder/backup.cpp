@@ -129,10 +129,12 @@ Result<void> check_belongs(ConfigFile& facts, const fs::path& from, const NodeCo
                 "{} is a backup of another node ({:.16}…), this one is {:.16}…: without a backup of its own it fetches "
                 "all blocks from the other members",
                 from.string(), node, to_hex(self));
-  std::error_code ignored;
-  if (fs::exists(group.data_folder, ignored))
-    return fail(Code::bad_config, "{} is there: move it away first, if it is not needed any more", group.data_folder);
   return {};
+}
+
+bool has_store(const GroupFolder& group) {
+  std::error_code ignored;
+  return fs::exists(group.data_folder, ignored);
 }
 
 // The store of a pair that the backup was made of has gone on since, and must not be taken for it.
@@ -150,6 +152,8 @@ Result<BackedUpGroup> restore(ConfigFile& facts, const fs::path& from, const Nod
   if (!own) return pass(own);
   if (const auto belongs = check_belongs(facts, from, config, group, own->key.public_key); !belongs)
     return pass(belongs);
+  if (has_store(group))
+    return fail(Code::bad_config, "{} is there: move it away first, if it is not needed any more", group.data_folder);
   const fs::path source = from / "groups" / group.id, to = unfinished(group);
   std::error_code error;
   fs::remove_all(to, error);
@@ -178,6 +182,16 @@ std::vector<GroupFolder> kept_groups(const NodeConfig& config) {
   return groups;
 }
 
+// The backup is this node's, and the node has each of its groups that it keeps.
+bool has_all_groups(ConfigFile& facts, const fs::path& from, const NodeConfig& config) {
+  std::vector<GroupFolder> groups = kept_groups(config);
+  std::erase_if(groups, [&](const GroupFolder& group) { return !facts.find(group.id, "node"); });
+  return !groups.empty() && std::ranges::all_of(groups, [&](const GroupFolder& group) {
+    const auto own = identity_of(group, group.genesis_file);
+    return own && has_store(group) && check_belongs(facts, from, config, group, own->key.public_key);
+  });
+}
+
 }  // namespace
 
 Result<void> copy_closed_store(const GroupFolder& group) {
@@ -190,7 +204,8 @@ Result<void> copy_closed_store(const GroupFolder& group) {
 }
 
 Result<BackedUpGroups> write_backup(const NodeConfig& config, const std::string& to,
-                                    const std::function<Result<void>(const GroupFolder&)>& copy_store) {
+                                    const std::function<Result<void>(const GroupFolder&)>& copy_store,
+                                    const BackUpMore& more) {
   std::error_code error;
   if (fs::exists(to, error)) return fail(Code::bad_config, "{} is there already: name a folder that is not", to);
   const auto write_all = [&]() -> Result<BackedUpGroups> {
@@ -209,6 +224,7 @@ Result<BackedUpGroups> write_backup(const NodeConfig& config, const std::string&
       if (!one) return pass(one);
       out.push_back(*one);
     }
+    if (const auto added = more ? more(facts) : Result<void>(); !added) return pass(added);
     if (const auto written = write_small_file(to + "/" + kFacts, facts, kPublicMode); !written) return pass(written);
     const auto sums = sums_in(to, true);
     if (!sums) return pass(sums);
@@ -221,10 +237,15 @@ Result<BackedUpGroups> write_backup(const NodeConfig& config, const std::string&
   return written;
 }
 
-Result<BackedUpGroups> restore_backup(const std::string& from, const NodeConfig& config, bool votes) {
+Result<BackedUpGroups> restore_backup(const std::string& from, const NodeConfig& config, bool votes,
+                                      const RestoreMore& more) {
   if (const auto whole = check_sums(from); !whole) return pass(whole);
   auto facts = ConfigFile::load(from + "/" + kFacts);
   if (!facts) return pass(facts);
+  if (more && has_all_groups(*facts, from, config)) {
+    const auto added = more(*facts);
+    return added ? Result<BackedUpGroups>() : pass(added);
+  }
   const auto restore_all = [&]() -> Result<BackedUpGroups> {
     BackedUpGroups out;
     for (const GroupFolder& group : kept_groups(config)) {
@@ -232,6 +253,7 @@ Result<BackedUpGroups> restore_backup(const std::string& from, const NodeConfig&
       if (!one) return pass(one);
       out.push_back(std::move(*one));
     }
+    if (const auto added = more ? more(*facts) : Result<void>(); !added) return pass(added);
     return out;
   };
   auto restored = restore_all();

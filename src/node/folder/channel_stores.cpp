@@ -3,25 +3,45 @@
 #include "node/folder/channel_stores.hpp"
 
 #include <filesystem>
+#include <set>
 
 #include "storage/kv/store_encryption.hpp"
 
 namespace hanse::node {
+namespace {
 
 namespace fs = std::filesystem;
 
-std::set<std::string> channel_stores_in(const std::string& node_folder) {
-  std::set<std::string> stores;
-  std::error_code absent;
-  for (const char* role : {"/fabric/peer", "/fabric/orderer"})
-    for (const auto& entry : fs::directory_iterator(node_folder + role, absent))
-      if (kv::holds_store(entry.path())) stores.insert(entry.path().lexically_normal());
-  return stores;
+std::vector<ChannelStore> listed_in(const std::string& folder) {
+  std::vector<ChannelStore> all;
+  for (const std::string_view role : kChannelRoles) {
+    std::set<std::string> ids;
+    std::error_code failed;
+    for (fs::directory_iterator at(fs::path(folder) / role, failed), end; !failed && at != end; at.increment(failed))
+      ids.insert(at->path().filename());
+    for (const std::string& id : ids) all.push_back({role, id});
+  }
+  return all;
 }
 
-bool is_channel_store(const std::string& store) {
-  const fs::path role = fs::path(store).parent_path();
-  return role.parent_path().filename() == "fabric" && (role.filename() == "peer" || role.filename() == "orderer");
+}  // namespace
+
+bool ChannelFiles::has_settings() const {
+  std::error_code absent;
+  return fs::exists(fs::symlink_status(settings_file(), absent));
+}
+
+std::vector<ChannelStore> ChannelFiles::stores() const {
+  std::vector<ChannelStore> all = listed_in(data_folder());
+  std::erase_if(all, [this](const ChannelStore& store) { return !kv::holds_store(folder_of(store)); });
+  return all;
+}
+
+std::vector<ChannelStore> ChannelFiles::lost() const {
+  std::vector<ChannelStore> all = listed_in(marks_folder());
+  std::error_code absent;
+  std::erase_if(all, [&](const ChannelStore& store) { return fs::is_directory(folder_of(store), absent); });
+  return all;
 }
 
 }  // namespace hanse::node

@@ -52,29 +52,33 @@ std::set<std::string> entries_of_groups(const NodeConfig& config) {
   return paths;
 }
 
-std::set<std::string> stores_of(const NodeConfig& config) {
-  std::set<std::string> paths = entries_of_groups(config);
-  std::erase_if(paths, [](const std::string& path) { return !kv::holds_store(path); });
-  paths.merge(channel_stores_in(config.folder));
-  return paths;
+struct StoreFolder {
+  std::string path;
+  bool stays_as_it_is = false;  // nothing writes to it again, and the node keeps the key that opens it
+};
+
+// What a group has set aside has a dot in its name.
+std::vector<StoreFolder> stores_of(const NodeConfig& config) {
+  std::vector<StoreFolder> stores;
+  const ChannelFiles channels{config.folder};
+  for (const ChannelStore& store : channels.stores())
+    stores.push_back({fs::path(channels.folder_of(store)).lexically_normal()});
+  for (const std::string& path : entries_of_groups(config))
+    if (const std::string name = fs::path(path).filename(); kv::holds_store(path))
+      stores.push_back({path, name.contains('.') && !name.ends_with(".fetched")});
+  return stores;
 }
 
-// Nothing writes to it again, and the node keeps the key that opens it.
-bool stays_as_it_is(const std::string& store) {
-  if (is_channel_store(store)) return false;
-  const std::string name = fs::path(store).filename();
-  return name.contains('.') && !name.ends_with(".fetched");
-}
-
-EncryptedPart part_of_store(const std::string& folder) {
+EncryptedPart part_of_store(const StoreFolder& of) {
+  const auto& [folder, stays_as_it_is] = of;
   using Store = kv::StoreEncryption::State;
   const auto store = kv::encryption_of(folder);
-  if (!store && store.error().code == Code::corrupt && stays_as_it_is(folder)) return {folder};
+  if (!store && store.error().code == Code::corrupt && stays_as_it_is) return {folder};
   if (!store) return {folder, State::failing, store.error().text};
   if (store->state == Store::plain) return {folder, State::plain};
   if (store->state == Store::half_encrypted) return {folder, State::plain, "in part"};
   if (store->state == Store::encrypted) return {folder, State::encrypted, fmt::format("{} files", store->file_count)};
-  if (stays_as_it_is(folder)) return {folder, State::encrypted, "under an earlier key; nothing writes to it"};
+  if (stays_as_it_is) return {folder, State::encrypted, "under an earlier key; nothing writes to it"};
   if (!store->problem.empty()) return {folder, State::failing, store->problem};
   return {folder, State::rotating, fmt::format("{} of {} files are left", store->files_left, store->file_count)};
 }
@@ -160,7 +164,7 @@ std::string_view name_of(State state) {
 
 std::vector<EncryptedPart> encrypted_parts(const NodeConfig& config, const NodeKeys& keys) {
   std::vector<EncryptedPart> parts = parts_of_keys(config, keys);
-  for (const std::string& store : stores_of(config)) parts.push_back(part_of_store(store));
+  for (const StoreFolder& store : stores_of(config)) parts.push_back(part_of_store(store));
   const std::string database = console_database_in(config), encrypted = database + ".enc";
   if (is_present(database)) parts.push_back({database, State::plain});
   if (is_present(encrypted)) {
@@ -172,7 +176,7 @@ std::vector<EncryptedPart> encrypted_parts(const NodeConfig& config, const NodeK
                                keys));
   }
   if (config.storage == StorageEngine::tikv) parts.push_back({"TiKV", State::left_out, kInTikv});
-  if (const std::string file = config.folder + "/fabric.ini"; is_present(file))
+  if (const std::string file = ChannelFiles{config.folder}.settings_file(); is_present(file))
     parts.push_back({file, State::left_out, "the keys that it names, and installed chaincodes"});
   return parts;
 }
@@ -215,9 +219,9 @@ Result<void> write_next_key(const NodeConfig& config, const encryption::Encrypti
   auto keys = wrapped ? encryption::load_node_keys(keys_file_in(config.folder)) : pass(wrapped);
   if (!keys) return pass(keys);
   // With a file that is older than a rotation, the new one would lack the key in use.
-  for (const std::string& store : stores_of(config))
-    if (const auto state = kv::encryption_of(store);
-        !state && state.error().code == Code::bad_key && !stays_as_it_is(store))
+  for (const StoreFolder& store : stores_of(config))
+    if (const auto state = kv::encryption_of(store.path);
+        !state && state.error().code == Code::bad_key && !store.stays_as_it_is)
       return pass(state);
   if (const auto key = read_pem_file(config.gateway.key_file); !key && key.error().code == Code::bad_key)
     return pass(key);
@@ -240,15 +244,15 @@ Result<void> encrypt_private_keys(const NodeConfig& config) {
 }
 
 Result<void> encrypt_stores(const NodeConfig& config, bool is_running) {
-  for (const std::string& store : stores_of(config)) {
+  for (const StoreFolder& store : stores_of(config)) {
     const auto is_in_use = [&](const GroupFolder& group) {
-      return group.status == GroupStatus::running && is_same_file(group.data_folder, store);
+      return group.status == GroupStatus::running && is_same_file(group.data_folder, store.path);
     };
     if (is_running && std::ranges::any_of(config.groups, is_in_use)) continue;
     Result<void> done;
-    if (part_of_store(store).state == State::plain) done = kv::encrypt_store(store);
-    if (const State state = part_of_store(store).state; done && state != State::encrypted && !stays_as_it_is(store))
-      done = kv::reencrypt_store(store);
+    if (part_of_store(store).state == State::plain) done = kv::encrypt_store(store.path);
+    if (const State state = part_of_store(store).state; done && state != State::encrypted && !store.stays_as_it_is)
+      done = kv::reencrypt_store(store.path);
     if (!done && !(is_running && done.error().code == Code::in_use)) return done;
   }
   return {};

@@ -6,11 +6,13 @@
 #include "access/gateway/device_identity.hpp"
 #include "access/net/tls.hpp"
 #include "computing/executor/code_caches.hpp"
+#include "fabric/service/backup.hpp"
 #include "fabric/service/service.hpp"
 #include "fabric/service/settings.hpp"
 #include "management/console/console.hpp"
 #include "node/development/development.hpp"
 #include "node/executors/executors.hpp"
+#include "node/folder/copy_request.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/folder_access.hpp"
 #include "node/folder/group_status.hpp"
@@ -240,7 +242,6 @@ std::vector<port::Problem> NodeProcess::Impl::site_problems() {
   std::vector<port::Problem> found;
   if (executors) found = executors->problems();
   if (failover) std::ranges::move(failover->pair().problems(), std::back_inserter(found));
-  if (fabric) std::ranges::move(fabric->problems(), std::back_inserter(found));
   return found;
 }
 
@@ -314,9 +315,9 @@ std::vector<console::Ledger> NodeProcess::Impl::ledgers() {
 }
 
 Result<void> NodeProcess::Impl::start_console(const NodeConfig& config) {
-  auto started = console::Console::start({config, [this] { return ledgers(); }, [this] { return neighbours(); }, *amop,
-                                          metrics, log.with("console"),
-                                          fabric ? fabric->console_methods() : std::span<const console::Method>()});
+  auto started = console::Console::start(
+      {config, [this] { return ledgers(); }, [this] { return neighbours(); }, *amop, metrics, log.with("console"),
+       fabric ? fabric->console_methods() : std::span<const console::Method>(), fabric ? fabric->health() : nullptr});
   if (!started) return pass(started);
   console = std::move(*started);
   return {};
@@ -336,6 +337,7 @@ Result<void> NodeProcess::Impl::start_rpc(const NodeConfig& config) {
       [this] { return neighbours(); }, console ? console->pages() : rpc::Pages());
   if (!started) return pass(started);
   rpc = std::move(*started);
+  if (fabric) rpc->add_group({.health = fabric->health()});
   for (const GroupSlot& group : groups)
     if (!group.runs()) rpc->remove_group(group.name().id);
   add_web3_paths();
@@ -476,6 +478,12 @@ bool NodeProcess::must_begin_again() {
 
 void NodeProcess::answer_copy_requests() {
   for (GroupSlot& group : impl_->groups) group.answer_copy_request();
+  const ChannelFiles files{config().folder};
+  const auto copy = [&](const std::string& to) {
+    return impl_->fabric ? impl_->fabric->copy_stores(to) : fabric::copy_stores(files, {}, to);
+  };
+  if (const auto answered = answer_copy_request(files.copy_name(), copy); !answered)
+    impl_->log.error("no copy of the channels for a backup: {}", answered.error().text);
 }
 
 void NodeProcess::answer_group_request() {

@@ -128,8 +128,14 @@ async function onTheDisk(run) {
   assert(states() === 'encrypted,encrypted', `the stores are ${states()}`);
   await run.write(1);
   await run.agree();
-  const backup = spawnSync(hanse, ['backup', node, join(chain.dir, '../backup')], { encoding: 'utf8' });
-  assert(backup.stderr.includes('channels are not in this backup'), backup.stderr);
+  const backup = join(chain.dir, '../backup');
+  await chain.jsonLater('backup', node, backup);
+  assert(!spawnSync('grep', ['-rlF', 'Org1MSP', join(backup, 'fabric')], { encoding: 'utf8' }).stdout, 'the backup is plain');
+  await run.kill(1);
+  rmSync(store, { recursive: true });
+  assert(chain.json('restore', backup, node).channels.length === 1, 'the peer\'s store is not restored');
+  chain.start();
+  await run.agree();
 
   await run.kill(1);
   const files = readdirSync(store).map(name => join(store, name)), tables = files.filter(name => name.endsWith('.sst.enc'));
@@ -144,7 +150,7 @@ async function onTheDisk(run) {
   const { network } = run, definition = { name: 'probe', version: '1', sequence: 1, ...kDefinition };
   await until('it has caught up, and approves again', kWithinMs, () => approve(network, network.orgs[1], definition, network.probe.package.id));
   await run.agree();
-  console.log('on the disk: encrypted, rotated; a damaged store is found, and fetched again');
+  console.log('on the disk: encrypted, rotated, restored; a damaged store is found, and fetched again');
 }
 
 export const run = () => acceptChannel('fabric, faults', { nodes: 4, chainArgs: ['--group', 'group0', '--group', 'other'] }, (chain, descriptor) =>

@@ -1,0 +1,233 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/service/backup.hpp"
+
+#include <filesystem>
+#include <random>
+
+#include "base/hex.hpp"
+#include "fabric/consenter/ordered_blocks.hpp"
+#include "fabric/ledger/view.hpp"
+#include "fabric/service/marks.hpp"
+#include "fabric/service/waiting_packages.hpp"
+#include "fabric/wire/envelopes.hpp"
+#include "node/folder/copy_request.hpp"
+#include "node/folder/encrypted_node.hpp"
+#include "node/folder/open_store.hpp"
+#include "storage/kv/store_encryption.hpp"
+#include "storage/kv/verify_store.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+namespace fs = std::filesystem;
+using node::BackedUpChannel;
+using node::BackedUpChannels;
+using node::ChannelFiles;
+using node::ChannelStore;
+
+bool is_there(const fs::path& path) {
+  std::error_code absent;
+  return fs::exists(fs::symlink_status(path, absent));
+}
+
+Result<void> written(const std::error_code& error, const fs::path& path) {
+  if (!error) return {};
+  return fail(Code::io, "{} cannot be written: {}", path.string(), error.message());
+}
+
+// A file, or a folder of files.
+Result<void> copy_to(const fs::path& from, const fs::path& to) {
+  std::error_code error;
+  fs::create_directories(to.parent_path(), error);
+  if (!error) fs::copy(from, to, fs::copy_options::recursive | fs::copy_options::overwrite_existing, error);
+  return written(error, to);
+}
+
+std::vector<ChannelStore> channels_of(const ChannelFiles& files) {
+  std::vector<ChannelStore> stores = files.stores();
+  std::erase_if(stores, [](const ChannelStore& store) { return !is_channel_id(store.id); });
+  return stores;
+}
+
+std::vector<ChannelStore> lacking_stores(const ChannelFiles& backup, const ChannelFiles& files) {
+  std::vector<ChannelStore> stores = channels_of(backup);
+  std::erase_if(stores, [&](const ChannelStore& store) { return is_there(files.folder_of(store)); });
+  return stores;
+}
+
+std::vector<fs::path> lacking_packages(const ChannelFiles& backup, const ChannelFiles& files) {
+  std::vector<fs::path> packages = packages_in(backup.packages_folder());
+  std::erase_if(packages, [&](const fs::path& package) {
+    return is_there(files.packages_folder() / package.filename()) ||
+           is_there(files.install_folder() / package.filename());
+  });
+  return packages;
+}
+
+bool lacks_settings(const ChannelFiles& backup, const ChannelFiles& files) {
+  return backup.has_settings() && !files.has_settings();
+}
+
+// A store whose joining has not come as far as block 0 has the number 0 and no hash.
+Result<BackedUpChannel> last_block_of(const ChannelStore& name, const std::string& folder) {
+  auto store = kv::open_rocksdb(folder);
+  if (!store) return pass(store);
+  if (name.role == node::kPeerRole) {
+    const auto view = LedgerView::of(std::move(*store));
+    if (!view) return pass(view);
+    const LedgerHead& head = (*view)->head;
+    return head.height == 0 ? BackedUpChannel{name}
+                            : BackedUpChannel{name, head.height - 1, Hash::of(as_bytes(head.hash))};
+  }
+  const auto has_begun = OrderedBlocks::has_begun(**store);
+  if (has_begun && !*has_begun) return BackedUpChannel{name};
+  const auto loaded = has_begun ? OrderedBlocks(**store).load() : pass(has_begun);
+  if (!loaded) return pass(loaded);
+  return BackedUpChannel{name, loaded->head.number, Hash::of(as_bytes(hash_of(loaded->head.header())))};
+}
+
+Result<BackedUpChannel> back_up(const node::NodeConfig& config, const ChannelStore& store, const ChannelFiles& backup) {
+  const ChannelFiles files{config.folder};
+  const std::string to = backup.folder_of(store);
+  auto copied = copy_to(fs::path(node::copy_folder(files.copy_name())) / store.name(), to);
+  if (copied && is_there(files.mark_of(store))) copied = copy_to(files.mark_of(store), backup.mark_of(store));
+  if (!copied) return pass(copied);
+  if (const auto whole = kv::verify_rocksdb(to); !whole)
+    return fail(whole.error().code, "no backup was made, as the copy of {} is not whole: {}", files.folder_of(store),
+                whole.error().text);
+  return last_block_of(store, to);
+}
+
+Result<BackedUpChannels> back_up_stores(const node::NodeConfig& config, const std::vector<ChannelStore>& stores,
+                                        const ChannelFiles& backup) {
+  if (node::is_encrypted(config))  // after the stores were copied, whose key a rotation may have changed meanwhile
+    if (const auto copied = node::copy_keys_file(node::keys_file_in(config.folder), backup.folder); !copied)
+      return pass(copied);
+  BackedUpChannels all;
+  for (const ChannelStore& store : stores) {
+    const auto one = back_up(config, store, backup);
+    if (!one) return pass(one);
+    all.push_back(*one);
+  }
+  return all;
+}
+
+// Answers whether the orderer is silent. `mark` may know of a later configuration than the store.
+Result<bool> note_votes_lost(const std::string& folder, const std::optional<OrdererMark>& mark) {
+  const auto store = kv::open_rocksdb(folder);
+  const auto has_begun = store ? OrderedBlocks::has_begun(**store) : pass(store);
+  if (!has_begun || !*has_begun) return has_begun;  // it begins as one whose disk was lost
+  OrderedBlocks blocks(**store);
+  const auto loaded = blocks.load();
+  if (!loaded) return pass(loaded);
+  const bool is_mark_current = mark && mark->sequence >= loaded->config->tree.sequence;
+  if (!(is_mark_current ? *mark : mark_for(*loaded->config, true)).is_dispensable) return false;
+  std::random_device entropy;
+  const group::VotesLostRecord record{std::uint64_t{entropy()} << 32 | (entropy() | 1u)};
+  auto noted = blocks.add_record({loaded->restored.next_position, record}, {}, {});
+  if (noted) noted = (*store)->write({}, true);
+  return noted ? Result<bool>(true) : pass(noted);
+}
+
+// As deep in the node's folder as its place, so that the node's keys hold for it.
+fs::path unfinished(const ChannelFiles& files, std::string_view role) { return files.role_folder(role) + ".restoring"; }
+
+Result<BackedUpChannel> restore(const ChannelFiles& backup, ConfigFile& facts, const node::NodeConfig& config,
+                                const ChannelStore& store, bool votes) {
+  const ChannelFiles files{config.folder};
+  const fs::path to = unfinished(files, store.role) / store.id;
+  auto copied = copy_to(backup.folder_of(store), to);
+  if (copied && node::is_encrypted(config)) copied = kv::encrypt_store(to);  // the backup may be older than that
+  auto restored = copied ? last_block_of(store, to) : pass(copied);
+  if (!restored) return restored;
+  if (to_hex(restored->block) != facts.text_or(store.name(), "block_hash", ""))
+    return fail(Code::corrupt, "{} ends with another block than the backup says", backup.folder_of(store));
+  if (votes || store.role != node::kOrdererRole) return restored;
+  const auto silent = note_votes_lost(to, std::max(read_mark(files, store), read_mark(backup, store)));
+  if (!silent) return pass(silent);
+  restored->silent = *silent;
+  return restored;
+}
+
+Result<void> put_in_place(const ChannelFiles& files, const ChannelStore& store) {
+  std::error_code error;
+  fs::create_directories(files.role_folder(store.role), error);
+  if (!error) fs::rename(unfinished(files, store.role) / store.id, files.folder_of(store), error);
+  return error ? written(error, files.folder_of(store)) : node::sync_folder(files.role_folder(store.role));
+}
+
+Result<BackedUpChannels> restore_all(const ChannelFiles& backup, ConfigFile& facts, const node::NodeConfig& config,
+                                     bool votes) {
+  const ChannelFiles files{config.folder};
+  BackedUpChannels all;
+  for (const ChannelStore& store : lacking_stores(backup, files)) {
+    const auto one = restore(backup, facts, config, store, votes);
+    if (!one) return pass(one);
+    all.push_back(*one);
+  }
+  Result<void> done;
+  for (const fs::path& package : lacking_packages(backup, files))
+    if (done) done = copy_to(package, files.install_folder() / package.filename());
+  if (done && lacks_settings(backup, files)) done = copy_to(backup.settings_file(), files.settings_file());
+  for (const BackedUpChannel& one : all)
+    if (done) done = put_in_place(files, one.store);
+  return done ? Result<BackedUpChannels>(all) : pass(done);
+}
+
+}  // namespace
+
+// The peer's come first, so that none is ahead of the orderer of its node.
+Result<void> copy_stores(const ChannelFiles& files, const OpenStores& open, const std::string& to) {
+  std::error_code error;
+  fs::remove_all(to, error);  // of a backup that was broken off
+  for (const ChannelStore& store : channels_of(files)) {
+    const fs::path copy = fs::path(to) / store.name();
+    fs::create_directories(copy.parent_path(), error);
+    if (error) return written(error, copy);
+    using Opened = Result<std::shared_ptr<kv::KvStore>>;
+    const Opened opened = open.contains(store) ? Opened(open.at(store)) : kv::open_rocksdb(files.folder_of(store));
+    if (auto copied = opened ? (*opened)->copy_to(copy) : pass(opened); !copied) return copied;
+  }
+  return {};
+}
+
+Result<BackedUpChannels> back_up_channels(const node::NodeConfig& config, const ChannelFiles& backup,
+                                          const std::function<Result<void>()>& copy, std::string& facts) {
+  const ChannelFiles files{config.folder};
+  Result<void> copied;
+  if (files.has_settings()) copied = copy_to(files.settings_file(), backup.settings_file());
+  // In this order none is missed that is being installed.
+  for (const std::string& folder : {files.install_folder(), files.packages_folder()})
+    for (const fs::path& package : packages_in(folder))
+      if (copied) copied = copy_to(package, backup.packages_folder() / package.filename());
+  const std::vector<ChannelStore> stores = channels_of(files);
+  if (copied && stores.empty()) return BackedUpChannels();
+  if (copied) copied = copy();
+  const auto all = copied ? back_up_stores(config, stores, backup) : pass(copied);
+  std::error_code ignored;
+  fs::remove_all(node::copy_folder(files.copy_name()), ignored);
+  for (const BackedUpChannel& one : all.value_or(BackedUpChannels()))
+    facts +=
+        fmt::format("\n[{}]\nblock_number = {}\nblock_hash = {}\n", one.store.name(), one.number, to_hex(one.block));
+  return all;
+}
+
+bool lacks_any_of(const ChannelFiles& backup, const ChannelFiles& files) {
+  return !lacking_stores(backup, files).empty() || !lacking_packages(backup, files).empty() ||
+         lacks_settings(backup, files);
+}
+
+Result<BackedUpChannels> restore_channels(const ChannelFiles& backup, ConfigFile& facts, const node::NodeConfig& config,
+                                          bool votes) {
+  const auto clear = [&] {
+    std::error_code ignored;
+    for (const std::string_view role : node::kChannelRoles) fs::remove_all(unfinished({config.folder}, role), ignored);
+  };
+  clear();
+  auto restored = restore_all(backup, facts, config, votes);
+  clear();
+  return restored;
+}
+
+}  // namespace hanse::fabric

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/service/credentials.hpp"
+
+#include <filesystem>
+#include <set>
+
+#include "crypto/pem_file.hpp"
+#include "crypto/x509.hpp"
+#include "fabric/msp/msp_folder.hpp"
+
+namespace hanse::fabric {
+
+namespace fs = std::filesystem;
+
+Result<Credentials> read_credentials(const RoleSettings& role) {
+  auto config = read_msp_folder(role.msp_id, role.msp_folder);
+  auto msp = config ? Msp::from(std::move(*config)) : pass(config);
+  const auto signer = msp ? read_signer(role.msp_id, role.msp_folder) : pass(msp);
+  const auto tls = signer ? read_tls(role) : pass(signer);
+  const auto server_tls = tls ? net::grpc_server_tls(tls->certificate, tls->key) : pass(tls);
+  if (!server_tls) return pass(server_tls);
+  const auto own = msp->identify(decode<SerializedIdentity>(signer->identity().serialized)->certificate);
+  if (!own || !own->is_valid())
+    return fail(Code::bad_certificate, "{}: its own MSP refuses the certificate in signcerts/: {}", role.msp_folder,
+                own ? own->problem : own.error().text);
+  return Credentials{std::move(*msp), *signer, *tls, *server_tls};
+}
+
+Result<OrdererCredentials> read_orderer_credentials(const Settings& settings) {
+  auto own = read_credentials(*settings.orderer);
+  const auto by_tls = own ? Signer::from("", own->tls.certificate.text, own->tls.key.text) : pass(own);
+  if (!by_tls) return own ? within(settings.orderer->tls_key_file, by_tls.error()) : pass(own);
+  const auto admins =
+      settings.admin_ca_file.empty() ? own->msp.tls_authorities() : read_pem_file(settings.admin_ca_file);
+  if (!admins) return pass(admins);
+  if (admins->empty())
+    return fail(Code::bad_config, "{}/tlscacerts has no certificate: name whose clients may use osnadmin by admin_ca",
+                settings.orderer->msp_folder);
+  const net::PemFile authorities{
+      settings.admin_ca_file.empty() ? settings.orderer->msp_folder + "/tlscacerts" : settings.admin_ca_file, *admins};
+  const auto admin_tls = net::TlsContext::from(
+      {.authorities = authorities, .certificate = own->tls.certificate, .key = own->tls.key}, net::TlsPeers::clients);
+  if (!admin_tls) return pass(admin_tls);
+  return OrdererCredentials{std::move(*own), *by_tls, *admin_tls};
+}
+
+std::vector<CertificateLife> certificate_lives(const Settings& settings) {
+  std::set<std::string> files{settings.admin_ca_file};
+  for (const auto& role : {settings.peer, settings.orderer}) {
+    if (!role) continue;
+    files.insert(role->tls_cert_file);
+    std::error_code absent;
+    for (const char* kind : {"signcerts", "cacerts", "intermediatecerts", "tlscacerts", "tlsintermediatecerts"})
+      for (const auto& entry : fs::directory_iterator(fs::path(role->msp_folder) / kind, absent))
+        files.insert(entry.path());
+  }
+  std::vector<CertificateLife> lives;
+  for (const std::string& file : files)
+    if (const auto all = x509::load_certificates(file)) {
+      const x509::Certificate first = std::ranges::min(*all, {}, &x509::Certificate::valid_until_s);
+      lives.push_back({file, first.valid_from_s, first.valid_until_s});
+    }
+  return lives;
+}
+
+}  // namespace hanse::fabric

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The keys and certificates that fabric.ini names, read and checked as a node needs them to start.
+#pragma once
+#include "fabric/service/settings.hpp"
+
+namespace hanse::fabric {
+
+struct Credentials {
+  Msp msp;
+  Signer signer;
+  TlsIdentity tls;
+  std::shared_ptr<const net::TlsContext> server_tls;  // shared with the server
+};
+
+struct OrdererCredentials : Credentials {
+  Signer by_tls;
+  std::shared_ptr<const net::TlsContext> admin_tls;  // shared with the server
+};
+
+// Errors name the file: io, bad_encoding, bad_config, bad_certificate, bad_key.
+Result<Credentials> read_credentials(const RoleSettings& role);
+Result<OrdererCredentials> read_orderer_credentials(const Settings& settings);
+
+struct CertificateLife {
+  std::string file;
+  std::int64_t from_s = 0, until_s = 0;
+};
+
+// Of the node's own certificates and their authorities, as far as they can be read.
+std::vector<CertificateLife> certificate_lives(const Settings& settings);
+
+}  // namespace hanse::fabric

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/service/examine.hpp"
+
+#include <fmt/chrono.h>
+
+#include <filesystem>
+
+namespace hanse::fabric {
+namespace {
+
+namespace fs = std::filesystem;
+using node::ChannelExamination;
+using port::ProblemKind;
+using port::Severity;
+
+constexpr std::int64_t kExpiryWarningS = 30L * 86'400;
+constexpr const char* kPutRight = "put that file right, or its path in fabric.ini";
+
+std::string at(std::int64_t time_s) { return fmt::format("{:%FT%TZ}", fmt::gmtime(static_cast<std::time_t>(time_s))); }
+
+void add(const port::Problem& problem, const char* subject, ChannelExamination& out) {
+  out.findings.push_back({problem.severity >= Severity::error, subject, problem.text, problem.fix});
+}
+
+// `lacking` names what would have to be there for the role's channels to be served.
+void look_at_unserved(const node::ChannelFiles& files, std::string_view role, const std::string& lacking,
+                      ChannelExamination& out) {
+  if (std::ranges::count(files.stores(), role, &node::ChannelStore::role) == 0) return;
+  out.findings.push_back(
+      {false, "config",
+       fmt::format("{} has channels, which are not served: there is no {}", files.role_folder(role), lacking),
+       fmt::format("put it back; if the node is no {} any more, move that folder away and remove {}/{}", role,
+                   files.marks_folder(), role)});
+}
+
+void look_at_role(const RoleSettings& role, const auto& credentials, ChannelExamination& out) {
+  if (!credentials) out.findings.push_back({true, "certificate", credentials.error().text, kPutRight});
+  out.key_files.push_back(role.tls_key_file);
+  std::error_code absent;
+  for (const auto& entry : fs::directory_iterator(role.msp_folder + "/keystore", absent))
+    out.key_files.push_back(entry.path());
+}
+
+void look_at_settings(const Settings& settings, TimeMs now_ms, ChannelExamination& out) {
+  const auto lacks = [&](std::string_view role) {
+    look_at_unserved(settings.files, role, fmt::format("[{}] in {}", role, settings.files.settings_file()), out);
+  };
+  if (settings.orderer) {
+    look_at_role(*settings.orderer, read_orderer_credentials(settings), out);
+    out.ports.push_back({"[orderer] port", settings.listen_host, settings.orderer->port});
+    out.ports.push_back({"[orderer] admin_port", settings.listen_host, settings.admin_port});
+  } else {
+    lacks(node::kOrdererRole);
+  }
+  if (settings.peer) {
+    look_at_role(*settings.peer, read_credentials(*settings.peer), out);
+    out.ports.push_back({"[peer] port", settings.listen_host, settings.peer->port});
+    out.ports.push_back({"[chaincode] port", kChaincodeHost, settings.chaincode_port});
+  } else {
+    lacks(node::kPeerRole);
+  }
+  for (const CertificateLife& one : certificate_lives(settings))
+    if (const auto problem = expiry_problem(one, now_ms)) add(*problem, "certificate", out);
+}
+
+}  // namespace
+
+std::optional<port::Problem> expiry_problem(const CertificateLife& certificate, TimeMs now_ms) {
+  const auto& [file, from_s, until_s] = certificate;
+  const std::int64_t now_s = now_ms / 1000;
+  if (now_s < from_s)
+    return {{ProblemKind::certificate, Severity::error,
+             fmt::format("the Fabric certificate {} is not valid before {}", file, at(from_s)),
+             "set the clock right; if it is right, whoever issued it issues a new one"}};
+  if (until_s - now_s >= kExpiryWarningS) return std::nullopt;
+  const bool is_over = now_s > until_s;
+  return {{ProblemKind::certificate, is_over ? Severity::error : Severity::warning,
+           fmt::format("the Fabric certificate {} {} on {}", file, is_over ? "expired" : "expires", at(until_s)),
+           "have the same key certified again, and restart the node; an authority's new certificate also goes into "
+           "the configuration of each channel"}};
+}
+
+port::Problem lost_store_problem(const node::ChannelFiles& files, const node::ChannelStore& store) {
+  return {ProblemKind::disk_failing, Severity::error,
+          fmt::format("channel {}, at its {}: {} is gone", store.id, store.role, files.folder_of(store)),
+          fmt::format("put it back or `hanse restore` it while the node is stopped, or `hanse channel join` with block "
+                      "0; if it is not wanted any more: rm {}",
+                      files.mark_of(store))};
+}
+
+ChannelExamination examine_files(const node::ChannelFiles& files, TimeMs now_ms) {
+  ChannelExamination out;
+  if (!files.has_settings())
+    for (const std::string_view role : node::kChannelRoles) look_at_unserved(files, role, files.settings_file(), out);
+  else if (const auto settings = load_settings(files.folder)) look_at_settings(*settings, now_ms, out);
+  else out.findings.push_back({true, "config", settings.error().text, "put that file right"});
+  for (const node::ChannelStore& store : files.lost()) add(lost_store_problem(files, store), "data", out);
+  return out;
+}
+
+}  // namespace hanse::fabric

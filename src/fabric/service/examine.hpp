@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What is wrong with the files of a node's channels. `hanse doctor` and the running node say it in the same words.
+#pragma once
+#include "fabric/service/credentials.hpp"
+#include "node/folder/channel_reports.hpp"
+#include "protocol/ports/health_port.hpp"
+
+namespace hanse::fabric {
+
+std::optional<port::Problem> expiry_problem(const CertificateLife& certificate, TimeMs now_ms);
+port::Problem lost_store_problem(const node::ChannelFiles& files, const node::ChannelStore& store);
+
+node::ChannelExamination examine_files(const node::ChannelFiles& files, TimeMs now_ms);
+
+}  // namespace hanse::fabric

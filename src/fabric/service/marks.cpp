@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/service/marks.hpp"
+
+#include <filesystem>
+#include <sstream>
+
+#include "crypto/pem_file.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::string_view kDispensable = "dispensable", kNeeded = "needed";
+
+}  // namespace
+
+OrdererMark mark_for(const ChannelConfig& config, bool is_consenter) {
+  const std::size_t count = config.consenters.size();
+  return {config.tree.sequence, !is_consenter || count > quorum_weight(config.consensus, count)};
+}
+
+std::optional<OrdererMark> read_mark(const node::ChannelFiles& files, const node::ChannelStore& store) {
+  std::istringstream text(read_small_file(files.mark_of(store)).value_or(""));
+  std::uint64_t sequence = 0;
+  std::string word;
+  if (!(text >> sequence >> word)) return std::nullopt;
+  return OrdererMark{sequence, word != kNeeded};
+}
+
+void Marks::keep(const Joined& joined) {
+  std::error_code ignored;
+  std::erase_if(written_, [&](const auto& one) {
+    if (!joined.contains(one.first)) fs::remove(files_.mark_of(one.first), ignored);
+    return !joined.contains(one.first);
+  });
+  for (const auto& [store, mark] : joined)
+    if (const auto known = written_.find(store); known == written_.end() || known->second < mark)
+      if (write(store, mark)) written_[store] = mark;
+}
+
+// An orderer that fetches its blocks again comes past configurations that are older than its mark.
+bool Marks::write(const node::ChannelStore& store, const std::optional<OrdererMark>& mark) const {
+  const fs::path file = files_.mark_of(store);
+  std::error_code ignored;
+  if (fs::exists(file, ignored) && read_mark(files_, store) >= mark) return true;
+  fs::create_directories(file.parent_path(), ignored);
+  const fs::path beside = files_.marks_folder() + "/next";  // what a crash leaves there is nobody's mark
+  const std::string text =
+      mark ? fmt::format("{} {}\n", mark->sequence, mark->is_dispensable ? kDispensable : kNeeded) : "";
+  std::error_code error;
+  if (!write_small_file(beside, text, kPublicMode)) return false;
+  fs::rename(beside, file, error);
+  return !error;
+}
+
+}  // namespace hanse::fabric

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/service/problems.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+using port::Problem;
+using port::ProblemKind;
+using port::Severity;
+
+constexpr TimeMs kStalledAfterMs = 10'000;
+constexpr ProblemKind kOfNode[] = {ProblemKind::certificate, ProblemKind::behind};
+constexpr ProblemKind kOfChannel[] = {ProblemKind::halted,     ProblemKind::disk_failing, ProblemKind::not_member,
+                                      ProblemKind::behind,     ProblemKind::no_quorum,    ProblemKind::stalled,
+                                      ProblemKind::votes_lost, ProblemKind::misconduct};
+constexpr const char* kSeeManual = "the node's log says more; see docs/FABRIC.md, \"When something is wrong\"";
+
+Problem problem_in(const OrderingStatus& status) {
+  if (status.status == "active")
+    return {ProblemKind::no_quorum, Severity::error, status.problem,
+            "start the others; check their listen_host, and their addresses in the channel's configuration"};
+  if (status.status == "inactive")
+    return {ProblemKind::not_member, Severity::error, status.problem,
+            "`hanse channel update --add-consenter`, or remove the channel with osnadmin"};
+  return {status.status == "onboarding" ? ProblemKind::behind : ProblemKind::halted, Severity::error, status.problem,
+          kSeeManual};
+}
+
+// Of an orderer that is connected to a quorum.
+void judge_votes(const group::GroupStatus& core, const ChannelConfig& config, std::vector<Problem>& out) {
+  const bool is_silent = core.condition == group::Condition::votes_lost;
+  std::size_t voting = is_silent ? 0 : 1, silent = 1 - voting;
+  for (const ConsenterEntry& one : config.consenters)
+    if (std::ranges::count(core.peers, one.vote_key, &PeerHead::node) > 0)
+      ++(std::ranges::count(core.silent, one.vote_key) > 0 ? silent : voting);
+  if (silent > 0 && voting < quorum_weight(config.consensus, config.consenters.size()))
+    out.push_back({ProblemKind::no_quorum, Severity::error,
+                   fmt::format("only {} of its {} consenters vote, which is no quorum; {} more connected, and silent",
+                               voting, config.consenters.size(), silent),
+                   "start those that are stopped; if all run, put back the old store of a silent one"});
+  if (core.waits_ms >= kStalledAfterMs)
+    out.push_back({ProblemKind::stalled, Severity::error,
+                   fmt::format("transactions wait, and nothing was ordered for {} s", core.waits_ms / 1000),
+                   "mend what else is wrong here; if nothing is, look at the logs of the other consenters"});
+  if (!core.misconduct.empty())
+    out.push_back({ProblemKind::misconduct, Severity::error, core.misconduct,
+                   "Raft does not tolerate that: stop the orderer at fault, and remove it from the channel"});
+  if (is_silent)
+    out.push_back({ProblemKind::votes_lost, Severity::warning,
+                   "it is silent, because its store does not know what it has voted for",
+                   config.consensus == ConsensusKind::raft
+                       ? "wait: it votes again once it has the blocks and the others have elected a leader anew"
+                       : "wait: it votes again once the others have ordered some 16 more blocks"});
+}
+
+std::vector<Problem> problems_of(const OrderedChannel& channel) {
+  if (const OrderingStatus status = channel.status(); !status.problem.empty()) return {problem_in(status)};
+  std::vector<Problem> out;
+  if (channel.is_ordering()) judge_votes(channel.consenter()->status(), *channel.config(), out);
+  return out;
+}
+
+std::vector<Problem> problems_of(const PeerChannel& channel, const Peer& peer) {
+  std::vector<Problem> out = channel.problems();
+  const ConfigPtr config = channel.config();
+  const auto own = config->msps->identify(peer.parts().signer.identity().serialized);
+  if (!config->organisation(peer.parts().msp_id()))
+    out.push_back({ProblemKind::not_member, Severity::error,
+                   "the configuration has no organisation of peers named " + peer.parts().msp_id(),
+                   "put [peer] msp_id right, or have it added: `hanse channel update --add-org`"});
+  else if (!own || !(*own)->is_valid())
+    out.push_back({ProblemKind::not_member, Severity::error,
+                   "the configuration refuses its certificate: " + (own ? (*own)->problem : own.error().text),
+                   "have a new one issued by an authority that the channel knows, and restart the node"});
+  return out;
+}
+
+}  // namespace
+
+ChannelProblems problems_of(const Roles& roles) {
+  ChannelProblems all{{"", {}}};
+  const auto add = [&](const std::string& id, std::string_view role, std::vector<Problem> problems) {
+    std::vector<Problem>& of_channel = all[id];
+    for (Problem& one : problems) {
+      one.text = fmt::format("its {}: {}", role, one.text);
+      of_channel.push_back(std::move(one));
+    }
+  };
+  if (roles.orderer)
+    for (const auto& [id, channel] : roles.orderer->channels()) add(id, "orderer", problems_of(*channel));
+  if (!roles.peer) return all;
+  for (const auto& [id, why] : roles.peer->unopened())
+    add(id, "peer", {{ProblemKind::halted, Severity::error, "the store does not open: " + why, kSeeManual}});
+  for (const auto& [id, channel] : roles.peer->channels()) add(id, "peer", problems_of(*channel, *roles.peer));
+  return all;
+}
+
+void ProblemReport::tell(const ChannelProblems& problems, TimeMs steady_ms) {
+  for (const auto& [id, found] : problems) {
+    if (told_.contains(id)) continue;
+    Told& told = told_.emplace(id, Told{node::HealthLog(id.empty() ? log_ : log_.with("fabric", id))}).first->second;
+    for (const ProblemKind kind : id.empty() ? std::span<const ProblemKind>(kOfNode) : kOfChannel)
+      told.gauges[kind] = &metrics_.gauge("hanse_channel_problem",
+                                          "1 while the node finds this wrong with a Fabric channel (docs/FABRIC.md).",
+                                          {{"channel", id}, {"problem", std::string(name_of(kind))}});
+  }
+  for (auto& [id, told] : told_) {
+    const std::vector<Problem> found = problems.contains(id) ? problems.at(id) : std::vector<Problem>();
+    told.log.tell(found, steady_ms);
+    for (const auto& [kind, gauge] : told.gauges) gauge->set(std::ranges::count(found, kind, &Problem::kind) > 0);
+  }
+}
+
+}  // namespace hanse::fabric

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What fabric/service tells the commands about a node's channels. They reach it through node/process/channels.hpp.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "node/folder/channel_stores.hpp"
+#include "protocol/types.hpp"
+
+namespace hanse::node {
+
+struct BackedUpChannel {
+  ChannelStore store;
+  std::uint64_t number = 0;  // the last block
+  Hash block;
+  bool silent = false;  // a restored orderer: it does not vote at first
+};
+using BackedUpChannels = std::vector<BackedUpChannel>;
+
+// Of the files alone, whether or not the node runs.
+struct ChannelExamination {
+  struct Finding {
+    bool is_error = true;
+    std::string subject, text, fix;  // as in `hanse doctor`
+  };
+  struct Port {
+    std::string key, host;  // "[peer] port"
+    std::uint16_t number = 0;
+  };
+  std::vector<Finding> findings;
+  std::vector<Port> ports;
+  std::vector<std::string> key_files;
+};
+
+}  // namespace hanse::node

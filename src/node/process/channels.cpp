@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/process/channels.hpp"
+
+#include "fabric/service/backup.hpp"
+#include "fabric/service/examine.hpp"
+#include "node/folder/copy_request.hpp"
+
+namespace hanse::node {
+namespace {
+
+constexpr auto kCopiedWithin = std::chrono::seconds(60);
+
+}  // namespace
+
+ChannelExamination examine_channels(const std::string& node_folder, TimeMs now_ms) {
+  return fabric::examine_files({node_folder}, now_ms);
+}
+
+Result<BackedUp> back_up_node(const NodeConfig& config, const std::string& to, bool is_running) {
+  const ChannelFiles files{config.folder};
+  const auto copy_group = [&](const GroupFolder& group) {
+    return is_running ? request_copy(group.data_folder, kCopiedWithin) : copy_closed_store(group);
+  };
+  const auto copy_channels = [&] {
+    return is_running ? request_copy(files.copy_name(), kCopiedWithin)
+                      : fabric::copy_stores(files, {}, copy_folder(files.copy_name()));
+  };
+  Result<BackedUpChannels> channels;
+  const auto groups = write_backup(config, to, copy_group, [&](std::string& facts) -> Result<void> {
+    channels = fabric::back_up_channels(config, {to}, copy_channels, facts);
+    return channels ? Result<void>() : pass(channels);
+  });
+  if (!groups) return pass(groups);
+  return BackedUp{*groups, *channels};
+}
+
+Result<BackedUp> restore_node(const std::string& from, const NodeConfig& config, bool votes) {
+  Result<BackedUpChannels> channels;
+  const RestoreMore restore_channels = [&](ConfigFile& facts) -> Result<void> {
+    channels = fabric::restore_channels({from}, facts, config, votes);
+    return channels ? Result<void>() : pass(channels);
+  };
+  const auto groups =
+      restore_backup(from, config, votes, fabric::lacks_any_of({from}, {config.folder}) ? restore_channels : nullptr);
+  if (!groups) return pass(groups);
+  return BackedUp{*groups, *channels};
+}
+
+}  // namespace hanse::node

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What commands do with a node's folder where Fabric's channels are a part of it.
+#pragma once
+
+#include "node/folder/backup.hpp"
+#include "node/folder/channel_reports.hpp"
+
+namespace hanse::node {
+
+ChannelExamination examine_channels(const std::string& node_folder, TimeMs now_ms);
+
+struct BackedUp {
+  BackedUpGroups groups;
+  BackedUpChannels channels;
+};
+
+// As write_backup() and restore_backup(), with the channels. A node that runs is asked for copies of its stores.
+Result<BackedUp> back_up_node(const NodeConfig& config, const std::string& to, bool is_running);
+Result<BackedUp> restore_node(const std::string& from, const NodeConfig& config, bool votes);
+
+}  // namespace hanse::node

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What the operator of a peer and an orderer does and is told: backups, lost folders, a wrong fabric.ini, a channel that stands still.
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { join } from 'node:path';
+import { hanse, until } from '../chain.mjs';
+import { acceptChannel, editSettings, load, without } from './channel.mjs';
+
+const { issue } = await load('wire/certificates.mjs');
+
+const kWithinMs = 60_000;
+
+function said(...args) {
+  const { stdout, stderr } = spawnSync(hanse, args, { encoding: 'utf8' });
+  return stdout + stderr;
+}
+
+class Operator {
+  #serial = 0;
+  constructor(chain) { this.chain = chain; }
+
+  node(i, ...rest) { return join(this.chain.dir, `node${i}`, ...rest); }
+  start(i) { this.chain.run('chain', 'start', this.node(i)); }
+  stop(i) { this.chain.run('chain', 'stop', this.node(i)); }
+  remove(i, ...names) { for (const name of names) rmSync(this.node(i, name), { recursive: true }); }
+  doctor(i) { return said('doctor', this.node(i)); }
+  async page(i, path) { return (await fetch(this.chain.console(i) + path)).text(); }
+  async problems(i) { return (JSON.parse(await this.page(i, '/problems')).problems ?? []).map(one => `${one.problem}: ${one.text}`).join('\n'); }
+  reports(i, pattern) { return until(`node${i} reports ${pattern}`, kWithinMs, async () => (assert.match(await this.problems(i), pattern), true)); }
+  isWell(i) { return until(`node${i} reports nothing`, kWithinMs, async () => (assert.equal(await this.problems(i), ''), true)); }
+  create() { return this.chain.jsonLater('chaincode', 'invoke', 'basic', 'CreateAsset', `made${this.#serial++}`, 'blue', '1', 'Riga', '1', '--dir', this.chain.dir); }
+  has(i) {
+    return until(`node${i} has the last asset`, kWithinMs, () => this.chain.jsonLater('chaincode', 'query', 'basic', 'ReadAsset', `made${this.#serial - 1}`, '--dir', this.node(i)));
+  }
+}
+
+async function aDiskDies(operator) {
+  const { chain } = operator, backup = join(chain.dir, '../backup');
+  const stores = answer => (answer.channels ?? []).map(one => `${one.role}/${one.channel}${one.silent ? ' silent' : ''}`);
+  assert.deepEqual(stores(await chain.jsonLater('backup', operator.node(3), backup)), ['peer/mychannel', 'orderer/mychannel']);
+  await until('a block after the backup', kWithinMs, () => operator.create());
+  operator.stop(3);
+  const wipe = () => operator.remove(3, 'groups/group0/data', 'fabric', 'fabric.ini');
+  wipe();
+  assert.deepEqual(stores(chain.json('restore', backup, operator.node(3), '--votes')), ['peer/mychannel', 'orderer/mychannel']);
+  assert.match(said('restore', backup, operator.node(3)), /is there: move it away/);
+  operator.remove(3, 'groups/group0/data');
+  assert.deepEqual(stores(chain.json('restore', backup, operator.node(3), '--votes')), [], 'stores that are there stay');
+  wipe();
+  assert.deepEqual(stores(chain.json('restore', backup, operator.node(3))), ['peer/mychannel', 'orderer/mychannel silent']);
+  operator.start(3);
+  await operator.reports(3, /^votes_lost: channel mychannel/m);
+  await operator.has(3);
+  await until('its package is installed', kWithinMs, () => existsSync(operator.node(3, 'fabric/packages')));
+
+  operator.stop(0);
+  await operator.reports(1, /^no_quorum: channel mychannel.* 1 .*silent/m);
+  assert.match(said('channel', 'list', '--dir', chain.dir), /node0 does not run/);
+  assert.match(said('chaincode', 'query', 'basic', 'ReadAsset', 'asset1', '--dir', chain.dir), /asset1"/);
+  operator.start(0);
+  await until('the restored orderer votes again', kWithinMs, async () => await operator.create() && !/votes_lost/.test(await operator.problems(3)));
+  console.log('a disk dies: the backup of a running node brings its channels back, and its orderer is silent at first');
+}
+
+// The node takes some seconds to call that a problem, which are used for `meanwhile`.
+async function halfStop(operator, meanwhile) {
+  for (const i of [2, 3]) operator.stop(i);
+  await meanwhile(operator);
+  await operator.reports(0, /^no_quorum: channel mychannel/m);
+  await operator.reports(0, /no blocks come/);
+  assert.doesNotMatch(JSON.stringify(JSON.parse(await operator.page(0, '/problems')).groups), /mychannel/);
+  assert.match(await operator.page(0, '/healthz'), /^channel mychannel, at its orderer/m);
+  assert.match(await operator.page(0, '/metrics'), /^hanse_channel_problem{channel="mychannel",problem="no_quorum"} 1$/m);
+  assert.match(operator.doctor(0), /no_quorum: channel mychannel/);
+  await until('the console raises an alert', kWithinMs, () => said('console', operator.node(0), 'alerts').includes('channel mychannel'));
+  operator.start(2);
+  await operator.isWell(0);
+  console.log('half of the nodes stop: the channel is named, and nothing is left of it afterwards');
+}
+
+// Node 3 is stopped.
+async function wrongSettings(operator) {
+  const file = operator.node(3, 'fabric.ini'), good = readFileSync(file, 'utf8');
+  const finds = (change, pattern) => {
+    editSettings(operator.chain, 3, change);
+    assert.match(operator.doctor(3), pattern);
+    writeFileSync(file, good);
+  };
+  assert.doesNotMatch(operator.doctor(3), /fabric|organizations/);
+  finds(text => text.replace('tls_cert', 'tls_crt'), /error +config: .*fabric\.ini:\d+: .*tls_crt/);
+  finds(text => text.replace('server.key', 'gone.key'), /error +certificate: .*gone\.key/);
+  finds(text => text.replace(/peer0\.org4\.example\.com\/tls\/server\.key/, '../tlsca/priv_sk'), /is not the key of the certificate/);
+  finds(text => text.replace(/^port = \d+/m, `port = ${operator.chain.ports.web3 + 3}`), /port: .*\[orderer\] port.* is also \[rpc\] web3_port/);
+  finds(without('orderer'), /fabric\/orderer has channels.* no \[orderer\]/);
+
+  const old = issue(null, { mspId: 'Org4MSP', lifeMs: 1000 });
+  writeFileSync(operator.node(3, 'old.crt'), old.certificate);
+  finds(text => text.replace(/^\[orderer\]$/m, '[orderer]\nadmin_ca = old.crt'), /error +certificate: .*old\.crt expired on/);
+
+  const taken = createServer();
+  await new Promise(done => taken.listen(0, '127.0.0.1', done));
+  try { finds(text => `${text}port = ${taken.address().port}\n`, /\[chaincode\] port.* cannot be listened on/); } finally { taken.close(); }
+
+  renameSync(file, `${file}.away`);
+  assert.match(operator.doctor(3), /has channels.* no .*fabric\.ini/);
+  renameSync(`${file}.away`, file);
+  console.log('fabric.ini: the doctor finds keys, files, dates and ports that are wrong');
+}
+
+async function aFolderIsLost(operator) {
+  const { chain } = operator, backup = join(chain.dir, '../of-stopped'), lost = /fabric\/orderer\/mychannel is gone/;
+  chain.run('backup', operator.node(3), backup);
+  operator.remove(3, 'fabric');
+  assert.match(operator.doctor(3), lost);
+  operator.start(3);
+  await operator.reports(3, lost);
+  assert.equal(operator.doctor(3).split(lost).length, 2, 'the doctor says it once');
+  operator.stop(3);
+  const restored = chain.json('restore', backup, operator.node(3));
+  assert.deepEqual([restored.groups.length, restored.channels.length], [0, 2]);
+  assert.doesNotMatch(operator.doctor(3), lost);
+  console.log('fabric/ is lost: node and doctor say so, and a backup brings it back beside the groups');
+}
+
+async function mistakes(operator) {
+  const { chain } = operator, block = join(chain.dir, 'mychannel.block');
+  for (const role of ['peer', 'orderer']) cpSync(operator.node(3, 'fabric', role, 'mychannel'), operator.node(3, 'fabric', role, 'mychannel.bak'), { recursive: true });
+  editSettings(chain, 3, text => text.replace('Org4MSP', 'org4msp'));
+  operator.start(3);
+  for (const role of ['peer', 'orderer']) await operator.reports(3, new RegExp(`mychannel.bak, at its ${role}: .*holds the channel mychannel`));
+  await operator.reports(3, /^not_member: channel mychannel, at its peer: .*org4msp/m);
+
+  rmSync(block);
+  assert.match(said('channel', 'new', 'mychannel', '--dir', chain.dir), /has joined a channel mychannel/);
+  chain.run('channel', 'new', 'mychannel', '--dir', chain.dir, '--no-join');
+  assert.match(said('channel', 'join', block, '--dir', operator.node(0)), /another channel of that name/);
+  console.log('mistakes: a copy beside a store, a misspelt organisation, and a second channel of one name are told');
+}
+
+export const run = () => acceptChannel('fabric, operator', { nodes: 4 }, async chain => {
+  const operator = new Operator(chain);
+  await until('the sample is deployed', kWithinMs, () => chain.jsonLater('chaincode', 'deploy', 'sample', '--name', 'basic', '--dir', chain.dir));
+  await until('a first asset', kWithinMs, async () => said('chaincode', 'invoke', 'basic', 'InitLedger', '--dir', chain.dir).includes('is valid'));
+  await aDiskDies(operator);
+  await halfStop(operator, wrongSettings);
+  await aFolderIsLost(operator);
+  await mistakes(operator);
+});
