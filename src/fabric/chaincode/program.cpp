@@ -73,7 +73,8 @@ std::vector<Words> node_steps(const ChaincodeProgram& program) {
 bool is_in_path(const std::string& tool) {
   const char* const path = std::getenv("PATH");
   return !path || std::ranges::any_of(std::views::split(std::string_view(path), ':'), [&](const auto& folder) {
-    return has(std::string(folder.begin(), folder.end()), tool.c_str());
+    std::error_code absent;
+    return fs::is_regular_file(fs::path(folder.begin(), folder.end()) / tool, absent);
   });
 }
 

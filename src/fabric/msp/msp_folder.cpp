@@ -20,6 +20,12 @@ bool is_litter(const std::string& name) {
   return name.starts_with('.') || name == "Thumbs.db" || name == "desktop.ini" || name.ends_with(":Zone.Identifier");
 }
 
+Result<void> check_folder(const std::string& folder) {
+  if (std::error_code error; !fs::is_directory(folder, error))
+    return fail(Code::io, "{} is no MSP folder: {}", folder, error ? error.message() : "it is a file");
+  return {};
+}
+
 std::set<fs::path> files_in(const fs::path& folder) {
   std::set<fs::path> files;
   std::error_code absent;
@@ -82,6 +88,7 @@ Result<void> read_units(const fs::path& folder, FabricMspConfig& config) try {
 }  // namespace
 
 Result<FabricMspConfig> read_msp_folder(const std::string& msp_id, const std::string& folder) {
+  if (const auto there = check_folder(folder); !there) return pass(there);
   FabricMspConfig config{.name = msp_id, .crypto = CryptoConfig{"SHA2", "SHA256"}};
   for (const auto& [name, into] : {std::pair("cacerts", &config.root_certs),
                                    {"intermediatecerts", &config.intermediate_certs},
@@ -118,6 +125,7 @@ Result<FabricMspConfig> read_node_msp(const std::string& msp_id, const std::stri
 
 // Enrolling again leaves the earlier keys in the keystore.
 Result<Signer> read_signer(const std::string& msp_id, const std::string& folder) {
+  if (const auto there = check_folder(folder); !there) return pass(there);
   std::vector<std::string> certificates;
   if (const auto read = read_all(fs::path(folder) / "signcerts", certificates); !read) return pass(read);
   if (certificates.empty()) return fail(Code::bad_config, "{} has no certificate in signcerts/", folder);

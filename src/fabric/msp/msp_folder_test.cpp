@@ -41,6 +41,11 @@ TEST_F(MspFolder, IsReadAsWindowsLeavesIt) {
   EXPECT_EQ(msp.value().node_units->client->certificate, root_);
 }
 
+TEST_F(MspFolder, ThatIsNotThereIsNotCalledEmpty) {
+  EXPECT_TRUE(read_msp_folder("A", folder_.path() / "other").error().text.contains("No such file"));
+  EXPECT_TRUE(read_signer("A", folder_.path() / "other").error().text.contains("No such file"));
+}
+
 TEST_F(MspFolder, DoesNotPassOverARevocationListThatItCannotRead) {
   add("msp/crls/crl.pem", "");
   EXPECT_FALSE(read());
