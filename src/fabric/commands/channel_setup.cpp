@@ -2,16 +2,19 @@
 // Copyright the Hanse authors
 #include "fabric/commands/channel_setup.hpp"
 
+#include <openssl/x509v3.h>
+
 #include <filesystem>
 #include <thread>
 
 #include "base/hex.hpp"
 #include "crypto/pem_file.hpp"
+#include "crypto/x509_text.hpp"
+#include "fabric/lifecycle/collections_file.hpp"
 #include "fabric/lifecycle/package.hpp"
 #include "fabric/lifecycle/records.hpp"
 #include "fabric/msp/msp_folder.hpp"
 #include "fabric/policy/policy_text.hpp"
-#include "fabric/query/collation.hpp"
 #include "fabric/wire/envelopes.hpp"
 #include "management/cli/node_process.hpp"
 
@@ -37,46 +40,33 @@ Result<void> wait_for_joining(const fs::path& file, const std::string& node_fold
   return {};
 }
 
-Result<StaticCollection> collection_in(const Json& json) {
-  const auto members = parse_policy(json.at("policy").get<std::string>());
-  if (!members) return pass(members);
-  StaticCollection collection{json.at("name"),
-                              MemberPolicy{*members},
-                              json.value("requiredPeerCount", 0),
-                              json.value("maxPeerCount", 1),
-                              json.value("blockToLive", 0ull),
-                              json.value("memberOnlyRead", false),
-                              json.value("memberOnlyWrite", false)};
-  const Json endorsement = json.value("endorsementPolicy", Json::object());
-  if (endorsement.contains("channelConfigPolicy"))
-    collection.endorsement_policy = {.reference = endorsement["channelConfigPolicy"].get<std::string>()};
-  if (!endorsement.contains("signaturePolicy")) return collection;
-  const auto policy = parse_policy(endorsement["signaturePolicy"].get<std::string>());
-  if (!policy) return pass(policy);
-  collection.endorsement_policy = {*policy};
-  return collection;
+Result<FabricMspConfig> organisation_of(const RoleSettings& role) {
+  return check_organisation(read_node_msp(role.msp_id, role.msp_folder, role.tls_cert_file), role.msp_folder);
 }
 
-// The file that `peer lifecycle` takes.
-Result<CollectionConfigs> read_collections(const std::string& file) try {
-  const auto text = file.empty() ? "[]" : read_text_file(file);
-  if (!text) return pass(text);
-  const auto wrapped = parse_object("{\"all\":" + *text + "}");
-  if (!wrapped || !wrapped->at("all").is_array())
-    return fail(Code::bad_config, "{} is no JSON list of collections", file);
-  CollectionConfigs all;
-  for (const Json& one : wrapped->at("all")) {
-    const auto collection = collection_in(one);
-    if (!collection) return within(file, collection.error());
-    all.configs.push_back({*collection});
+// Whoever dials checks the host against the certificate.
+std::string certified_host(const std::string& pem, const std::string& wanted) {
+  const auto certificates = x509::read_certificates(pem);
+  if (!certificates) return wanted;
+  X509* const own = certificates->front().get();
+  if (X509_check_ip_asc(own, wanted.c_str(), 0) == 1 ||
+      X509_check_host(own, wanted.data(), wanted.size(), 0, nullptr) == 1)
+    return wanted;
+  const OpensslHandle<GENERAL_NAMES, GENERAL_NAMES_free> names(
+      static_cast<GENERAL_NAMES*>(X509_get_ext_d2i(own, NID_subject_alt_name, nullptr, nullptr)));
+  for (int i = 0; i < sk_GENERAL_NAME_num(names.get()); ++i) {
+    const GENERAL_NAME* name = sk_GENERAL_NAME_value(names.get(), i);
+    if (name->type != GEN_DNS) continue;
+    const std::string_view host = as_text(
+        {ASN1_STRING_get0_data(name->d.dNSName), static_cast<std::size_t>(ASN1_STRING_length(name->d.dNSName))});
+    if (!host.contains('*')) return std::string(host);
   }
-  return all;
-} catch (const Json::exception& problem) {
-  return fail(Code::bad_config, "{}: {}", file, problem.what());
+  return wanted;
 }
 
 Result<DefinitionArgs> definition_of(const ChaincodePlan& plan) {
-  const auto collections = read_collections(plan.collections_file);
+  const auto saved = plan.collections_file.empty() ? "[]" : read_small_file(plan.collections_file);
+  const auto collections = saved ? parse_collections(*saved, plan.collections_file) : pass(saved);
   if (!collections) return pass(collections);
   ApplicationPolicy policy{.reference = "/Channel/Application/Endorsement"};
   if (!plan.policy.empty()) {
@@ -108,6 +98,20 @@ Result<bool> continue_sequence(LocalNetwork& network, const LocalNode& peer, con
 
 }  // namespace
 
+Result<FabricMspConfig> check_organisation(Result<FabricMspConfig> msp, const std::string& folder) {
+  if (msp && msp->tls_root_certs.empty())
+    return fail(
+        Code::bad_config,
+        "{} has no certificate in tlscacerts/, so nobody could connect to its nodes: copy their tls/ca.crt there",
+        folder);
+  if (msp && msp->admins.empty() && !(msp->node_units && msp->node_units->admin))
+    return fail(
+        Code::bad_config,
+        "{} names no administrator: it needs a config.yaml whose NodeOUs have an AdminOUIdentifier, or admincerts/",
+        folder);
+  return msp;
+}
+
 Result<BftConsenter> consenter_of(const LocalNode& node, std::uint32_t id) {
   const RoleSettings& role = *node.settings.orderer;
   const auto signer = read_signer(role.msp_id, role.msp_folder);
@@ -115,7 +119,7 @@ Result<BftConsenter> consenter_of(const LocalNode& node, std::uint32_t id) {
   if (!tls) return pass(tls);
   const std::string host = node.settings.peer ? net::parse_host_port(node.settings.peer_address)->host : "localhost";
   return BftConsenter{id,
-                      host,
+                      certified_host(tls->certificate.text, host),
                       role.port,
                       role.msp_id,
                       decode<SerializedIdentity>(signer->identity().serialized)->certificate,
@@ -126,7 +130,7 @@ Result<BftConsenter> consenter_of(const LocalNode& node, std::uint32_t id) {
 Result<Block> genesis_of(const LocalNetwork& network, ChannelPlan plan) {
   for (const LocalNode& node : network.nodes()) {
     if (const auto& role = node.settings.orderer) {
-      const auto msp = read_msp_folder(role->msp_id, role->msp_folder);
+      const auto msp = organisation_of(*role);
       const auto consenter =
           msp ? consenter_of(node, static_cast<std::uint32_t>(plan.consenters.size() + 1)) : pass(msp);
       if (!consenter) return pass(consenter);
@@ -135,7 +139,7 @@ Result<Block> genesis_of(const LocalNetwork& network, ChannelPlan plan) {
       plan.orderer_msp = *msp, plan.consenters.push_back(*consenter);
     }
     if (const auto& role = node.settings.peer) {
-      const auto msp = read_msp_folder(role->msp_id, role->msp_folder);
+      const auto msp = organisation_of(*role);
       if (!msp) return pass(msp);
       const auto address = net::parse_host_port(node.settings.peer_address);
       auto known = std::ranges::find_if(plan.peers, [&](const auto& one) { return one.msp.name == msp->name; });

@@ -10,6 +10,8 @@ namespace hanse::fabric {
 
 inline constexpr const char* kUsualChannel = "mychannel";
 
+// Errors: bad_config, where a channel could neither reach the organisation's nodes nor ever change it.
+Result<FabricMspConfig> check_organisation(Result<FabricMspConfig> msp, const std::string& folder);
 Result<BftConsenter> consenter_of(const LocalNode& node, std::uint32_t id);
 Result<Block> genesis_of(const LocalNetwork& network, ChannelPlan plan);  // of all its peers and orderers
 

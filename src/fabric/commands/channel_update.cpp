@@ -5,6 +5,7 @@
 #include <thread>
 
 #include "crypto/pem_file.hpp"
+#include "crypto/x509_text.hpp"
 #include "fabric/commands/channel_setup.hpp"
 #include "fabric/config/config_update.hpp"
 #include "fabric/msp/msp_folder.hpp"
@@ -36,25 +37,50 @@ Result<void> for_each_assignment(const Assignments& all,
   return {};
 }
 
-// Of peers first. A group that is new has its MSP's name.
+// Of an organisation of peers. A group that is new has its MSP's name.
 ConfigGroup* group_of(ConfigGroup& root, const ChannelConfig& config, const std::string& msp_id) {
   const Organisation* known = config.organisation(msp_id);
-  auto& of_peers = root.groups.at(kApplication).groups;
-  if (const auto found = of_peers.find(known ? known->group : msp_id); found != of_peers.end()) return &found->second;
-  const auto orderer = std::ranges::find(config.orderers, msp_id, &Organisation::msp_id);
-  return orderer == config.orderers.end() ? nullptr : &root.groups.at(kOrderer).groups.at(orderer->group);
+  auto& groups = root.groups.at(kApplication).groups;
+  const auto found = groups.find(known ? known->group : msp_id);
+  return found == groups.end() ? nullptr : &found->second;
+}
+
+// A list that none of the MSP's authorities has signed would be kept, and revoke nobody.
+Result<void> revoke(ConfigGroup& root, const std::string& msp_id, const std::string& file) {
+  const auto pem = read_pem_file(file);
+  if (!pem) return pass(pem);
+  const auto lists = x509::read_revocation_lists(*pem);
+  if (!lists)
+    return fail(Code::bad_config, "{} is no revocation list: it lacks -----BEGIN X509 CRL-----, or is damaged", file);
+  bool is_found = false;
+  for (const char* parent : {kApplication, kOrderer})  // an organisation of both has the same MSP in each
+    for (auto& [name, group] : root.groups.at(parent).groups) {
+      auto msp = *decode<FabricMspConfig>(decode<MspConfig>(group.values.at("MSP").value)->config);
+      if (msp.name != msp_id) continue;
+      is_found = true;
+      std::string all;
+      for (const auto* kind : {&msp.root_certs, &msp.intermediate_certs})
+        for (const std::string& one : *kind) all += one + "\n";
+      const auto authorities = x509::read_certificates(all);
+      if (!authorities ||
+          !std::ranges::all_of(*lists, [&](const auto& list) { return x509::signer_of(list.get(), *authorities); }))
+        return fail(Code::bad_config, "{} is not signed by an authority of {}, and would revoke nobody", file, msp_id);
+      if (std::ranges::count(msp.revocation_lists, *pem) == 0) msp.revocation_lists.push_back(*pem);
+      set_value(group, "MSP", encode(MspConfig{0, encode(msp)}));
+    }
+  return is_found ? Result<void>() : fail(Code::not_found, "{} is no organisation of the channel", msp_id);
 }
 
 Result<void> change_organisations(ConfigGroup& root, const ChannelConfig& config, const UpdateOptions& options) {
   const auto no_member = [](const std::string& id) {
-    return fail(Code::not_found, "{} is no organisation of the channel", id);
+    return fail(Code::not_found, "{} is no organisation of the channel's peers", id);
   };
   auto& groups = root.groups.at(kApplication).groups;
   for (const std::string& id : options.removed)
     if (const Organisation* one = config.organisation(id); !one || groups.erase(one->group) == 0) return no_member(id);
   auto changed =
       for_each_assignment(options.added, [&](const std::string& id, const std::string& folder) -> Result<void> {
-        const auto msp = read_msp_folder(id, folder);
+        const auto msp = check_organisation(read_msp_folder(id, folder), folder);
         if (msp && group_of(root, config, id))
           return fail(Code::in_use, "{} is an organisation of the channel already", id);
         if (msp) groups[id] = organisation_group({*msp});
@@ -69,14 +95,8 @@ Result<void> change_organisations(ConfigGroup& root, const ChannelConfig& config
       return set_value(*group_of(root, config, id), "AnchorPeers", encode(anchors[id])), Result<void>();
     });
   if (!changed) return changed;
-  return for_each_assignment(options.revocations, [&](const std::string& id, const std::string& file) -> Result<void> {
-    const auto list = read_pem_file(file);
-    ConfigGroup* group = group_of(root, config, id);
-    if (!list || !group) return list ? no_member(id) : pass(list);
-    auto msp = *decode<FabricMspConfig>(decode<MspConfig>(group->values.at("MSP").value)->config);
-    if (std::ranges::count(msp.revocation_lists, *list) == 0) msp.revocation_lists.push_back(*list);
-    return set_value(*group, "MSP", encode(MspConfig{0, encode(msp)})), Result<void>();
-  });
+  return for_each_assignment(options.revocations,
+                             [&](const std::string& id, const std::string& file) { return revoke(root, id, file); });
 }
 
 std::vector<BftConsenter> consenters_in(const ConfigGroup& orderer, ConsensusKind kind) {
@@ -130,7 +150,10 @@ Result<ConfigUpdateEnvelope> update_of(const ChannelConfig& config, const Update
     const auto envelope = bytes ? decode<Envelope>(*bytes) : pass(bytes);
     const auto payload = envelope ? open_payload(envelope->payload) : pass(envelope);
     if (bytes && (!payload || payload->channel.type != HeaderType::config_update))
-      return fail(Code::bad_encoding, "{} is no envelope with an update of a configuration", options.from_file);
+      return fail(Code::bad_encoding,
+                  "{} is no envelope with an update of a configuration, as --out and `configtxlator proto_encode "
+                  "--type common.Envelope` write one",
+                  options.from_file);
     return payload ? decode<ConfigUpdateEnvelope>(payload->data) : pass(payload);
   }
   ConfigGroup root = config.tree.channel_group;
@@ -146,12 +169,19 @@ Result<ConfigUpdateEnvelope> update_of(const ChannelConfig& config, const Update
 }
 
 // Those that are named, and the administrators of the folder's nodes.
-Result<std::vector<Signer>> administrators(const LocalNetwork& network, const UpdateOptions& options) {
+Result<std::vector<Signer>> administrators(const LocalNetwork& network, const ChannelConfig& config,
+                                           const UpdateOptions& options) {
   std::vector<Signer> all;
-  const auto named = for_each_assignment(options.signers, [&](const std::string& id, const std::string& folder) {
-    const auto signer = read_signer(id, folder);
-    return signer ? all.push_back(*signer), Result<void>() : pass(signer);
-  });
+  const auto named =
+      for_each_assignment(options.signers, [&](const std::string& id, const std::string& folder) -> Result<void> {
+        const auto signer = read_signer(id, folder);
+        if (!signer) return pass(signer);
+        const auto known = config.msps->identify(signer->identity().serialized);
+        if (!known || !(*known)->is_valid())
+          return fail(Code::refused, "the signature of {} would not count for {}: {}", folder, id,
+                      known ? (*known)->problem : known.error().text);
+        return all.push_back(*signer), Result<void>();
+      });
   if (!named) return pass(named);
   for (const LocalNode& node : network.nodes())
     for (const auto& role : {node.settings.peer, node.settings.orderer})
@@ -159,12 +189,28 @@ Result<std::vector<Signer>> administrators(const LocalNetwork& network, const Up
   return all;
 }
 
+// Whoever signs a file sees what it does, and signs none that can never be sent.
+Result<std::string> changes_in_words(const ChannelConfig& config, const ConfigUpdateEnvelope& update,
+                                     const UpdateOptions& options) {
+  const auto lines = preview_update(config, update.config_update);
+  if (!lines && options.from_file.empty()) return pass(lines);
+  if (!lines)
+    return fail(
+        Code::refused,
+        "{} does not fit the channel {} as it is; it may have been sent already, or be older than another update: {}",
+        options.from_file, config.id, lines.error().text);
+  std::string text;
+  for (const std::string& line : *lines) text += fmt::format("the update {}\n", line);
+  return text;
+}
+
 Result<cli::Answer> channel_update(const UpdateOptions& options) {
   const auto network = LocalNetwork::open(options.folder);
   const auto peer = network ? (*network)->peer_of("") : pass(network);
   const auto config = peer ? (*network)->config(**peer, options.channel_id) : pass(peer);
   auto update = config ? update_of(**config, options) : pass(config);
-  const auto signers = update ? administrators(**network, options) : pass(update);
+  const auto changes = update ? changes_in_words(**config, *update, options) : pass(update);
+  const auto signers = changes ? administrators(**network, **config, options) : pass(changes);
   if (!signers) return pass(signers);
   std::set<std::string> have_signed;
   for (const ConfigSignature& one : update->signatures)
@@ -180,11 +226,12 @@ Result<cli::Answer> channel_update(const UpdateOptions& options) {
   if (!options.out_file.empty()) {
     if (const auto written = write_small_file(options.out_file, encode(envelope), kPublicMode); !written)
       return pass(written);
-    return cli::Answer{fmt::format("{} has {} signature(s): {}\nnext, at each further organisation: hanse channel "
-                                   "update {} --dir DIR --from {}",
-                                   options.out_file, have_signed.size(), next ? "they are enough" : next.error().text,
-                                   options.channel_id, options.out_file),
-                       Json{{"file", options.out_file}, {"is_complete", next.has_value()}}.dump()};
+    return cli::Answer{
+        *changes + fmt::format("{} has {} signature(s): {}\nnext, at each further organisation: hanse channel "
+                               "update {} --dir DIR --from {}",
+                               options.out_file, have_signed.size(), next ? "they are enough" : next.error().text,
+                               options.channel_id, options.out_file),
+        Json{{"file", options.out_file}, {"is_complete", next.has_value()}}.dump()};
   }
   if (!next) return fail(Code::refused, "{}; --out FILE keeps it for other organisations to sign", next.error().text);
   if (const auto sent = (*network)->broadcast(**peer, **config, envelope); !sent) return pass(sent);
@@ -194,9 +241,10 @@ Result<cli::Answer> channel_update(const UpdateOptions& options) {
     if (now && (*now)->tree.sequence == (*config)->tree.sequence) continue;
     if (now && (*now)->tree != (*next)->tree)
       return fail(Code::refused, "another update came at the same time: look whether this one is still needed");
-    return cli::Answer{fmt::format("the channel {} is at sequence {}, and is ordered by {}", options.channel_id,
-                                   (*next)->tree.sequence, (*next)->consensus_in_words()),
-                       Json{{"sequence", (*next)->tree.sequence}}.dump()};
+    return cli::Answer{
+        *changes + fmt::format("the channel {} is at sequence {}, and is ordered by {}", options.channel_id,
+                               (*next)->tree.sequence, (*next)->consensus_in_words()),
+        Json{{"sequence", (*next)->tree.sequence}}.dump()};
   }
   return fail(Code::timeout, "an orderer has taken the update, and no block has brought it within 30 s");
 }

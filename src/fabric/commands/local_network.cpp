@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <fstream>
 #include <future>
+#include <ranges>
 
 #include "base/text_encoding.hpp"
 #include "fabric/msp/msp_folder.hpp"
@@ -25,10 +26,19 @@ std::pair<SignedProposal, std::string> proposal_of(const Signer& signer, const C
   const ChannelHeader header{
       HeaderType::endorser_transaction, 0, timestamp_at(wall_ms()), call.channel_id, tx_id_of(creator), 0,
       encode(HeaderExtension{id})};
-  const std::string input = encode(InvocationSpec{ChaincodeSpec{0, id, ChaincodeInput{call.args}}});
+  const std::string input =
+      encode(InvocationSpec{ChaincodeSpec{0, id, ChaincodeInput{.args = call.args, .is_init = call.is_init}}});
   const std::string proposal =
       encode(ChaincodeProposal{encode(Header{encode(header), encode(creator)}), encode(ProposalPayload{input})});
   return {{proposal, signer.sign({proposal})}, header.tx_id};
+}
+
+// What a compiler said has many lines. They are indented, so that none can pass for a line of this program.
+std::string printable_lines(std::string_view text) {
+  std::string all;
+  for (const auto line : std::views::split(text, '\n'))
+    all += (all.empty() ? "" : "\n  ") + printable({line.begin(), line.end()});
+  return all;
 }
 
 std::string in_words(const GrpcStatus& status) {
@@ -97,7 +107,8 @@ Result<std::string> LocalNetwork::call(const LocalNode& from, const Target& to, 
                                        const std::string& request) {
   const Settings& settings = from.settings;
   const auto tls = read_tls(*settings.peer);
-  const auto msp = tls ? read_msp_folder(settings.peer->msp_id, settings.peer->msp_folder) : pass(tls);
+  const auto msp =
+      tls ? read_node_msp(settings.peer->msp_id, settings.peer->msp_folder, settings.peer->tls_cert_file) : pass(tls);
   const auto own = msp ? Msp::from(*msp) : pass(msp);
   if (!own) return pass(own);
   const Target target = to.address.empty() ? Target{settings.peer_address, own->tls_authorities()} : to;
@@ -135,7 +146,7 @@ Result<std::string> LocalNetwork::ask_at(const LocalNode& from, const std::strin
   const auto& [status, message, payload] = response->response;
   if (status < kRefused) return payload;
   return fail(status == 404 ? Code::not_found : Code::refused, "{}: {}",
-              address.empty() ? from.settings.peer->msp_id : address, printable(message));
+              address.empty() ? from.settings.peer->msp_id : address, printable_lines(message));
 }
 
 Result<std::string> LocalNetwork::ask(const LocalNode& peer, const Call& what) { return ask_at(peer, "", "", what); }

@@ -16,6 +16,7 @@ struct LocalNode {
 struct Call {
   std::string channel_id, chaincode;
   std::vector<std::string> args;
+  bool is_init = false;
 };
 
 struct Committed {
