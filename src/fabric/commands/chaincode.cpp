@@ -55,22 +55,41 @@ void say(const std::string& line) {
 }
 
 // The definition names no package, so the next run changes nothing on the channel.
-Result<cli::Answer> chaincode_run(ChaincodeOptions options) {
-  const auto type = type_of_source(options.source);
-  const auto network = type ? LocalNetwork::open(options.folder) : pass(type);
+Result<void> build_and_define(const ChaincodeProgram& program, const ChaincodeOptions& options) {
+  const auto network = LocalNetwork::open(options.folder);
   if (!network) return pass(network);
   for (const LocalNode* peer : (*network)->peers())
     if (!peer->settings.is_development)
       return fail(Code::bad_config, "{}: [chaincode] development is off; `hanse dev --fabric` has it on",
                   settings_file_in(peer->folder));
-  const TemporaryFolder output("chaincode");
-  const ChaincodeProgram program{*type, fs::absolute(options.source), "", output.path()};
-  say(fmt::format("building {} as {}", options.source, *type));
+  say(fmt::format("building {} as {}", options.source, program.type));
   const auto built = build(program, {});
-  options.plan.package_id = options.plan.name + ":development";
   const auto defined = built ? define_chaincode(**network, options.plan) : pass(built);
-  if (!defined) return pass(defined);
-  const cli::StopSignals stop;
+  return defined ? Result<void>() : pass(defined);
+}
+
+// A peer refuses this call itself, so the chaincode never sees it, and in other words once the chaincode has
+// registered.
+Result<bool> has_registered(LocalNetwork& network, const ChaincodePlan& plan) {
+  for (const LocalNode* peer : network.peers()) {
+    const auto answer = network.ask(*peer, {plan.channel_id, plan.name, {"Init"}, true});
+    if (!answer && answer.error().code == Code::unreachable) return pass(answer);
+    if (!answer && !answer.error().text.contains("called as init")) return false;
+  }
+  return true;
+}
+
+Result<cli::Answer> chaincode_run(ChaincodeOptions options) {
+  const auto type = type_of_source(options.source);
+  if (!type) return pass(type);
+  const TemporaryFolder output("chaincode");
+  const ChaincodeProgram program{*type, fs::absolute(options.source), "", output.path(), true};
+  options.plan.package_id = options.plan.name + ":development";
+  if (const auto defined = build_and_define(program, options); !defined) return pass(defined);
+  // No thread may be older than this: a signal would end the program there, and leave the chaincode running.
+  const cli::StopSignals stop(true);
+  const auto network = LocalNetwork::open(options.folder);
+  if (!network) return pass(network);
   std::vector<ChaincodeProcess> processes;
   for (const LocalNode* peer : (*network)->peers()) {
     auto process = ChaincodeProcess::start(program, {fmt::format("127.0.0.1:{}", peer->settings.chaincode_port),
@@ -78,11 +97,16 @@ Result<cli::Answer> chaincode_run(ChaincodeOptions options) {
     if (!process) return pass(process);
     processes.push_back(std::move(*process));
   }
-  say(fmt::format("{} runs for {} peer(s) of {}; after an edit, Ctrl-C and run it again", options.plan.name,
-                  processes.size(), options.plan.channel_id));
-  while (!stop.wait_for(std::chrono::milliseconds(200)))
+  for (Result<bool> is_ready = false; !stop.wait_for(std::chrono::milliseconds(100));) {
     if (std::ranges::any_of(processes, &ChaincodeProcess::has_ended))
       return fail(Code::execution_failed, "the chaincode has ended");
+    if (*is_ready) continue;
+    is_ready = has_registered(**network, options.plan);
+    if (!is_ready) return pass(is_ready);
+    if (*is_ready)
+      say(fmt::format("{} runs for {} peer(s) of {}; after an edit, Ctrl-C and run it again", options.plan.name,
+                      processes.size(), options.plan.channel_id));
+  }
   return cli::Answer{};
 }
 

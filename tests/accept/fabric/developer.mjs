@@ -24,7 +24,7 @@ class Program {
     for (const output of [this.child.stdout, this.child.stderr]) output.on('data', bytes => { this.said += bytes; });
   }
   says(words) { return until(words, 60_000, () => { assert(this.said.includes(words), this.said); return true; }); }
-  stop() { this.child.kill('SIGINT'); return this.ended; }
+  stop(signal = 'SIGINT') { this.child.kill(signal); return this.ended; }
 }
 
 function connect(folder, port) {
@@ -75,9 +75,8 @@ export async function run() {
     cpSync(join(fabricTests, 'chaincode/shelf'), source, { recursive: true });
     symlinkSync(join(fabricTests, 'node_modules'), join(source, 'node_modules'));
     await runShelf();
-    await until('both peers reach it', 60_000, () => network.getContract('shelf').submitTransaction('History', 'a'));
     await useShelf(network);
-    await chaincode.stop();
+    same(await chaincode.stop('SIGHUP'), [0, null]); // a closed terminal ends the chaincode too
     writeFileSync(join(source, 'index.cjs'), readFileSync(join(source, 'index.cjs'), 'utf8').replace('History(', 'Versions('));
     await runShelf();
     await until('the edit counts', 60_000, async () => text(await network.getContract('shelf').submitTransaction('Versions', 'a')) === '[6,5]');
