@@ -33,6 +33,7 @@ void Byzantine::send(NodeNumber to, WirePtr wire) {
   const auto period = static_cast<std::uint64_t>(world_.now() / 300'000);
   if (has(Trait::deaf) && Checksum(period).add(to).word() % 4 == 0) return;
   if (const auto* vote = std::get_if<SignedVote>(&wire->content)) return send_vote(to, wire, *vote);
+  if (const auto* bytes = std::get_if<Bytes>(&wire->content)) return send_bytes(to, *bytes);
   group::PeerMessage message = std::get<PeerWire>(wire->content).message();
   if (std::holds_alternative<group::Bodies>(message) && has(Trait::withholds)) return;
   if (std::holds_alternative<group::BlockReply>(message) && has(Trait::hoards)) return;
@@ -48,13 +49,18 @@ void Byzantine::send(NodeNumber to, WirePtr wire) {
   pass(to, peer_wire(world_.keys(), host_.node(), std::move(message)));
 }
 
+void Byzantine::send_bytes(NodeNumber to, Bytes bytes) {
+  if (mutates_now()) bytes[prng_.below(bytes.size())] ^= 1;
+  pass(to, std::make_shared<Wire>(host_.node(), std::move(bytes)));
+}
+
 void Byzantine::send_vote(NodeNumber to, const WirePtr& wire, const SignedVote& vote) {
   if (has(Trait::hoards) && std::holds_alternative<ordering::Commit>(vote.message())) return;
   ordering::Message message =
       has(Trait::equivocates) || has(Trait::overfills) ? equivocate(to, vote.message()) : vote.message();
   if (auto* change = std::get_if<pbft::ViewChange>(&message); change && has(Trait::hides_claims)) hide_claims(*change);
   if (auto* commit = std::get_if<ordering::Commit>(&message); commit && has(Trait::wrong_results) && prng_.chance(1, 2))
-    commit->header = Checksum(prng_.next()).hash();
+    commit->header = world_.keys().invent_header(Checksum(prng_.next()).hash());
   if (mutates_now()) return send_changed(to, vote, std::move(message), prng_.chance(1, 2));
   return message == vote.message() ? pass(to, wire) : say(to, std::move(message));
 }
@@ -131,9 +137,10 @@ std::vector<Hash> Byzantine::other_payload(std::vector<Hash> hashes) {
   const auto kind = prng_.below(4);
   if (has(Trait::overfills) ? kind > 0 : kind == 0) {  // everything that it holds
     std::set<Hash> seen(hashes.begin(), hashes.end());
+    const std::size_t count_max = world_.plan().configs[host_.status().epoch]->tx_count_limit +
+                                  (world_.plan().is_channel && kind == 1 ? 1 : 0);  // a batch size is tried too
     for (const Hash& one : host_.held_bodies())
-      if (hashes.size() < world_.plan().configs.front()->tx_count_limit && seen.insert(one).second)
-        hashes.push_back(one);
+      if (hashes.size() < count_max && seen.insert(one).second) hashes.push_back(one);
   } else if (kind < 2) {  // what was run long ago, or just now
     if (const BlockNumber head = host_.disk().head(); head > 0) {
       const auto& run =
@@ -172,7 +179,8 @@ void Byzantine::on_receive(const WirePtr& wire) {
     else heard_[prng_.below(heard_.size())] = wire;
     return remember(wire);
   }
-  const auto* request = std::get_if<group::ProposalRequest>(&std::get<PeerWire>(wire->content).message());
+  const auto* peer = std::get_if<PeerWire>(&wire->content);
+  const auto* request = peer ? std::get_if<group::ProposalRequest>(&peer->message()) : nullptr;
   if (!request) return;
   if (auto at = own_proposals_.find(request->proposal); at != own_proposals_.end())
     pass(wire->from, peer_wire(world_.keys(), host_.node(), group::ProposalReply{at->second}));
@@ -227,7 +235,7 @@ void Byzantine::rewrite() {
   if (head < 1) return;
   const auto back = static_cast<BlockNumber>(prng_.below(std::min<std::uint64_t>(static_cast<std::uint64_t>(head), 4)));
   Proposal proposal = host_.disk().ledger()[static_cast<std::size_t>(head - back) - 1]->proposal;
-  const auto status = host_.core().status();
+  const auto status = host_.status();
   if (!status.self || proposal.head.epoch != status.epoch) return;
   ++proposal.head.time_ms;
   proposal.head.proposer = *status.self, proposal.head.first_view = status.view;
@@ -239,7 +247,7 @@ void Byzantine::rewrite() {
 
 // Each is another message, so whoever keeps all that it hears runs out of memory.
 void Byzantine::flood() {
-  const auto status = host_.core().status();
+  const auto status = host_.status();
   const auto kind = prng_.below(4);
   const BlockNumber next = status.decided + 1;
   for (int i = 0; i < 60; ++i) {
@@ -247,7 +255,7 @@ void Byzantine::flood() {
     const View view = status.view + 1 + flooded_view_;
     const Hash hash = Checksum(prng_.next()).hash();
     const auto far = next + static_cast<BlockNumber>(prng_.below(1'000'000));
-    if (kind == 0) say_to_all(ordering::Commit{status.epoch, view, next, hash, hash});
+    if (kind == 0) say_to_all(ordering::Commit{status.epoch, view, next, hash, world_.keys().invent_header(hash)});
     if (kind == 1) say_to_all(pbft::Prepare{status.epoch, view, far, hash});
     if (kind == 2) say_to_all(pbft::ViewChange{{status.epoch, view, status.decided, hash, {}}, {}, {}});
     if (kind < 3) continue;
@@ -261,7 +269,7 @@ void Byzantine::flood() {
 
 void Byzantine::go_wild() {
   static constexpr std::uint64_t kFar[] = {0, 1, 2, 5, 1'000, std::uint64_t{1} << 40, ~std::uint64_t{0}};
-  const auto status = host_.core().status();
+  const auto status = host_.status();
   const auto far = [&] {
     return prng_.chance(1, 2) ? kFar[prng_.below(std::size(kFar))] : status.view + prng_.below(6);
   };
@@ -278,7 +286,7 @@ void Byzantine::go_wild() {
     case 1:
       return say_to_all(pbft::Prepare{epoch, far(), number, hash});
     case 2:
-      return say_to_all(ordering::Commit{epoch, far(), number, hash, hash});
+      return say_to_all(ordering::Commit{epoch, far(), number, hash, world_.keys().invent_header(hash)});
     case 3: {
       Proposal proposal{{epoch, number, hash, world_.clock(host_.node()).wall(world_.now()), 0, far(), {}}, {}};
       proposal.head.payload_hash = payload_hash_of(world_.group_name().suite, proposal.payload);

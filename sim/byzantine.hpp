@@ -31,6 +31,7 @@ class Byzantine {
   bool other_half(NodeNumber to, BlockNumber number, View view) const;
   void pass(NodeNumber to, WirePtr wire);
   void send_vote(NodeNumber to, const WirePtr& wire, const SignedVote& vote);
+  void send_bytes(NodeNumber to, Bytes bytes);
   void say(NodeNumber to, ordering::Message message);
   void say_to_all(const ordering::Message& message);
 

@@ -89,7 +89,7 @@ void Byzantine::forge_new_view() {
 
 void Byzantine::lie_about_number() {
   const auto head = host_.disk().head();
-  group::SyncStatus status{head, host_.disk().head_outcome().header, host_.core().status().epoch};
+  group::SyncStatus status{head, host_.disk().head_outcome().header, host_.status().epoch};
   static constexpr BlockNumber kOff[] = {-3, -1, 1, 2, 50, 1'000'000};
   status.number = std::max<BlockNumber>(0, head + kOff[prng_.below(std::size(kOff))]);
   for (NodeNumber to = 0; to < world_.keys().size(); ++to) {
@@ -138,10 +138,7 @@ void Byzantine::truncate(group::BlockReply& reply) {
 void Byzantine::replace_block(CertifiedBlock& block) {
   const ProposalHead& head = block.proposal.head;
   if (head.number < 1 || head.number > host_.disk().head()) return;
-  std::vector<ModelTransaction> bodies;
-  for (const auto& encoded : block.transactions)
-    if (auto tx = decode(encoded)) bodies.push_back(*tx);
-  if (bodies.size() != hashes_of(block.proposal).size()) return;
+  if (!host_.header_of(block)) return;
   ++block.proposal.head.time_ms;
   if (head.epoch > 0 && prng_.chance(1, 2)) {
     block.proposal.head.epoch = block.certificate.epoch = prng_.below(head.epoch);
@@ -150,9 +147,7 @@ void Byzantine::replace_block(CertifiedBlock& block) {
   world_.checkers().learn(block.proposal.head);
   Certificate& proof = block.certificate;
   proof.proposal = world_.checkers().known().hash_of(head);
-  proof.header =
-      execute(world_.plan().configs, *host_.disk().outcome(head.number - 1), block.proposal, proof.proposal, bodies)
-          .header;
+  proof.header = *host_.header_of(block);
   if (prng_.chance(2, 3)) sign_block(proof, head.epoch);
 }
 
@@ -161,7 +156,8 @@ void Byzantine::sign_block(Certificate& proof, Epoch epoch) {
   const auto me = std::ranges::find(sealers, world_.keys().id(host_.node()), &Sealer::node);
   if (me == sealers.end()) return;
   const ordering::Commit vote{proof.epoch, proof.view, proof.number, proof.proposal, proof.header};
-  const Bytes mine = world_.keys().sign(host_.node(), ordering::commit_digest(world_.group_name(), vote));
+  const Bytes mine =
+      world_.keys().sign_commit(host_.node(), ordering::commit_digest(world_.group_name(), vote), vote.header);
   const auto my_index = static_cast<NodeIndex>(me - sealers.begin());
   const bool repeat = prng_.chance(1, 2);
   proof.signatures.clear();

@@ -91,7 +91,7 @@ void Faults::on(const RestartDue& due) {
   if (host.up() || (host.disk_is_lost() && !PLANTED(lost_disk_votes))) return;
   world_.boot(due.instance);
   if (world_.stopped() || !world_.hosts()[due.instance]->up()) return;
-  restarted_views_.insert(world_.hosts()[due.instance]->core().status().view);
+  restarted_views_.insert(world_.hosts()[due.instance]->status().view);
   if (++restarted_ == world_.hosts().size() && restarted_views_.size() > 1)
     world_.probes().hit(Probe::restarted_at_different_views);
   if (!healed_ && (world_.plan().faults.storms ? prng_.chance(9, 10) : prng_.chance(1, 4)))
@@ -115,12 +115,18 @@ void Faults::on(const ClockJumpDue&) {
   const auto node = static_cast<NodeNumber>(prng_.below(world_.keys().size()));
   const TimeMs by = kJumps[prng_.below(std::size(kJumps))];
   const bool set_right = prng_.chance(1, 3);
-  if (set_right) world_.clock(node).set_right();
-  else world_.clock(node).jump(by);
+  // A group may be so small that a quorum's clocks jump by chance. Four orderers need a time server that they share.
+  const bool takes_all = world_.plan().is_channel && prng_.chance(1, 2);
+  for (NodeNumber one = 0; one < world_.keys().size(); ++one) {
+    if (one != node && !takes_all) continue;
+    if (set_right) world_.clock(one).set_right();
+    else world_.clock(one).jump(by);
+  }
   if (!set_right && by == 86'400'000) world_.probes().hit(Probe::clock_jumped_ahead);
   if (!set_right && by == -86'400'000) world_.probes().hit(Probe::clock_jumped_back);
   if (world_.tracing())
-    world_.trace(fmt::format("the clock of n{} {}", node, set_right ? "is set right" : fmt::format("jumps by {} ms", by)));
+    world_.trace(fmt::format("the clock of n{}{} {}", node, takes_all ? " and of all others" : "",
+                             set_right ? "is set right" : fmt::format("jumps by {} ms", by)));
   world_.fault_after(somewhen(world_.plan().faults.clock_jump_every), ClockJumpDue{});
 }
 

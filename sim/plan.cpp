@@ -109,7 +109,7 @@ void draw_configs(Prng& prng, Plan& plan, std::vector<Weight> weights, int chang
     } else if (prng.chance(1, 6)) {
       config.leader_period = static_cast<std::uint32_t>(prng.between(1, 3));
     } else {
-      next[prng.below(next.size())] = prng.chance(1, 3) ? 0 : prng.between(1, 3);
+      next[prng.below(next.size())] = prng.chance(1, 3) ? 0 : prng.between(1, plan.is_channel ? 1 : 3);
     }
     if (!tolerable(next, plan)) continue;
     weights = next;
@@ -198,10 +198,10 @@ int add_candidates(Prng& prng, std::vector<Weight>& weights) {
 
 void draw_everything(Prng& prng, Plan& plan, std::vector<Weight>& weights, bool loses_quorum) {
   int changes = prng.chance(1, 2) ? static_cast<int>(prng.between(1, 4)) : 0;
-  if (prng.chance(1, 3))
+  if (!plan.is_channel && prng.chance(1, 3))
     for (Weight& weight : weights) weight = prng.between(1, 3);
   if (changes > 0 && prng.chance(1, 2)) weights.push_back(0);  // an observer that may become a sealer
-  if (Prng(plan.seed).chance(1, 24))
+  if (!plan.is_channel && Prng(plan.seed).chance(1, 24))
     weights.resize(std::max(weights.size(), kObserved), 0);  // some take blocks from observers
   if (plan.consensus == ConsensusKind::rpbft) changes = add_candidates(prng, weights);
   plan.nodes.resize(weights.size());
@@ -249,10 +249,10 @@ void unsettle_leaders(Prng& prng, Plan& plan) {
 }  // namespace
 
 Plan draw_plan(std::uint64_t seed, const Setup& setup) {
-  const auto [sealers, mood, consensus] = setup;
+  const auto [sealers, mood, consensus, is_channel] = setup;
   Prng prng(seed);
   Plan plan;
-  plan.seed = seed, plan.mood = mood, plan.consensus = consensus;
+  plan.seed = seed, plan.mood = mood, plan.consensus = consensus, plan.is_channel = is_channel;
   std::size_t count = draw_count(prng);
   if (consensus == ConsensusKind::raft && count >= 4 && prng.chance(2, 3)) count = count == 4 ? 3 : 5;
   if (sealers) count = static_cast<std::size_t>(*sealers);
@@ -260,8 +260,9 @@ Plan draw_plan(std::uint64_t seed, const Setup& setup) {
   std::vector<Weight> weights(count, 1);
   if (mood == Mood::byzantine) draw_misbehaviour(prng, plan, weights);
   else
-    draw_everything(prng, plan, weights,
-                    mood == Mood::lost_quorum || (consensus != ConsensusKind::raft && Prng(~seed).chance(1, 12)));
+    draw_everything(
+        prng, plan, weights,
+        mood == Mood::lost_quorum || (consensus != ConsensusKind::raft && !is_channel && Prng(~seed).chance(1, 12)));
   plan.limits = draw_limits(prng);
   if (mood != Mood::byzantine && prng.chance(1, 6)) {
     // Messages take about as long as the patience with a leader: many views for one number.
@@ -278,11 +279,12 @@ Plan draw_plan(std::uint64_t seed, const Setup& setup) {
   return plan;
 }
 
-std::string Plan::describe() const {
+std::string Plan::describe(const KeyRing& keys) const {
   std::string text = fmt::format("{} sealers", configs.front()->sealers.size());
   for (const auto& config : configs) {
     text += fmt::format("{}epoch {}:", config->epoch == 0 ? ", " : "; ", config->epoch);
-    for (const Sealer& sealer : config->sealers) text += fmt::format(" n{}x{}", sealer.node.bytes[63], sealer.weight);
+    for (const Sealer& sealer : config->sealers)
+      text += fmt::format(" n{}x{}", *keys.number(sealer.node), sealer.weight);
   }
   for (std::size_t i = 0; i < nodes.size(); ++i)
     if (nodes[i].byzantine)

@@ -51,6 +51,7 @@ struct NodePlan {
   bool comes_back = false;           // it is, under its key, silent until it can contradict nothing that it said
   bool recovers = false;  // it comes back by what the others state: more disks are lost than the group tolerates
   bool joins_late = false;           // in its place, with a key of its own and an empty disk
+  TimeUs starts_at = 0;              // for the first time
   std::uint64_t full_at_sync = 0;    // the disk is full from its so many-th sync on, for a while; 0: never
   TimeUs full_for = 0;
   std::uint64_t refuses_at_sync = 0; // it takes no write any more, until the node starts again
@@ -102,12 +103,14 @@ struct Setup {  // what the person who runs the seeds chooses
   std::optional<int> sealers;
   Mood mood = Mood::everything;
   ConsensusKind consensus = ConsensusKind::pbft;
+  bool is_channel = false;  // it has no weights, no crowd of observers, and no statements after a lost quorum
 };
 
 struct Plan {
   std::uint64_t seed = 0;
   Mood mood = Mood::everything;
   ConsensusKind consensus = ConsensusKind::pbft;
+  bool is_channel = false;
   std::vector<NodePlan> nodes;
   Configs configs;                   // by epoch
   group::GroupLimits limits;
@@ -119,7 +122,7 @@ struct Plan {
   TimeUs execute_max = 2'000;
   TimeUs execute_gas = 0;  // takes as long for each unit beside; some transactions then take longer than the view timer
 
-  std::string describe() const;      // one line
+  std::string describe(const KeyRing& keys) const;  // one line
 };
 
 Plan draw_plan(std::uint64_t seed, const Setup& setup);

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "scheduling/group/restored_parts.hpp"
+#include "sim/model_host.hpp"
 #include "sim/world.hpp"
 
 namespace hanse::sim {
@@ -76,7 +77,7 @@ void QuorumRecovery::start_soon(std::size_t instance) {
 void QuorumRecovery::on(const StatementDue& due) {
   if (world_.stopped()) return;
   stop(due.instance);
-  Host& host = *world_.hosts()[due.instance];
+  ModelHost& host = model_host(*world_.hosts()[due.instance]);
   const auto start = group::replica_start(host.restored());
   auto promise = ordering::promise_of(start, lost_, view_, kStep);
   if (!promise && view_) promise = ordering::promise_of(start, lost_, {}, kStep);  // it has got further than that
@@ -127,7 +128,7 @@ void QuorumRecovery::on(const RecoveryDue& due) {
   if (world_.stopped()) return;
   stop(due.instance);
   start_soon(due.instance);
-  Host& host = *world_.hosts()[due.instance];
+  ModelHost& host = model_host(*world_.hosts()[due.instance]);
   const auto lost = lost_log(world_, host);
   if (!lost) return;  // it votes again: the others were a quorum without it
   std::vector<ordering::Statement> all;

@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "sim/runner.hpp"
 
+#include <unistd.h>
+
 #include <atomic>
 #include <chrono>
 #include <csignal>
@@ -9,9 +11,10 @@
 #include <mutex>
 #include <nlohmann/json.hpp>
 #include <thread>
-#include <unistd.h>
 
 #include "base/plant.hpp"
+#include "sim/model_host.hpp"
+#include "sim/workload.hpp"
 
 namespace hanse::sim {
 
@@ -87,8 +90,15 @@ void work(Shared& shared, unsigned threads) {
 
 RunResult run_seed(std::uint64_t seed, const Setup& setup, const TraceSink& sink, Probes* probes) {
   running_seed = seed;
-  World world(draw_plan(seed, setup), sink);
-  if (sink) sink(fmt::format("seed {}: {}", seed, world.plan().describe()));
+  Plan plan = draw_plan(seed, setup);
+  const KeyRing keys(seed, plan.nodes.size());
+  const Inhabitants group{
+      keys, genesis_outcome(plan.configs),
+      [](World& world, NodeNumber node, std::size_t instance) {
+        return std::make_unique<ModelHost>(world, node, instance);
+      },
+      [](World& world, std::uint64_t of_clients) { return std::make_unique<Workload>(world, of_clients); }};
+  World world(std::move(plan), group, sink);
   RunResult result = world.run();
   if (probes) probes->add(world.probes());
   return result;

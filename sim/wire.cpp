@@ -14,7 +14,10 @@ PeerWire::PeerWire(NodeId from, group::PeerMessage message)
 
 WirePtr signed_wire(const ordering::GroupName& group, const KeyRing& keys, NodeNumber from, ordering::Message message) {
   const Hash digest = ordering::is_signed(message) ? ordering::digest_of(group, message) : Hash();
-  return std::make_shared<Wire>(from, SignedVote(keys.id(from), std::move(message), keys.sign(from, digest), digest, digest));
+  const auto* commit = std::get_if<ordering::Commit>(&message);
+  Bytes signature = commit ? keys.sign_commit(from, digest, commit->header) : keys.sign(from, digest);
+  return std::make_shared<Wire>(from,
+                                SignedVote(keys.id(from), std::move(message), std::move(signature), digest, digest));
 }
 
 WirePtr peer_wire(const KeyRing& keys, NodeNumber from, group::PeerMessage message) {
@@ -97,6 +100,7 @@ std::string describe(const ordering::Message& message) { return std::visit(VoteT
 std::string describe(const group::PeerMessage& message) { return std::visit(PeerText{}, message); }
 std::string describe(const Wire& wire) {
   if (const auto* vote = std::get_if<SignedVote>(&wire.content)) return describe(vote->message());
+  if (std::holds_alternative<Bytes>(wire.content)) return "Introduction";
   return describe(std::get<PeerWire>(wire.content).message());
 }
 

@@ -42,7 +42,7 @@ struct PeerWire {
 
 struct Wire {
   NodeNumber from = 0;               // who really sent it (the gateway proved the node key)
-  std::variant<SignedVote, PeerWire> content;
+  std::variant<SignedVote, PeerWire, Bytes> content;  // bytes: between hosts, for no core
 };
 using WirePtr = std::shared_ptr<const Wire>;
 

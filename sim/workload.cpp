@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "sim/workload.hpp"
 
+#include "sim/model_host.hpp"
 #include "sim/world.hpp"
 
 namespace hanse::sim {
@@ -72,7 +73,7 @@ void Workload::submit(const ModelTransaction& tx) {
 void Workload::read() {
   const auto& hosts = world_.hosts();
   const Host& host = *hosts[prng_.below(hosts.size())];
-  if (host.up() && host.honest()) world_.checkers().on_read(host, *host.read_state());
+  if (host.up() && host.honest()) world_.checkers().on_read(host, *model_host(host).read_state());
 }
 
 void Workload::submit_last(const Host& host) {

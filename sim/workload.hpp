@@ -7,21 +7,21 @@
 
 #include <vector>
 
-#include "sim/host.hpp"
+#include "sim/clients.hpp"
 
 namespace hanse::sim {
 
-class Workload {
+class Workload final : public Clients {
  public:
   static constexpr std::uint8_t kLoadAccounts = 14;  // those above send the last transactions
 
   Workload(World& world, std::uint64_t seed) : world_(world), prng_(seed) {}
 
-  void act();                                    // one client does one thing
-  bool finished() const { return issued_ >= limit_; }
-  TimeUs next_in();
-  void submit_last(const Host& host);            // again and again until it is run
-  bool last_are_run() const;
+  void act() override;
+  bool finished() const override { return issued_ >= limit_; }
+  TimeUs next_in() override;
+  void submit_last(const Host& host) override;
+  bool last_are_run() const override;
 
  private:
   ModelTransaction draw();

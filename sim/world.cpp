@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "sim/model_host.hpp"
+
 namespace hanse::sim {
 
 namespace {
@@ -14,20 +16,20 @@ constexpr TimeUs kTwinsSplitFor = 300'000;
 
 }  // namespace
 
-World::World(Plan plan, TraceSink sink)
+World::World(Plan plan, const Inhabitants& inhabitants, TraceSink sink)
     : plan_(std::move(plan)),
       sink_(std::move(sink)),
-      keys_(plan_.seed, plan_.nodes.size()),
-      genesis_(std::make_shared<const Outcome>(genesis_outcome(plan_.configs))),
+      keys_(inhabitants.keys),
+      genesis_(std::make_shared<const Outcome>(inhabitants.genesis)),
       prng_(plan_.seed ^ 0x5eed0f70),
       checkers_(plan_, keys_, genesis_, probes_),
       network_(plan_),
       faults_(*this, plan_.seed ^ 0xfa17),
-      workload_(*this, plan_.seed ^ 0x10ad) {
+      clients_(inhabitants.make_clients(*this, plan_.seed ^ 0x10ad)) {
   for (const NodePlan& node : plan_.nodes) clocks_.emplace_back(node);
   for (NodeNumber node = 0; node < plan_.nodes.size(); ++node)
     for (int twin = 0; twin <= (plan_.nodes[node].twin ? 1 : 0); ++twin) {
-      hosts_.push_back(std::make_unique<Host>(*this, node, hosts_.size()));
+      hosts_.push_back(inhabitants.make_host(*this, node, hosts_.size()));
       byzantine_.push_back(
           plan_.nodes[node].byzantine ? std::make_unique<Byzantine>(*this, *hosts_.back(), prng_.next()) : nullptr);
     }
@@ -36,10 +38,15 @@ World::World(Plan plan, TraceSink sink)
 
 RunResult World::run() {
   probe::counts = probes_.counts.data();   // those of the cores come first
-  for (std::size_t i = 0; i < hosts_.size(); ++i)
-    if (!plan_.nodes[hosts_[i]->node()].joins_late) boot(i);
+  if (tracing()) sink_(fmt::format("seed {}: {}", plan_.seed, plan_.describe(keys_)));
+  for (std::size_t i = 0; i < hosts_.size(); ++i) {
+    const NodePlan& node = plan_.nodes[hosts_[i]->node()];
+    if (node.joins_late) continue;
+    if (node.starts_at > 0) fault_after(node.starts_at, RestartDue{i});
+    else boot(i);
+  }
   faults_.start();
-  push(workload_.next_in(), 0, 0, ClientDue{});
+  push(clients_->next_in(), 0, 0, ClientDue{});
   while (!stopped()) {
     Due due = pop();
     now_ = due.at;
@@ -99,8 +106,8 @@ void World::happen(Due& due) {
     faults_.happen(*fault);
     if (std::holds_alternative<HealDue>(*fault)) push(now_ + kLastEvery, 0, 0, LastDue{});
   } else if (std::holds_alternative<ClientDue>(due.what)) {
-    workload_.act();
-    if (!workload_.finished() && !healed()) push(now_ + workload_.next_in(), 0, 0, ClientDue{});
+    clients_->act();
+    if (!clients_->finished() && !healed()) push(now_ + clients_->next_in(), 0, 0, ClientDue{});
   } else {
     submit_last();
     push(now_ + kLastEvery, 0, 0, LastDue{});
@@ -152,8 +159,8 @@ void World::boot(std::size_t instance) {
   host.boot();
   if (host.honest()) checkers_.on_boot(host);
   if (tracing())
-    trace(fmt::format("n{} starts: n{}, epoch {}, view {}", host.node(), host.disk().head(), host.core().status().epoch,
-                      host.core().status().view));
+    trace(fmt::format("n{} starts: n{}, epoch {}, view {}", host.node(), host.disk().head(), host.status().epoch,
+                      host.status().view));
   push(now_ + between(1, plan_.tick), instance, host.life(), Happening{TickDue{}});
   for (const auto& other : hosts_) {
     if (other->node() == host.node() || !other->up() || stopped()) continue;
@@ -193,7 +200,7 @@ void World::on_appended(const Host& host, BlockNumber number) {
   Weight missing = 0;
   for (const auto& other : hosts_) {
     if (!other->honest()) continue;
-    if (other->up() && other->bodies_of(block.proposal)) holders.insert(other->node());
+    if (other->up() && model_host(*other).bodies_of(block.proposal)) holders.insert(other->node());
     else missing += known.weight(block.certificate.epoch, other->node());
   }
   if (missing > 0 && known.weight(block.certificate.epoch, holders) <= known.quorum(block.certificate.epoch))
@@ -203,27 +210,27 @@ void World::on_appended(const Host& host, BlockNumber number) {
 // ---- the end ----
 void World::submit_last() {
   for (const auto& host : hosts_)
-    if (host->honest() && host->up() && !stopped()) workload_.submit_last(*host);
+    if (host->honest() && host->up() && !stopped()) clients_->submit_last(*host);
 }
 
 bool World::level() const {
-  if (!workload_.last_are_run()) return false;
+  if (!clients_->last_are_run()) return false;
   const BlockNumber number = checkers_.known().reference_head();
   return std::ranges::all_of(
-      hosts_, [&](const auto& host) {
-        if (!host->honest() || host->disk_is_lost()) return true;
-        return host->up() && host->disk().head() == number && host->core().waiting({}).pending.empty();
-      });
+      hosts_, [&](const auto& host) { return !host->honest() || host->disk_is_lost() || host->is_level(number); });
 }
 
 std::string World::where_everybody_is() const {
   std::string text = fmt::format("the chain is at n{}", checkers_.known().reference_head());
   for (const auto& host : hosts_) {
     if (!host->up()) continue;
-    const auto status = host->core().status();
+    const auto status = host->status();
     text += fmt::format("; n{}{} at n{} e{} v{}{}{}, {} wait", host->node(), host->honest() ? "" : " (byzantine)",
                         host->disk().head(), status.epoch, status.view, status.in_view ? "" : " asked for",
-                        status.self ? "" : " (observer)", status.pending);
+                        !status.self                                       ? " (observer)"
+                        : status.condition == group::Condition::votes_lost ? " (silent)"
+                                                                           : "",
+                        status.pending);
   }
   return text;
 }
@@ -254,6 +261,8 @@ void World::trace_happening(const Due& due, const Happening& what) {
     return trace(fmt::format("n{} <- client {} ({} nonce {})", node, brief(submitted->transaction.hash),
                              submitted->transaction.kind == TransactionKind::web3 ? "web3" : "native",
                              submitted->transaction.nonce));
+  if (const auto* submitted = std::get_if<EnvelopeSubmitted>(&what))
+    return trace(fmt::format("n{} <- client, {} bytes", node, submitted->envelope.size()));
   if (const auto* own = std::get_if<OwnVote>(&what))
     return trace(fmt::format("n{} <- itself {}", node, describe(*own->wire)));
   if (const auto* checked = std::get_if<Checked>(&what))

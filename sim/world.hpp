@@ -4,12 +4,14 @@
 // the clients, the faults, and the checkers that look at every step. The order of everything follows from the seed.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
 
 #include "sim/byzantine.hpp"
 #include "sim/checkers/checkers.hpp"
+#include "sim/clients.hpp"
 #include "sim/clock.hpp"
 #include "sim/faults.hpp"
 #include "sim/host.hpp"
@@ -17,13 +19,20 @@
 #include "sim/plan.hpp"
 #include "sim/probes.hpp"
 #include "sim/run_result.hpp"
-#include "sim/workload.hpp"
 
 namespace hanse::sim {
 
+// What lives in a world: a group upon the model's ledger, or a Fabric channel.
+struct Inhabitants {
+  const KeyRing& keys;  // outlive the world
+  Outcome genesis;
+  std::function<std::unique_ptr<Host>(World&, NodeNumber, std::size_t instance)> make_host;
+  std::function<std::unique_ptr<Clients>(World&, std::uint64_t seed)> make_clients;
+};
+
 class World {
  public:
-  World(Plan plan, TraceSink sink);
+  World(Plan plan, const Inhabitants& inhabitants, TraceSink sink);
   RunResult run();
 
   // For those who live here:
@@ -87,14 +96,14 @@ class World {
 
   const Plan plan_;
   TraceSink sink_;
-  KeyRing keys_;
+  const KeyRing& keys_;
   std::shared_ptr<const Outcome> genesis_;
   Prng prng_;
   Probes probes_;
   Checkers checkers_;
   Network network_;
   Faults faults_;
-  Workload workload_;
+  std::unique_ptr<Clients> clients_;
   std::vector<std::unique_ptr<Host>> hosts_;
   std::vector<std::unique_ptr<Byzantine>> byzantine_;
   std::vector<Clock> clocks_;                    // of the nodes

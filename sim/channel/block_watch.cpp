@@ -6,8 +6,8 @@
 
 namespace hanse::channel {
 
-BlockWatch::BlockWatch(const ChannelHistory& history, whole::Violations& violations)
-    : history_(history), violations_(violations), chain_{{fabric::hash_of(history.genesis.header)}} {}
+BlockWatch::BlockWatch(const ChannelHistory& history)
+    : history_(history), chain_{{fabric::hash_of(history.genesis.header)}} {}
 
 void BlockWatch::check(NodeNumber node, std::uint64_t number, const Result<std::string>& bytes) {
   const auto block = bytes ? fabric::decode<fabric::Block>(*bytes) : pass(bytes);

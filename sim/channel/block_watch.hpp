@@ -12,7 +12,7 @@ namespace hanse::channel {
 
 class BlockWatch {
  public:
-  BlockWatch(const ChannelHistory& history, whole::Violations& violations);
+  explicit BlockWatch(const ChannelHistory& history);
 
   void submitted(const std::string& envelope) { waiting_.insert(envelope); }  // a transaction without a flaw
   void check(NodeNumber node, std::uint64_t number, const Result<std::string>& bytes);
@@ -20,7 +20,7 @@ class BlockWatch {
   std::uint64_t height() const { return chain_.size(); }
   std::size_t sequence() const { return chain_.back().sequence; }
   const fabric::ChannelConfig& config() const { return *history_.configs[sequence()]; }
-  const std::string& head_hash() const { return chain_.back().hash; }
+  const std::optional<sim::Violation>& violation() const { return violations_.first(); }
   const std::set<std::string>& waiting() const { return waiting_; }  // submitted, and in no block
 
  private:
@@ -34,7 +34,7 @@ class BlockWatch {
   void check_signatures(NodeNumber node, const fabric::Block& block);
 
   const ChannelHistory& history_;
-  whole::Violations& violations_;
+  whole::Violations violations_;
   std::vector<Link> chain_;
   std::set<std::string> waiting_;
 };

@@ -15,7 +15,8 @@ namespace {
 
 constexpr const char* kChannelId = "sim";
 constexpr std::uint32_t kAbsoluteBytesMax = 48'000;
-constexpr std::uint64_t kHistories = 8;  // of each kind: making one takes as long as several seeds
+constexpr std::uint64_t kFirstBlocks = 8;  // of each kind; they and their changes take long to make
+constexpr std::size_t kHistoriesKeptMax = 500;
 
 thread_local Prng openssl_prng(0);
 
@@ -80,13 +81,16 @@ Consortium make_consortium() {
   all.administrator = signer_from(orderer_msp, administrator);
   all.stranger = signer_from("Org1MSP", issue(&root, "stranger"));
   for (NodeNumber i = 1; i <= kOrganisations; ++i) {
-    const std::string msp_id = fmt::format("Org{}MSP", i), host = fmt::format("orderer{}", i);
-    const x509::Identity authority = issue(nullptr, "ca." + msp_id), client = issue(&authority, "user." + msp_id),
-                         orderer = issue(&root, host), tls = issue(&root, "tls." + host);
+    const std::string msp_id = fmt::format("Org{}MSP", i);
+    const x509::Identity authority = issue(nullptr, "ca." + msp_id);
     all.plan.peers.push_back({{.name = msp_id, .root_certs = {authority.certificate}}});
+    all.clients.push_back(signer_from(msp_id, issue(&authority, "user." + msp_id)));
+  }
+  for (NodeNumber i = 1; i <= kOrderers; ++i) {
+    const std::string host = fmt::format("orderer{}", i);
+    const x509::Identity orderer = issue(&root, host), tls = issue(&root, "tls." + host);
     all.plan.consenters.push_back({i, host, 7050, orderer_msp, orderer.certificate, tls.certificate, tls.certificate});
     all.orderers.push_back({signer_from(orderer_msp, orderer), signer_from(orderer_msp, tls)});
-    all.clients.push_back(signer_from(msp_id, client));
   }
   return all;
 }
@@ -113,26 +117,25 @@ void add_change(ChannelHistory& history, const fabric::ConfigGroup& tree, std::u
       {HeaderType::config, 0, {}, kChannelId}, encode(ConfigEnvelope{history.configs.back()->tree, asked}))));
 }
 
-ChannelHistory make_history(ConsensusKind kind, bool moves_consenter, std::uint64_t seed) {
+// The history with one more configuration. `seed` differs from one to the next, and so does the batch size.
+ChannelHistory extended(ChannelHistory history, ConsensusKind kind, std::uint32_t members, std::uint64_t seed) {
   Prng prng(seed);
-  const auto draw_batch = [&] {
-    return fabric::BatchSize{static_cast<std::uint32_t>(prng.between(1, 6)), kAbsoluteBytesMax,
-                             static_cast<std::uint32_t>(prng.between(1'500, prng.chance(2, 3) ? 5'000 : 40'000))};
-  };
   fabric::ChannelPlan plan = consortium().plan;
-  plan.consensus = kind, plan.batch = draw_batch();
-  ChannelHistory history{fabric::genesis_block(plan)};
-  history.configs.push_back(fabric::ChannelConfig::from(history.genesis).value());
-  for (int sequence = 1; sequence <= 3; ++sequence) {
-    fabric::ConfigGroup tree = history.configs.back()->tree.channel_group;
-    fabric::ConfigGroup& orderer = tree.groups.at(fabric::kOrderer);
-    fabric::set_value(orderer, "BatchSize", fabric::encode(draw_batch()));
-    auto consenters = plan.consenters;
-    if (moves_consenter && sequence == 2)
-      consenters.erase(consenters.begin() + static_cast<std::ptrdiff_t>(seed % kOrganisations));
-    fabric::set_consenters(orderer, kind, consenters);
-    add_change(history, tree, prng.next());
+  plan.consensus = kind;
+  plan.batch = {static_cast<std::uint32_t>(prng.between(1, 6)), kAbsoluteBytesMax,
+                static_cast<std::uint32_t>(prng.between(1'500, prng.chance(2, 3) ? 5'000 : 40'000))};
+  std::erase_if(plan.consenters, [&](const fabric::BftConsenter& one) { return !(members >> (one.id - 1) & 1); });
+  if (history.configs.empty()) {
+    seed_openssl(seed);
+    history.genesis = fabric::genesis_block(plan);
+    history.configs.push_back(fabric::ChannelConfig::from(history.genesis).value());
+    return history;
   }
+  fabric::ConfigGroup tree = history.configs.back()->tree.channel_group;
+  fabric::ConfigGroup& orderer = tree.groups.at(fabric::kOrderer);
+  fabric::set_value(orderer, "BatchSize", fabric::encode(plan.batch));
+  fabric::set_consenters(orderer, kind, plan.consenters);
+  add_change(history, tree, prng.next());
   return history;
 }
 
@@ -140,11 +143,20 @@ ChannelHistory make_history(ConsensusKind kind, bool moves_consenter, std::uint6
 
 const fabric::OrdererKeys& keys_of(NodeNumber node) { return consortium().orderers[node]; }
 
-const ChannelHistory& history_of(ConsensusKind kind, bool moves_consenter, std::uint64_t seed) {
-  thread_local std::map<std::tuple<ConsensusKind, bool, std::uint64_t>, ChannelHistory> made;
-  const auto [at, is_new] = made.try_emplace({kind, moves_consenter, seed % kHistories});
-  if (is_new) at->second = make_history(kind, moves_consenter, seed % kHistories);
-  return at->second;
+ChannelHistory history_of(ConsensusKind kind, std::span<const std::uint32_t> members, std::uint64_t seed) {
+  thread_local std::map<std::uint64_t, ChannelHistory> made;  // by a checksum of all that they are made of
+  if (made.size() > kHistoriesKeptMax) made.clear();
+  sim::Checksum path(seed % kFirstBlocks);
+  path.add(static_cast<std::uint64_t>(kind));
+  ChannelHistory none;
+  const ChannelHistory* history = &none;
+  for (const std::uint32_t one : members) {
+    const auto [at, is_new] = made.try_emplace(path.add(one).word());
+    if (is_new) at->second = extended(*history, kind, one, at->first);
+    history = &at->second;
+  }
+  seed_openssl(seed);
+  return *history;
 }
 
 std::string transaction_of(std::uint64_t seed, Flaw flaw) {

@@ -12,6 +12,7 @@ namespace hanse::channel {
 using sim::NodeNumber;
 
 inline constexpr NodeNumber kOrganisations = 4;
+inline constexpr NodeNumber kOrderers = 6;  // one of each, one that may be added, one in place of a lost one
 
 // A first block, and the configurations that may follow it one after the other.
 struct ChannelHistory {
@@ -23,8 +24,8 @@ struct ChannelHistory {
 enum class Flaw : std::uint8_t { none, other_channel, no_writer, wrong_signature, too_large };
 
 const fabric::OrdererKeys& keys_of(NodeNumber node);
-// Three changes of the batch size; with `moves_consenter` the second removes a consenter and the third takes it back.
-const ChannelHistory& history_of(ConsensusKind kind, bool moves_consenter, std::uint64_t seed);
+// `members`: for each configuration, a bit for each orderer that is a consenter. Each has another batch size.
+ChannelHistory history_of(ConsensusKind kind, std::span<const std::uint32_t> members, std::uint64_t seed);
 std::string transaction_of(std::uint64_t seed, Flaw flaw);
 fabric::SignatureCache& signature_cache();  // of this thread: all its consenters check the same signatures
 

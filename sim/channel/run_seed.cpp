@@ -2,28 +2,61 @@
 // Copyright the Hanse authors
 #include "sim/channel/run_seed.hpp"
 
-#include "sim/channel/world.hpp"
+#include "fabric/wire/envelopes.hpp"
+#include "sim/channel/clients.hpp"
+#include "sim/channel/orderer.hpp"
+#include "sim/world.hpp"
 
 namespace hanse::channel {
 namespace {
 
-// A group's plan without what a channel lacks: weights, observers, and a way back from a lost disk.
-sim::Plan draw_channel_plan(std::uint64_t seed, sim::Setup setup) {
-  setup.sealers = kOrganisations;
-  sim::Plan plan = sim::draw_plan(seed, setup);
-  plan.nodes.resize(kOrganisations);
-  bool has_byzantine = false;
+// People join their orderers one after the other, or one of them when the channel is in use; clocks are seconds apart.
+void draw_joining(sim::Plan& plan) {
+  Prng prng(plan.seed ^ 0xc4a22e1);
+  const auto end = static_cast<std::uint64_t>(plan.faults.end);
+  const std::uint64_t kind = plan.mood == sim::Mood::byzantine ? 0 : prng.below(4);
+  const bool clocks_differ = prng.chance(1, 4);
   for (sim::NodePlan& node : plan.nodes) {
-    if (node.byzantine && std::exchange(has_byzantine, true)) node = {};
-    node.loses_disk = node.comes_back = node.recovers = node.joins_late = false;
+    if (kind == 1) node.starts_at = static_cast<sim::TimeUs>(prng.below(end / 4));
+    if (clocks_differ) node.clock_skew_ms = static_cast<TimeMs>(prng.below(4'000)) - 2'000;
   }
-  return plan;
+  if (kind == 2) plan.nodes[prng.below(kOrganisations)].starts_at = static_cast<sim::TimeUs>(prng.below(end));
+}
+
+std::vector<std::uint32_t> members_of(const sim::Plan& plan) {
+  const sim::KeyRing keys(plan.seed, plan.nodes.size());
+  std::vector<std::uint32_t> members;
+  for (const auto& config : plan.configs) {
+    members.push_back(0);
+    for (const Sealer& sealer : config->sealers) members.back() |= 1u << *keys.number(sealer.node);
+  }
+  return members;
+}
+
+sim::Outcome genesis_of(const fabric::Block& block) {
+  const Hash seal = fabric::BlockSeal{.data_hash = Hash::of(as_bytes(block.header.data_hash))}.hash();
+  return {0, seal, seal};
 }
 
 }  // namespace
 
 sim::RunResult run_seed(std::uint64_t seed, const sim::Setup& setup, const sim::TraceSink& sink, sim::Probes* probes) {
-  World world(draw_channel_plan(seed, setup), sink);
+  sim::Plan plan = sim::draw_plan(seed, {kOrganisations, setup.mood, setup.consensus, true});
+  draw_joining(plan);
+  plan.execute_gas = 0;  // a block is cut at once
+  Channel channel{history_of(plan.consensus, members_of(plan), seed), {plan.consensus, plan.nodes.size()}};
+  const Hash genesis = Hash::of(as_bytes(fabric::hash_of(channel.history.genesis.header)));
+  plan.configs.clear();
+  for (const fabric::ConfigPtr& config : channel.history.configs)
+    plan.configs.push_back(std::make_shared<const GroupConfig>(fabric::group_config_of(*config, genesis)));
+  const sim::Inhabitants inhabitants{channel.keys, genesis_of(channel.history.genesis),
+                                     [&](sim::World& world, NodeNumber node, std::size_t instance) {
+                                       return std::make_unique<Orderer>(world, channel, node, instance);
+                                     },
+                                     [&](sim::World& world, std::uint64_t of_clients) {
+                                       return std::make_unique<ChannelClients>(world, channel, of_clients);
+                                     }};
+  sim::World world(std::move(plan), inhabitants, sink);
   sim::RunResult result = world.run();
   if (probes) probes->add(world.probes());
   return result;

@@ -1,13 +1,44 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// An orderer's store on the simulated disk of sim/whole. That disk reads a group's rows to know what is durable, so
-// the orderer's rows stand under a prefix, and each batch also writes the rows that a group would have for them.
+// An orderer's store. The checkers read a sim::Disk, so each batch with a record or a block is also told as one write
+// of such a disk, made from the rows that the consenter really wrote. That disk decides what a crash keeps.
 #pragma once
 
-#include "sim/whole/disk.hpp"
+#include <deque>
+
+#include "fabric/consenter/ordered_blocks.hpp"
+#include "sim/disk.hpp"
 
 namespace hanse::channel {
 
-std::unique_ptr<kv::KvStore> open_store(whole::Disk& disk);
+class Store final : public kv::KvStore {
+ public:
+  struct Routes {
+    std::function<bool()> refuses;
+    std::function<void(sim::LogEntry, const fabric::BlockSeal&)> record_written;
+    std::function<void(const fabric::OrderedBlock&, std::vector<sim::ModelTransaction>)> block_written;
+  };
+  explicit Store(Routes routes) : routes_(std::move(routes)) {}
+
+  Result<void> write(const kv::WriteBatch& batch, bool sync) override;  // sync: of the first batch alone
+  Result<std::optional<Bytes>> get(BytesView key) const override { return rows_->get(key); }
+  std::unique_ptr<kv::Snapshot> snapshot() const override { return rows_->snapshot(); }
+
+  std::size_t unsynced_count() const { return unsynced_.size(); }
+  void make_durable(std::size_t batch_count);
+  void crash(std::size_t told_kept, Prng& prng);  // so many of the unsynced records and blocks stay
+
+ private:
+  struct Unsynced {
+    kv::WriteBatch batch;
+    bool is_told = false;
+  };
+  bool tell(BytesView key, BytesView value) const;
+  std::vector<sim::ModelTransaction> bodies_of(const Proposal& proposal) const;
+
+  const Routes routes_;
+  std::unique_ptr<kv::KvStore> rows_ = kv::open_memory(), durable_ = kv::open_memory();
+  std::deque<Unsynced> unsynced_;
+};
 
 }  // namespace hanse::channel

@@ -81,9 +81,10 @@ void ChainChecker::extend(const LedgerBlock& block) {
       return known_.violate("serial-execution", "n{} was appended with other bodies", number);
   if (hashes.empty()) empty_is_due(block.proposal.head);
   else last_filled_ = number;
-  auto outcome =
-      std::make_shared<const Outcome>(execute(known_.plan().configs, known_.reference(number - 1), block.proposal,
-                                              block.certificate.proposal, block.transactions));
+  auto outcome = block.outcome;  // a channel's blocks are read by its BlockWatch
+  if (!known_.plan().is_channel)
+    outcome = std::make_shared<const Outcome>(execute(known_.plan().configs, known_.reference(number - 1),
+                                                      block.proposal, block.certificate.proposal, block.transactions));
   if (outcome->header != block.certificate.header)
     known_.violate("serial-execution", "n{} is certified with another header than serial execution gives", number);
   run_once(*outcome);

@@ -4,24 +4,28 @@
 
 #include <algorithm>
 
-#include "sim/host.hpp"
+#include "sim/model_host.hpp"
 
 namespace hanse::sim {
 
-void Checkers::on_effects(const Host& host, const group::Effects& effects) {
+void Checkers::on_effects(const ModelHost& host, const group::Effects& effects) {
   for (const auto& effect : effects) {
     if (const auto* send = std::get_if<group::SendVote>(&effect)) {
-      votes_.on_asked(host, send->message);
-      if (const auto* change = std::get_if<pbft::ViewChange>(&send->message)) view_is_near(host, change->list.view);
+      on_vote_asked(host, send->message);
       if (std::holds_alternative<pbft::ViewChange>(send->message) && host.holds_commit())
         probes_.hit(Probe::commit_queued_while_leaving);
     }
-    if (const auto* execute = std::get_if<group::Execute>(&effect)) hashes_fit(host, execute->proposal);
+    if (const auto* execute = std::get_if<group::Execute>(&effect)) on_executes(host, execute->proposal);
     if (const auto* persist = std::get_if<group::Persist>(&effect))
       if (const Proposal* proposal = ordering::proposal_in(persist->record)) known_.learn(proposal->head);
   }
   if (effects.size() > 2'000)
     known_.violate("bounded", "n{} answered one event with {} effects", host.node(), effects.size());
+}
+
+void Checkers::on_vote_asked(const Host& host, const ordering::Message& message) {
+  votes_.on_asked(host, message);
+  if (const auto* change = std::get_if<pbft::ViewChange>(&message)) view_is_near(host, change->list.view);
 }
 
 void Checkers::on_vote_leaves(const Host& host, const SignedVote& vote, const std::optional<NodeId>& to) {
@@ -69,7 +73,7 @@ void Checkers::leads(const Host& host, const pbft::PrePrepare& vote) {
 }
 
 // Hashes from the wire are recomputed.
-void Checkers::hashes_fit(const Host& host, const Proposal& proposal) {
+void Checkers::on_executes(const Host& host, const Proposal& proposal) {
   if (payload_hash_of(known_.group_name().suite, proposal.payload) != proposal.head.payload_hash)
     known_.violate("proposal-hash", "n{} has n{} executed with a payload that its head does not name", host.node(),
                    proposal.head.number);
@@ -125,18 +129,17 @@ void Checkers::on_decided(const Host& host, const group::Decided& decided) {
                    decided.number);
 }
 
+void Checkers::bounded(const Host& host, const char* what, std::size_t is, std::size_t most) {
+  if (is > most) known_.violate("bounded", "n{}: {} {}, at most {}", host.node(), is, what, most);
+}
+
 void Checkers::after_tick(const Host& host) {
-  const auto status = host.core().status();
+  const auto status = host.status();
   const auto& limits = known_.plan().limits;
-  const auto bounded = [&](const char* what, std::size_t is, std::size_t most) {
-    if (is > most) known_.violate("bounded", "n{}: {} {}, at most {}", host.node(), is, what, most);
-  };
   if (!status.misconduct.empty()) known_.violate("nobody-lies", "n{} says: {}", host.node(), status.misconduct);
-  bounded("transactions wait", status.pending, 2 * limits.pool.count_max);   // peers bring more than clients may
-  bounded("overlays", host.overlay_count(), 16 * limits.window_max + 16);
-  bounded("sends wait for the log", host.held_count(), 4'000);
+  bounded(host, "transactions wait", status.pending, 2 * limits.pool.count_max);  // peers bring more than clients may
   const std::size_t sealers = known_.plan().nodes.size(), window = limits.window_max;
-  bounded("messages are kept", status.kept, 4 * sealers + window * (2 + 5 * sealers) + 16 * window + 16);
+  bounded(host, "messages are kept", status.kept, 4 * sealers + window * (2 + 5 * sealers) + 16 * window + 16);
 }
 
 }  // namespace hanse::sim

@@ -13,6 +13,8 @@
 
 namespace hanse::sim {
 
+class ModelHost;
+
 class Checkers {
  public:
   Checkers(const Plan& plan, const KeyRing& keys, std::shared_ptr<const Outcome> genesis, Probes& probes)
@@ -24,7 +26,9 @@ class Checkers {
         probes_(probes) {}
 
   void on_boot(const Host& host) { votes_.on_boot(host); }
-  void on_effects(const Host& host, const group::Effects& effects);
+  void on_effects(const ModelHost& host, const group::Effects& effects);
+  void on_vote_asked(const Host& host, const ordering::Message& message);
+  void on_executes(const Host& host, const Proposal& proposal);
   void on_vote_leaves(const Host& host, const SignedVote& vote, const std::optional<NodeId>& to);
   void on_peer_message_leaves(const Host& host, const group::PeerMessage& message);
   void on_vote_arrives(const Host& host, const SignedVote& vote);
@@ -38,6 +42,7 @@ class Checkers {
   }
   void on_read(const Host& host, const Outcome& answer) { clients_.on_read(host, answer); }
   void after_tick(const Host& host);
+  void bounded(const Host& host, const char* what, std::size_t is, std::size_t most);
   void at_end(const Host& host) { clients_.at_end(host); }
   void learn(const ProposalHead& head) { known_.learn(head); }
 
@@ -51,7 +56,6 @@ class Checkers {
  private:
   void view_is_near(const Host& host, View view);
   void leads(const Host& host, const pbft::PrePrepare& vote);
-  void hashes_fit(const Host& host, const Proposal& proposal);
   void note_leader(const ProposalHead& head);
 
   Knowledge known_;

@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What the linker puts between the program and crypto/suite.hpp (ld --wrap); signature_cache.hpp says why.
+// What the linker puts between the program and crypto/suite.hpp (ld --wrap); signature_cache.hpp says why. So it is
+// with certificates: each consenter of a channel reads the same ones at each start and configuration.
+#include <map>
+
 #include "crypto/suite.hpp"
+#include "crypto/x509_text.hpp"
 #include "sim/whole/signature_cache.hpp"
 
 // clang-format off: CMake reads these lines
@@ -13,6 +17,8 @@
   "_ZN5hanse6verifyENS_5SuiteERKNS_10FixedBytesILm64EEERKNS1_ILm32EEESt4spanIKhLm18446744073709551615EE"
 #define HANSE_RECOVER \
   "_ZN5hanse7recoverENS_5SuiteERKNS_10FixedBytesILm32EEESt4spanIKhLm18446744073709551615EEb"
+#define HANSE_READ_CERTIFICATES \
+  "_ZN5hanse4x50917read_certificatesESt17basic_string_viewIcSt11char_traitsIcEE"
 // clang-format on
 
 namespace hanse::whole {
@@ -26,6 +32,23 @@ Signers cached_recover_all(Suite, std::span<const SignedDigest>, Lanes) asm("__w
 Verdicts cached_verify_all(Suite, std::span<const SignedBy>, Lanes) asm("__wrap_" HANSE_VERIFY_ALL);
 Result<PublicKey> cached_recover(Suite, const Hash&, BytesView, bool) asm("__wrap_" HANSE_RECOVER);
 Result<void> cached_verify(Suite, const PublicKey&, const Hash&, BytesView) asm("__wrap_" HANSE_VERIFY);
+
+using Certificates = Result<std::vector<x509::X509Handle>>;
+
+Certificates real_read_certificates(std::string_view) asm("__real_" HANSE_READ_CERTIFICATES);
+Certificates cached_read_certificates(std::string_view) asm("__wrap_" HANSE_READ_CERTIFICATES);
+
+Certificates cached_read_certificates(std::string_view pem) {
+  constexpr std::size_t kKeptMax = 1'000;
+  thread_local std::map<std::string, Certificates, std::less<>> cache;
+  if (cache.size() > kKeptMax) cache.clear();
+  auto kept = cache.find(pem);
+  if (kept == cache.end()) kept = cache.emplace(pem, real_read_certificates(pem)).first;
+  if (!kept->second) return pass(kept->second);
+  std::vector<x509::X509Handle> shared;
+  for (const x509::X509Handle& one : *kept->second) X509_up_ref(one.get()), shared.emplace_back(one.get());
+  return shared;
+}
 
 Signers cached_recover_all(Suite suite, std::span<const SignedDigest> signatures, Lanes lanes) {
   thread_local AnswerCache<Result<PublicKey>> cache;

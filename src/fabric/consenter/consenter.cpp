@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "base/plant.hpp"
 #include "fabric/wire/envelopes.hpp"
 #include "scheduling/group/payload.hpp"
 
@@ -45,7 +46,8 @@ Result<void> Consenter::restore() {
     if (auto saved = blocks_.save(stores_); !saved) return saved;
   }
   if (rank == StoreRank::unwitnessed) restored.begun_ms = store_id_;
-  if ((rank == StoreRank::unconfirmed || rank == StoreRank::later) && restored.records.empty()) {
+  if ((rank == StoreRank::unconfirmed || rank == StoreRank::later) && restored.records.empty() &&
+      !PLANTED(lost_disk_votes)) {
     restored.records.emplace_back(group::VotesLostRecord{static_cast<std::uint64_t>(store_id_)});
     if (rank == StoreRank::unconfirmed) witnesses_.emplace(self_, store_id_);
   }

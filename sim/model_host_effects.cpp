@@ -2,7 +2,8 @@
 // Copyright the Hanse authors
 // What a core asks of its simulated host, in the order of the list.
 #include "base/plant.hpp"
-#include "sim/host.hpp"
+#include "sim/model_host.hpp"
+#include "sim/workload.hpp"
 #include "sim/world.hpp"
 
 namespace hanse::sim {
@@ -13,7 +14,7 @@ constexpr TimeUs kTryAgain = 50'000;   // a write that a full disk refused
 
 }  // namespace
 
-void Host::carry_out(group::Effects effects) {
+void ModelHost::carry_out(group::Effects effects) {
   if (honest_) world_.checkers().on_effects(*this, effects);
   for (auto& one : effects) std::visit([this](auto& what) { effect(what); }, one);
   release();
@@ -21,11 +22,11 @@ void Host::carry_out(group::Effects effects) {
 }
 
 // ---- what waits for the log ----
-void Host::hold(group::Effect effect, std::uint64_t after) {
+void ModelHost::hold(group::Effect effect, std::uint64_t after) {
   held_.push_back({PLANTED(sends_do_not_wait) ? 0 : after, std::move(effect)});
 }
 
-void Host::release() {
+void ModelHost::release() {
   const auto next = [this] { return std::ranges::find_if(held_, [this](const Held& one) { return one.after <= gates_closed_; }); };
   for (auto at = next(); core_ && at != held_.end(); at = next()) {
     const group::Effect effect = std::move(at->effect);
@@ -35,13 +36,13 @@ void Host::release() {
   }
 }
 
-void Host::effect(group::SendVote& effect) {
+void ModelHost::effect(group::SendVote& effect) {
   const std::uint64_t after = effect.needs_promise_alone ? promise_gate_ : gates_opened_;
   hold(std::move(effect), after);
 }
-void Host::effect(group::SendPeer& effect) { hold(std::move(effect), gates_opened_); }
+void ModelHost::effect(group::SendPeer& effect) { hold(std::move(effect), gates_opened_); }
 
-void Host::leave(const group::SendVote& send) {
+void ModelHost::leave(const group::SendVote& send) {
   const WirePtr wire = signed_wire(world_.group_name(), world_.keys(), node_, send.message);
   const auto& vote = std::get<SignedVote>(wire->content);
   if (honest_) world_.checkers().on_vote_leaves(*this, vote, send.to);
@@ -55,7 +56,7 @@ void Host::leave(const group::SendVote& send) {
   world_.after(*this, 0, OwnVote{wire});
 }
 
-void Host::leave(const group::SendPeer& send) {
+void ModelHost::leave(const group::SendPeer& send) {
   const WirePtr wire = peer_wire(world_.keys(), node_, send.message);
   if (honest_) world_.checkers().on_peer_message_leaves(*this, send.message);
   if (const auto* request = std::get_if<group::BodyRequest>(&send.message))
@@ -69,7 +70,7 @@ void Host::leave(const group::SendPeer& send) {
 }
 
 // ---- the log and the ledger ----
-void Host::start_sync() {
+void ModelHost::start_sync() {
   if (!core_ || !disk_.has_work()) return;
   disk_.begin_sync();
   const NodePlan& plan = world_.plan().nodes[node_];
@@ -88,7 +89,7 @@ void Host::start_sync() {
 }
 
 // As the product's writer does, the same writes are tried again, until they succeed or the node is started again.
-bool Host::sync_fails() {
+bool ModelHost::sync_fails() {
   if (disk_refuses_) return true;
   const DiskPlan& plan = world_.plan().disk;
   const bool full = world_.now() < full_until_ && !world_.healed();
@@ -98,7 +99,7 @@ bool Host::sync_fails() {
   return true;
 }
 
-void Host::on(const SyncDone&) {
+void ModelHost::on(const SyncDone&) {
   if (sync_fails()) {
     if (PLANTED(disk_error_ignored)) on_durable(disk_.lose_records());
     return;
@@ -106,7 +107,7 @@ void Host::on(const SyncDone&) {
   on_durable(disk_.finish_sync());
 }
 
-void Host::on_durable(const std::vector<Disk::Write>& written) {
+void ModelHost::on_durable(const std::vector<Disk::Write>& written) {
   std::vector<BlockNumber> appended;
   for (const Disk::Write& write : written) {
     if (std::holds_alternative<LogEntry>(write)) {
@@ -129,7 +130,7 @@ void Host::on_durable(const std::vector<Disk::Write>& written) {
   start_sync();
 }
 
-void Host::effect(group::Persist& effect) {
+void ModelHost::effect(group::Persist& effect) {
   ++gates_opened_;
   if (ordering::is_promise(effect.record)) promise_gate_ = gates_opened_;
   LogEntry entry{effect.position, std::move(effect.record), {}};
@@ -142,7 +143,7 @@ void Host::effect(group::Persist& effect) {
   disk_.queue(std::move(entry));
 }
 
-void Host::effect(group::Append& effect) {
+void ModelHost::effect(group::Append& effect) {
   const Hash& hash = effect.certificate.proposal;
   const auto outcome = executed(hash);
   const auto bodies = bodies_of(effect.proposal);
@@ -164,7 +165,7 @@ void Host::effect(group::Append& effect) {
 }
 
 // ---- work ----
-void Host::effect(group::Verify& effect) {
+void ModelHost::effect(group::Verify& effect) {
   bool good = true;
   for (const auto& check : effect.checks)
     good = good && world_.keys().verify(check.signer, check.digest, check.signature);
@@ -172,7 +173,7 @@ void Host::effect(group::Verify& effect) {
   world_.after(*this, world_.between(20, 500), Checked{effect.token, good});
 }
 
-void Host::effect(group::Execute& effect) {
+void ModelHost::effect(group::Execute& effect) {
   const Hash hash = world_.checkers().known().hash_of(effect.proposal.head);
   const auto parent = executed(effect.proposal.head.parent);
   auto bodies = bodies_of(effect.proposal);
@@ -189,13 +190,13 @@ void Host::effect(group::Execute& effect) {
   world_.after(*this, took * world_.slowness(node_), ExecutionDone{hash, tickets_});
 }
 
-void Host::effect(group::Discard& effect) {
+void ModelHost::effect(group::Discard& effect) {
   overlays_.erase(effect.proposal);
   executing_.erase(effect.proposal);
 }
 
 // ---- bodies and blocks for others ----
-void Host::effect(group::Gossip& effect) {
+void ModelHost::effect(group::Gossip& effect) {
   group::Bodies bodies;
   for (const Hash& hash : effect.hashes)
     if (const ModelTransaction* tx = body(hash)) bodies.transactions.push_back(encode(*tx));
@@ -205,20 +206,20 @@ void Host::effect(group::Gossip& effect) {
     if (sealer.node != world_.keys().id(node_)) world_.transmit(*this, *world_.keys().number(sealer.node), wire);
 }
 
-void Host::effect(group::ServeBlocks& effect) {
+void ModelHost::effect(group::ServeBlocks& effect) {
   const auto to = world_.keys().number(effect.to);
   if (to && *to != node_)
     world_.transmit(*this, *to, peer_wire(world_.keys(), node_, group::BlockReply{blocks(effect.first, effect.count)}));
 }
 
-void Host::effect(group::DropBodies& effect) {
+void ModelHost::effect(group::DropBodies& effect) {
   for (const Hash& hash : effect.hashes) bodies_.erase(hash);
   if (world_.tracing())
     for (const Hash& hash : effect.hashes) world_.trace(fmt::format("n{} drops body {}", node_, brief(hash)));
 }
 
 // ---- clients and people ----
-void Host::effect(group::Verdict& effect) {
+void ModelHost::effect(group::Verdict& effect) {
   if (world_.tracing())
     world_.trace(fmt::format("n{} refuses {}: {}", node_, brief(effect.hash), static_cast<int>(effect.code)));
   // Simulated pools expire within seconds, which can be less than a view timer that has backed off; real ones take ten
@@ -227,18 +228,18 @@ void Host::effect(group::Verdict& effect) {
   if (const ModelTransaction* tx = body(effect.hash); tx && tx->from >= Workload::kLoadAccounts)
     world_.after(*this, 0, Submitted{*tx});
 }
-void Host::effect(group::Accepted& effect) {
+void ModelHost::effect(group::Accepted& effect) {
   if (world_.tracing()) world_.trace(fmt::format("n{} accepts {} transactions", node_, effect.hashes.size()));
 }
-void Host::effect(group::Decided& effect) {
+void ModelHost::effect(group::Decided& effect) {
   if (!honest_) return;
   world_.checkers().on_decided(*this, effect);
   for (const Hash& hash : effect.hashes) world_.checkers().on_told(*this, hash, effect.number, effect.header);
 }
-void Host::effect(group::Halt& effect) {
+void ModelHost::effect(group::Halt& effect) {
   if (honest_) world_.checkers().violate("no-halt", "n{} halted: {}", node_, effect.reason);
 }
-void Host::effect(group::Note& effect) {
+void ModelHost::effect(group::Note& effect) {
   if (world_.tracing()) world_.trace(fmt::format("n{} notes: {}", node_, effect.text));
 }
 
