@@ -7,6 +7,7 @@
 
 #include <vector>
 
+#include "node/folder/channel_stores.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/node_config.hpp"
 #include "storage/kv/access_check.hpp"
@@ -33,6 +34,12 @@ std::vector<Part> parts_of(const NodeConfig& config) {
     for (const std::string& path :
          {group.genesis_file, group.key_file, group.data_folder, group.data_folder + ".initialised"})
       parts.push_back({path});
+  const ChannelFiles channels{config.folder};
+  for (const std::string& path : {channels.settings_file(), channels.data_folder(), channels.packages_folder(),
+                                  channels.join_folder(), channels.install_folder(), channels.marks_folder()})
+    parts.push_back({path});
+  for (const std::string_view role : kChannelRoles) parts.push_back({channels.role_folder(role)});
+  for (const ChannelStore& store : channels.stores()) parts.push_back({channels.folder_of(store)});
   std::erase_if(parts, [](const Part& part) { return part.path.empty(); });
   return parts;
 }
