@@ -4,6 +4,7 @@
 
 #include "fabric/service/backup.hpp"
 #include "fabric/service/examine.hpp"
+#include "fabric/service/service.hpp"
 #include "node/folder/copy_request.hpp"
 
 namespace hanse::node {
@@ -12,6 +13,19 @@ namespace {
 constexpr auto kCopiedWithin = std::chrono::seconds(60);
 
 }  // namespace
+
+Result<void> check_channels_have_no_standby(const NodeConfig& config) {
+  if (!config.failover.port || !ChannelFiles{config.folder}.has_settings()) return {};
+  return fail(Code::bad_config, "a standby does not take over channels: give fabric.ini to a node without [failover]");
+}
+
+void answer_channels_copy_request(const ChannelFiles& files, const fabric::Service* running, const Log& log) {
+  const auto copy = [&](const std::string& to) {
+    return running ? running->copy_stores(to) : fabric::copy_stores(files, {}, to);
+  };
+  if (const auto answered = answer_copy_request(files.copy_name(), copy); !answered)
+    log.error("no copy of the channels for a backup: {}", answered.error().text);
+}
 
 ChannelExamination examine_channels(const std::string& node_folder, TimeMs now_ms) {
   return fabric::examine_files({node_folder}, now_ms);

@@ -1,12 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What commands do with a node's folder where Fabric's channels are a part of it.
+// What the process and the commands do with a node's folder where Fabric's channels are a part of it.
 #pragma once
 
 #include "node/folder/backup.hpp"
 #include "node/folder/channel_reports.hpp"
 
+namespace hanse::fabric {
+class Service;
+}
+
 namespace hanse::node {
+
+Result<void> check_channels_have_no_standby(const NodeConfig& config);  // Errors: bad_config
+
+// For the node, from time to time. `running` is null where it has no fabric.ini.
+void answer_channels_copy_request(const ChannelFiles& files, const fabric::Service* running, const Log& log);
 
 ChannelExamination examine_channels(const std::string& node_folder, TimeMs now_ms);
 

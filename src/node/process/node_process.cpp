@@ -6,18 +6,16 @@
 #include "access/gateway/device_identity.hpp"
 #include "access/net/tls.hpp"
 #include "computing/executor/code_caches.hpp"
-#include "fabric/service/backup.hpp"
 #include "fabric/service/service.hpp"
-#include "fabric/service/settings.hpp"
 #include "management/console/console.hpp"
 #include "node/development/development.hpp"
 #include "node/executors/executors.hpp"
-#include "node/folder/copy_request.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/folder_access.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/promotion.hpp"
 #include "node/process/certificates_in_use.hpp"
+#include "node/process/channels.hpp"
 #include "node/process/failover.hpp"
 #include "node/process/group_slot.hpp"
 #include "node/process/site_ports.hpp"
@@ -354,9 +352,7 @@ Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
   site_ports.emplace(settings, metrics, log);
   if (!development) certificates.look_at(settings, metrics);
   if (config.site.executor_port && !development) executors.emplace(config.executors, metrics, log.with("executors"));
-  if (config.failover.port && fabric::has_settings(config.folder))
-    return fail(Code::bad_config,
-                "a standby does not take over channels: give fabric.ini to a node without [failover]");
+  if (auto alone = check_channels_have_no_standby(config); !alone) return alone;
   auto channels = fabric::Service::start(config.folder, threads, metrics, log.with("fabric"));
   if (!channels) return pass(channels);
   fabric = std::move(*channels);
@@ -478,12 +474,7 @@ bool NodeProcess::must_begin_again() {
 
 void NodeProcess::answer_copy_requests() {
   for (GroupSlot& group : impl_->groups) group.answer_copy_request();
-  const ChannelFiles files{config().folder};
-  const auto copy = [&](const std::string& to) {
-    return impl_->fabric ? impl_->fabric->copy_stores(to) : fabric::copy_stores(files, {}, to);
-  };
-  if (const auto answered = answer_copy_request(files.copy_name(), copy); !answered)
-    impl_->log.error("no copy of the channels for a backup: {}", answered.error().text);
+  answer_channels_copy_request({config().folder}, impl_->fabric.get(), impl_->log);
 }
 
 void NodeProcess::answer_group_request() {
