@@ -44,6 +44,7 @@ void Marks::keep(const Joined& joined) {
 bool Marks::write(const node::ChannelStore& store, const std::optional<OrdererMark>& mark) const {
   const fs::path file = files_.mark_of(store);
   std::error_code ignored;
+  if (!mark && store.role == node::kOrdererRole) return true;  // it does not run, and may be no channel at all
   if (fs::exists(file, ignored) && read_mark(files_, store) >= mark) return true;
   fs::create_directories(file.parent_path(), ignored);
   const fs::path beside = files_.marks_folder() + "/next";  // what a crash leaves there is nobody's mark

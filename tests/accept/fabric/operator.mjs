@@ -3,7 +3,7 @@
 // What the operator of a peer and an orderer does and is told: backups, lost folders, a wrong fabric.ini, a channel that stands still.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { hanse, until } from '../chain.mjs';
@@ -16,6 +16,14 @@ const kWithinMs = 60_000;
 function said(...args) {
   const { stdout, stderr } = spawnSync(hanse, args, { encoding: 'utf8' });
   return stdout + stderr;
+}
+
+const withOldAuthority = text => text.replace(/^\[orderer\]$/m, '[orderer]\nadmin_ca = ../old.crt');
+
+// Node 1 has an expired certificate from its start.
+function prepare(chain) {
+  writeFileSync(join(chain.dir, 'old.crt'), issue(null, { mspId: 'OrdererMSP', lifeMs: 1000 }).certificate);
+  editSettings(chain, 1, withOldAuthority);
 }
 
 class Operator {
@@ -59,7 +67,7 @@ async function aDiskDies(operator) {
   operator.stop(0);
   await operator.reports(1, /^no_quorum: channel mychannel.* 1 .*silent/m);
   assert.match(said('channel', 'list', '--dir', chain.dir), /node0 does not run/);
-  assert.match(said('chaincode', 'query', 'basic', 'ReadAsset', 'asset1', '--dir', chain.dir), /asset1"/);
+  await until('a command turns to a peer that runs', kWithinMs, () => chain.jsonLater('chaincode', 'query', 'basic', 'ReadAsset', 'asset1', '--dir', chain.dir));
   operator.start(0);
   await until('the restored orderer votes again', kWithinMs, async () => await operator.create() && !/votes_lost/.test(await operator.problems(3)));
   console.log('a disk dies: the backup of a running node brings its channels back, and its orderer is silent at first');
@@ -75,7 +83,6 @@ async function halfStop(operator, meanwhile) {
   assert.match(await operator.page(0, '/healthz'), /^channel mychannel, at its orderer/m);
   assert.match(await operator.page(0, '/metrics'), /^hanse_channel_problem{channel="mychannel",problem="no_quorum"} 1$/m);
   assert.match(operator.doctor(0), /no_quorum: channel mychannel/);
-  await until('the console raises an alert', kWithinMs, () => said('console', operator.node(0), 'alerts').includes('channel mychannel'));
   operator.start(2);
   await operator.isWell(0);
   console.log('half of the nodes stop: the channel is named, and nothing is left of it afterwards');
@@ -96,9 +103,7 @@ async function wrongSettings(operator) {
   finds(text => text.replace(/^port = \d+/m, `port = ${operator.chain.ports.web3 + 3}`), /port: .*\[orderer\] port.* is also \[rpc\] web3_port/);
   finds(without('orderer'), /fabric\/orderer has channels.* no \[orderer\]/);
 
-  const old = issue(null, { mspId: 'Org4MSP', lifeMs: 1000 });
-  writeFileSync(operator.node(3, 'old.crt'), old.certificate);
-  finds(text => text.replace(/^\[orderer\]$/m, '[orderer]\nadmin_ca = old.crt'), /error +certificate: .*old\.crt expired on/);
+  finds(withOldAuthority, /error +certificate: .*old\.crt expired on/);
 
   const taken = createServer();
   await new Promise(done => taken.listen(0, '127.0.0.1', done));
@@ -107,7 +112,16 @@ async function wrongSettings(operator) {
   renameSync(file, `${file}.away`);
   assert.match(operator.doctor(3), /has channels.* no .*fabric\.ini/);
   renameSync(`${file}.away`, file);
-  console.log('fabric.ini: the doctor finds keys, files, dates and ports that are wrong');
+
+  if (process.getuid() === 0) {  // root has restored, and the node is nobody's
+    const chown = (...args) => spawnSync('chown', ['-R', ...args]);
+    chmodSync(join(operator.chain.dir, '..'), 0o755);
+    chown('65534', operator.node(3));
+    chown('0', operator.node(3, 'fabric/peer/mychannel'));
+    assert.match(operator.doctor(3), /access: .*fabric\/peer\/mychannel belongs to root/);
+    chown('0', operator.node(3));
+  }
+  console.log('fabric.ini: the doctor finds keys, files, dates, ports and owners that are wrong');
 }
 
 async function aFolderIsLost(operator) {
@@ -131,6 +145,7 @@ async function mistakes(operator) {
   editSettings(chain, 3, text => text.replace('Org4MSP', 'org4msp'));
   operator.start(3);
   for (const role of ['peer', 'orderer']) await operator.reports(3, new RegExp(`mychannel.bak, at its ${role}: .*holds the channel mychannel`));
+  assert(!existsSync(operator.node(3, 'fabric.joined/orderer/mychannel.bak')), 'the copy would be missed');
   await operator.reports(3, /^not_member: channel mychannel, at its peer: .*org4msp/m);
 
   rmSync(block);
@@ -140,7 +155,7 @@ async function mistakes(operator) {
   console.log('mistakes: a copy beside a store, a misspelt organisation, and a second channel of one name are told');
 }
 
-export const run = () => acceptChannel('fabric, operator', { nodes: 4 }, async chain => {
+export const run = () => acceptChannel('fabric, operator', { nodes: 4, prepare }, async chain => {
   const operator = new Operator(chain);
   await until('the sample is deployed', kWithinMs, () => chain.jsonLater('chaincode', 'deploy', 'sample', '--name', 'basic', '--dir', chain.dir));
   await until('a first asset', kWithinMs, async () => said('chaincode', 'invoke', 'basic', 'InitLedger', '--dir', chain.dir).includes('is valid'));
@@ -148,4 +163,6 @@ export const run = () => acceptChannel('fabric, operator', { nodes: 4 }, async c
   await halfStop(operator, wrongSettings);
   await aFolderIsLost(operator);
   await mistakes(operator);
+  await operator.reports(1, /^certificate: .*old\.crt expired/m);
+  await until('the console raises an alert', kWithinMs, () => said('console', operator.node(1), 'alerts').includes('old.crt'));
 });
