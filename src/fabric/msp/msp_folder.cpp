@@ -9,6 +9,7 @@
 #include <set>
 
 #include "crypto/pem_file.hpp"
+#include "fabric/wire/envelopes.hpp"
 
 namespace hanse::fabric {
 namespace {
