@@ -26,6 +26,7 @@ class Endorser {
   explicit Endorser(Peer& peer);
 
   net::GrpcMethods methods();
+  std::size_t running_count() const { return running_count_; }
   void process(const ProposalPtr& proposal, std::uint64_t height, Endorsed then);
   void invoke_for(const Invocation& caller, const std::string& target, ChaincodeInput input, Completed completed);
 

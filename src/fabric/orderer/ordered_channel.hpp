@@ -44,6 +44,7 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   bool is_ordering() const;
   const Consenter* consenter() const { return consenter_.get(); }       // null: it does not run
   const std::shared_ptr<kv::KvStore>& store() const { return store_; }  // null: it is not open
+  std::size_t waiting_count() const { return consenter_ ? consenter_->status().pending : 0; }
 
   void submit(Consenter::Submission submission);
   void take_link(const GrpcStreamPtr& stream);  // which has named this channel

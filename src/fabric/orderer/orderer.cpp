@@ -41,7 +41,8 @@ void Orderer::start() {
 }
 
 void Orderer::tick() {
-  for (const auto& [id, channel] : channels_) channel->tick();
+  waiting_count_ = 0;
+  for (const auto& [id, channel] : channels_) channel->tick(), waiting_count_ += channel->waiting_count();
   is_ticking_ = !channels_.empty();
   if (is_ticking_) parts_.around.loop.after(kTickEvery, [this] { tick(); });
 }

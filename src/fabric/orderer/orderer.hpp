@@ -22,6 +22,7 @@ class Orderer {
   Result<void> remove(const std::string& channel_id);
   std::shared_ptr<OrderedChannel> find(const std::string& channel_id) const;
   const Channels& channels() const { return channels_; }
+  std::size_t waiting_count() const { return waiting_count_; }  // envelopes in no block, at the last tick
   const OrdererKeys& keys() const { return parts_.keys; }
 
   void broadcast(Envelope envelope, std::move_only_function<void(BroadcastResponse)> reply);
@@ -34,6 +35,7 @@ class Orderer {
 
   OrdererParts parts_;
   Channels channels_;
+  std::size_t waiting_count_ = 0;
   bool is_ticking_ = false;
 };
 

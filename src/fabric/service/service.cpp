@@ -64,11 +64,12 @@ struct Service::Impl {
     reply(std::move(found));
   }
   Roles roles() const { return {loop, peer ? &*peer : nullptr, orderer ? &*orderer : nullptr}; }
+  std::chrono::microseconds rest() const;
 
   const Settings settings;
   node::Runtime& runtime;
   SignatureCache cache;
-  net::IoPool io{1};
+  net::IoPool io{1, [this] { return rest(); }};
   net::IoLoop& loop = io.at(0);
   SignatureQueue signatures{loop, cache};
   const Surroundings around;
@@ -90,6 +91,13 @@ struct Service::Impl {
   mutable std::mutex problems_mutex;
   std::vector<port::Problem> problems;
 };
+
+// About as long as one step of each that waits would take, so the rests cost a busy node no more than its work does.
+std::chrono::microseconds Service::Impl::rest() const {
+  constexpr std::size_t kLineMin = 8, kLineMax = 150;
+  const std::size_t line = (endorser ? endorser->running_count() : 0) + (orderer ? orderer->waiting_count() : 0);
+  return std::chrono::microseconds(line < kLineMin ? 0 : 20 * std::min(line, kLineMax));
+}
 
 Result<void> Service::Impl::listen(net::HostPort address, std::shared_ptr<const net::TlsContext> tls,
                                    net::GrpcMethods methods) {
