@@ -219,7 +219,7 @@ void Byzantine::on_tick() {
   if (has(Trait::forges) && prng_.chance(1, 3)) forge_new_view();
   if (has(Trait::lies_in_sync) && prng_.chance(1, 15)) lie_about_number();
   if (has(Trait::rewrites) && prng_.chance(1, 8)) rewrite();
-  if (has(Trait::floods) && prng_.chance(1, 15)) flood();
+  if (has(Trait::floods) && prng_.chance(1, flood_size() / 4)) flood();
   if (has(Trait::mutates) && !heard_.empty() && prng_.chance(world_.plan().mood == Mood::byzantine ? 5 : 1, 10)) {
     // Another's words, changed, under its old signature.
     const WirePtr wire = heard_[prng_.below(heard_.size())];
@@ -245,13 +245,17 @@ void Byzantine::rewrite() {
   say_to_all(pbft::PrePrepare{status.view, std::move(proposal)});
 }
 
+// In a group several may flood at once. In a channel one has to fill the same memory, by fewer and larger floods.
+std::uint64_t Byzantine::flood_size() const { return world_.plan().is_channel ? 240 : 60; }
+
 // Each is another message, so whoever keeps all that it hears runs out of memory.
 void Byzantine::flood() {
   const auto status = host_.status();
   const auto kind = prng_.below(4);
   const BlockNumber next = status.decided + 1;
-  for (int i = 0; i < 60; ++i) {
-    flooded_view_ += 1 + prng_.below(1'000);
+  const bool is_of_one_view = world_.plan().is_channel && prng_.chance(1, 2);  // no order of arrival makes one stale
+  for (std::uint64_t i = 0; i < flood_size(); ++i) {
+    if (i == 0 || !is_of_one_view) flooded_view_ += 1 + prng_.below(1'000);
     const View view = status.view + 1 + flooded_view_;
     const Hash hash = Checksum(prng_.next()).hash();
     const auto far = next + static_cast<BlockNumber>(prng_.below(1'000'000));

@@ -54,6 +54,7 @@ class Byzantine {
   void go_wild();
   void rewrite();
   void flood();
+  std::uint64_t flood_size() const;
   // sync
   group::BlockReply broken(group::BlockReply reply);
   void truncate(group::BlockReply& reply);

@@ -60,6 +60,18 @@ void Faults::on(const PartitionDue&) {
   world_.fault_after(somewhen(world_.plan().faults.partition_every), PartitionDue{});
 }
 
+// Envelopes take no time to execute, so a change of a channel is under way too briefly to meet a fault by chance. Its
+// leader reaches one other at most, and sleeps through what follows.
+void Faults::on_change_proposed(std::size_t instance) {
+  if (healed_ || world_.plan().faults.partition_every == 0 || !prng_.chance(1, 4)) return;
+  const NodeNumber leader = world_.hosts()[instance]->node();
+  const auto reached = prng_.below(world_.keys().size());
+  for (NodeNumber other = 0; other < world_.keys().size(); ++other) cut(other, leader, other != reached);
+  const auto time = static_cast<TimeUs>(prng_.between(100, 1'000)) * 1'000;
+  world_.pause(instance, time);
+  world_.fault_after(time, PartitionOver{});
+}
+
 void Faults::on(const PartitionOver&) {
   if (world_.tracing()) world_.trace("partition over");
   world_.network().mend();
@@ -128,6 +140,13 @@ void Faults::on(const ClockJumpDue&) {
     world_.trace(fmt::format("the clock of n{}{} {}", node, takes_all ? " and of all others" : "",
                              set_right ? "is set right" : fmt::format("jumps by {} ms", by)));
   world_.fault_after(somewhen(world_.plan().faults.clock_jump_every), ClockJumpDue{});
+  if (takes_all && prng_.chance(2, 3)) world_.fault_after(somewhen(150'000), TimeServerMendedDue{});
+}
+
+// A process never lets its time go back, so people start them all again.
+void Faults::on(const TimeServerMendedDue&) {
+  for (NodeNumber node = 0; node < world_.keys().size(); ++node) world_.clock(node).set_right();
+  for (std::size_t i = 0; i < world_.hosts().size(); ++i) crash(i, 50'000);
 }
 
 // The node that comes in its place was never here before.

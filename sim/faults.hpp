@@ -16,10 +16,12 @@ struct RestartDue { std::size_t instance = 0; };
 struct CrashAgainDue { std::size_t instance = 0; };
 struct PauseDue {};
 struct ClockJumpDue {};
+struct TimeServerMendedDue {};
 struct DiskLostDue {};
 struct HealDue {};
-using Fault = std::variant<PartitionDue, PartitionOver, CrashDue, RestartDue, CrashAgainDue, PauseDue, ClockJumpDue,
-                           DiskLostDue, HealDue, OneDiskLostDue, StatementsDue, StatementDue, RecoveryDue>;
+using Fault =
+    std::variant<PartitionDue, PartitionOver, CrashDue, RestartDue, CrashAgainDue, PauseDue, ClockJumpDue,
+                 TimeServerMendedDue, DiskLostDue, HealDue, OneDiskLostDue, StatementsDue, StatementDue, RecoveryDue>;
 
 class Faults {
  public:
@@ -27,6 +29,7 @@ class Faults {
 
   void start();
   void happen(const Fault& fault);
+  void on_change_proposed(std::size_t instance);  // of a channel's configuration, as it leaves its leader
   bool healed() const { return healed_; }
   TimeUs healed_at() const { return healed_at_; }
 
@@ -38,6 +41,7 @@ class Faults {
   void on(const CrashAgainDue& due);
   void on(const PauseDue&);
   void on(const ClockJumpDue&);
+  void on(const TimeServerMendedDue&);
   void on(const DiskLostDue&);
   void on(const HealDue&);
   void on(const OneDiskLostDue& due);

@@ -14,9 +14,9 @@ using namespace hanse;
 
 namespace {
 
-int list_plants(bool json) {
+int list_plants(std::span<const plant::Plant> plants, bool json) {
   nlohmann::json list = nlohmann::json::array();
-  for (const auto& plant : plant::kPlants) {
+  for (const auto& plant : plants) {
     if (json) list.push_back({{"name", plant.text}, {"line", plant.line}});
     else std::printf("%-26s %s\n", std::string(plant.text).c_str(), std::string(plant.line).c_str());
   }
@@ -58,7 +58,7 @@ int main(int argc, char** argv) {
                "fail when a situation was not reached or, with --byzantine-only, a field was never changed");
   app.add_flag("--whole", whole, "the real group host on simulated machines; its own options: hanse-sim --whole --help");
   app.add_flag("--channel", in_channel, "a Fabric channel of four organisations in place of a group")
-      ->excludes("--nodes", "--lost-quorum", "--all-probes");
+      ->excludes("--lost-quorum", "--all-probes");
   app.add_flag("--plants", plants, "list the planted bugs");
   app.add_option("--plant", plant,
                  "plant this bug; exit 0 when a checker catches it within --seeds, or 60 s of each core");
@@ -72,10 +72,12 @@ int main(int argc, char** argv) {
     return app.exit(CLI::ValidationError("--lost-quorum", "under Raft, --whole has these runs"));
   if (in_channel && options.setup.consensus == ConsensusKind::rpbft)
     return app.exit(CLI::ValidationError("--channel", "a channel is ordered by pbft or raft"));
+  if (in_channel && nodes > 4) return app.exit(CLI::ValidationError("--nodes", "a channel begins with at most 4"));
   if (in_channel) options.world = {channel::run_seed, " --channel"};
   if (byzantine_only) options.setup.mood = sim::Mood::byzantine;
   if (lost_quorum) options.setup.mood = sim::Mood::lost_quorum;
-  if (plants) return list_plants(output == "json");
+  if (plants && in_channel) return list_plants(channel::plants(), output == "json");
+  if (plants) return list_plants(plant::kPlants, output == "json");
   if (!plant.empty() && !plant::select(plant)) {
     std::fprintf(stderr, "no planted bug is called %s; --plants lists them\n", plant.c_str());
     return 2;

@@ -43,6 +43,7 @@ class World {
   Prng& prng() { return prng_; }
   Probes& probes() { return probes_; }
   Checkers& checkers() { return checkers_; }
+  Faults& faults() { return faults_; }
   Network& network() { return network_; }
   const std::vector<std::unique_ptr<Host>>& hosts() const { return hosts_; }
   Byzantine* byzantine(std::size_t instance) { return byzantine_[instance].get(); }

@@ -127,10 +127,16 @@ void Orderer::receive(const sim::WirePtr& wire) {
   consenter.on_message(from, fabric::encode_message(peer->message()));
 }
 
-void Orderer::note_held(const Proposal& proposal) {
+bool Orderer::note_held(const Proposal& proposal) {
   world_.checkers().learn(proposal.head);
-  if (payload_hash_of(world_.group_name().suite, proposal.payload) == proposal.head.payload_hash)
-    held_.insert(world_.checkers().known().hash_of(proposal.head));
+  return payload_hash_of(world_.group_name().suite, proposal.payload) == proposal.head.payload_hash &&
+         held_.insert(world_.checkers().known().hash_of(proposal.head)).second;
+}
+
+bool Orderer::is_change(const Proposal& proposal) const {
+  const std::vector<std::string>& changes = channel_.history.changes;
+  return proposal.head.epoch < changes.size() &&
+         proposal.payload == to_bytes(fabric::sha256_of({changes[proposal.head.epoch]}));
 }
 
 // ---- what leaves it ----
@@ -152,7 +158,9 @@ sim::WirePtr Orderer::wire_of(const std::optional<NodeId>& to, BytesView bytes) 
   const Hash digest =
       ordering::is_signed(vote->message) ? ordering::digest_of(world_.group_name(), vote->message) : Hash();
   sim::SignedVote sent(channel_.keys.id(node_), std::move(vote->message), std::move(vote->signature), digest, digest);
-  if (const Proposal* proposal = ordering::proposal_in(sent.message())) note_held(*proposal);
+  if (const Proposal* proposal = ordering::proposal_in(sent.message());
+      proposal && note_held(*proposal) && is_change(*proposal))
+    world_.faults().on_change_proposed(instance_);
   if (const auto* prepare = std::get_if<pbft::Prepare>(&sent.message());
       prepare && honest_ && !held_.contains(prepare->proposal))
     world_.checkers().violate("proposal-hash", "n{} prepares n{} without the payload that its head names", node_,

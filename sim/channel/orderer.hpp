@@ -50,7 +50,8 @@ class Orderer final : public sim::Host {
   void receive(const sim::WirePtr& wire);
   void send(const std::optional<NodeId>& to, BytesView bytes);
   sim::WirePtr wire_of(const std::optional<NodeId>& to, BytesView bytes);
-  void note_held(const Proposal& proposal);
+  bool note_held(const Proposal& proposal);  // true the first time
+  bool is_change(const Proposal& proposal) const;
   void begin_sync();
   void finish_sync();
   void record_written(sim::LogEntry entry, const fabric::BlockSeal& seal);

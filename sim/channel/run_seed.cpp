@@ -20,7 +20,8 @@ void draw_joining(sim::Plan& plan) {
     if (kind == 1) node.starts_at = static_cast<sim::TimeUs>(prng.below(end / 4));
     if (clocks_differ) node.clock_skew_ms = static_cast<TimeMs>(prng.below(4'000)) - 2'000;
   }
-  if (kind == 2) plan.nodes[prng.below(kOrganisations)].starts_at = static_cast<sim::TimeUs>(prng.below(end));
+  if (kind == 2)
+    plan.nodes[prng.below(plan.configs.front()->sealers.size())].starts_at = static_cast<sim::TimeUs>(prng.below(end));
 }
 
 std::vector<std::uint32_t> members_of(const sim::Plan& plan) {
@@ -40,9 +41,27 @@ sim::Outcome genesis_of(const fabric::Block& block) {
 
 }  // namespace
 
+std::vector<plant::Plant> plants() {
+  using enum plant::Name;
+  static constexpr plant::Name kNotOfAChannel[] = {
+      // It has no weights and no statements.
+      raft_heads_counted, promise_forgotten, claims_left_out,
+      // These are in the model's host, whose place the product's consenter takes.
+      bodies_not_durable, restart_forgets_run, append_in_two, reads_see_undecided, told_at_execution, digest_believed,
+      commit_signature_unchecked, result_of_own_clock, second_crash_forgets, disk_error_ignored, full_disk_gives_up};
+  std::vector<plant::Plant> all;
+  for (const plant::Plant& one : plant::kPlants)
+    if (std::ranges::count(kNotOfAChannel, one.name) == 0) all.push_back(one);
+  all.push_back(*std::ranges::find(plant::kHostPlants, first_sync_frees_all, &plant::Plant::name));
+  return all;
+}
+
 sim::RunResult run_seed(std::uint64_t seed, const sim::Setup& setup, const sim::TraceSink& sink, sim::Probes* probes) {
-  sim::Plan plan = sim::draw_plan(seed, {kOrganisations, setup.mood, setup.consensus, true});
+  sim::Plan plan = sim::draw_plan(seed, {setup.sealers.value_or(kOrganisations), setup.mood, setup.consensus, true});
   draw_joining(plan);
+  // Of three under Raft, one that joins a channel in use needs the word of both others (consenter/first_store.hpp).
+  if (plan.consensus == ConsensusKind::raft && setup.sealers == 3)
+    for (sim::NodePlan& node : plan.nodes) node.comes_back = node.loses_disk;
   plan.execute_gas = 0;  // a block is cut at once
   Channel channel{history_of(plan.consensus, members_of(plan), seed), {plan.consensus, plan.nodes.size()}};
   const Hash genesis = Hash::of(as_bytes(fabric::hash_of(channel.history.genesis.header)));

@@ -57,6 +57,7 @@ seeds('a channel', option('channel', 5_000), '--channel');
 seeds('a channel, one consenter Byzantine', option('channel', 5_000), '--channel', '--byzantine-only');
 seeds('a channel, raft', option('channel', 5_000), '--channel', '--consensus', 'raft');
 plants('planted in the cores and their host');
+plants('planted in a channel', '--channel');
 plants('planted in whole hosts', '--whole');
 
 const widths = [0, 1, 2].map(i => Math.max(...rows.map(one => one[i].length)));
