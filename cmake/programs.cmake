@@ -74,10 +74,13 @@ if(TARGET hanse-sim AND TARGET hanse)
   add_test(NAME sim/raft COMMAND hanse-sim --consensus raft --seeds 3000 --twice-every 50 --all-probes)
   add_test(NAME sim/rpbft COMMAND hanse-sim --consensus rpbft --seeds 1000 --twice-every 50)
   add_test(NAME sim/whole_raft COMMAND hanse-sim --whole --consensus raft --seeds 300 --threads 1 --twice-every 50)
-  add_test(NAME sim/channel COMMAND hanse-sim --channel --seeds 40 --threads 1 --twice-every 10)
-  add_test(NAME sim/channel_byzantine COMMAND hanse-sim --channel --byzantine-only --seeds 40 --threads 1 --twice-every 10)
-  add_test(NAME sim/channel_raft COMMAND hanse-sim --channel --consensus raft --seeds 30 --threads 1 --twice-every 10)
-  foreach(plant commit_not_durable no_ancestor_rule mix_views run_twice left_out_forgotten raft_vote_twice raft_half_is_majority)
+  add_test(NAME sim/channel COMMAND hanse-sim --channel --seeds 150 --threads 1 --twice-every 20)
+  add_test(NAME sim/channel_byzantine COMMAND hanse-sim --channel --byzantine-only --seeds 100 --threads 1 --twice-every 20)
+  add_test(NAME sim/channel_raft COMMAND hanse-sim --channel --consensus raft --seeds 160 --threads 1 --twice-every 20)
+  add_test(NAME sim/channel_of_three COMMAND hanse-sim --channel --consensus raft --nodes 3 --seeds 100 --threads 1)
+  foreach(plant commit_not_durable no_ancestor_rule mix_views run_twice left_out_forgotten raft_vote_twice raft_half_is_majority
+          lost_disk_votes epoch_end_ignored epoch_end_not_durable nested_unchecked prepare_without_parent sync_unchecked
+          any_view_prepared votes_below_base strangers_count raft_any_log_wins raft_old_vote_counts)
     add_test(NAME sim/channel_${plant} COMMAND hanse-sim --channel --plant ${plant} --threads 1)
   endforeach()
   add_test(NAME sim/restored_nonce COMMAND hanse-sim --seed 717062)   # a leader seals upon proposals that it restored

@@ -63,7 +63,8 @@ void Faults::on(const PartitionDue&) {
 // Envelopes take no time to execute, so a change of a channel is under way too briefly to meet a fault by chance. Its
 // leader reaches one other at most, and sleeps through what follows.
 void Faults::on_change_proposed(std::size_t instance) {
-  if (healed_ || world_.plan().faults.partition_every == 0 || !prng_.chance(1, 4)) return;
+  const bool is_wanted = world_.plan().faults.partition_every > 0 || world_.plan().consensus == ConsensusKind::raft;
+  if (healed_ || !is_wanted || !prng_.chance(1, 4)) return;
   const NodeNumber leader = world_.hosts()[instance]->node();
   const auto reached = prng_.below(world_.keys().size());
   for (NodeNumber other = 0; other < world_.keys().size(); ++other) cut(other, leader, other != reached);
