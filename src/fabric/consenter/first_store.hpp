@@ -11,6 +11,7 @@
 #include <map>
 
 #include "fabric/config/channel_config.hpp"
+#include "protocol/types.hpp"
 
 namespace hanse::fabric {
 

@@ -6,6 +6,7 @@
 
 #include "fabric/lifecycle/json_file.hpp"
 #include "fabric/policy/policy_text.hpp"
+#include "fabric/wire/envelopes.hpp"
 
 namespace hanse::fabric {
 namespace {

@@ -8,6 +8,7 @@
 #include "crypto/pem_file.hpp"
 #include "crypto/x509.hpp"
 #include "fabric/msp/msp_folder.hpp"
+#include "fabric/wire/envelopes.hpp"
 
 namespace hanse::fabric {
 
