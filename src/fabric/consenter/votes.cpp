@@ -64,9 +64,10 @@ Bytes sign_commit(const Signer& signer, std::uint32_t consenter_id, const Hash& 
 
 SignatureCheck vote_check(const NodeId& signer, std::uint32_t consenter_id, const Hash& digest, BytesView signature) {
   const auto commit = commit_signature_of(signature);
+  const RawSignature plain = signature.size() == RawSignature::kSize ? RawSignature::of(signature) : RawSignature();
   SignatureCheck check(signer, commit ? block_digest(consenter_id, digest, commit->seal) : digest,
-                       commit ? commit->signature : RawSignature::of(signature));
-  if ((!commit && signature.size() != RawSignature::kSize) || !has_low_s(check.signature)) check.holds = false;
+                       commit ? commit->signature : plain);
+  if (check.signature.is_zero() || !has_low_s(check.signature)) check.holds = false;
   return check;
 }
 
