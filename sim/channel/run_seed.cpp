@@ -64,7 +64,7 @@ sim::RunResult run_seed(std::uint64_t seed, const sim::Setup& setup, const sim::
     for (sim::NodePlan& node : plan.nodes) node.comes_back = node.loses_disk;
   if (plan.consensus == ConsensusKind::raft && plan.configs.size() > 1)
     plan.faults.end += 1'000'000;  // for a leader that sleeps through a change (Faults::on_change_proposed)
-  plan.execute_gas = 0;  // a block is cut at once
+  plan.execute_gas = 0;            // a block is cut at once
   Channel channel{history_of(plan.consensus, members_of(plan), seed), {plan.consensus, plan.nodes.size()}};
   const Hash genesis = Hash::of(as_bytes(fabric::hash_of(channel.history.genesis.header)));
   plan.configs.clear();

@@ -29,7 +29,7 @@ U256 product(const U256& a, const U256& b) {
   constexpr std::uint64_t kMinusInverse = 0xccd1c8aaee00bc4f;  // of n, modulo 2^64
   static_assert(kOrder.word[0] * kMinusInverse == ~std::uint64_t{0});
   std::array<std::uint64_t, 9> sum{};
-  const auto add = [&sum](std::size_t at, std::uint64_t factor, const std::uint64_t (&words)[4]) {
+  const auto add = [&sum](std::size_t at, std::uint64_t factor, const std::uint64_t(&words)[4]) {
     Wide carry = 0;
     for (std::size_t i = 0; at + i < sum.size(); ++i, carry >>= 64) {
       carry += (i < 4 ? static_cast<Wide>(factor) * words[i] : 0) + sum[at + i];
@@ -88,7 +88,8 @@ bool holds_by_openssl(const Equation& one, const PublicKey& key) {
   std::array<std::uint8_t, 65> encoded{0x04};
   std::ranges::copy(key.bytes, encoded.begin() + 1);
   if (EC_POINT_oct2point(group, point.get(), encoded.data(), encoded.size(), context.get()) != 1) return false;
-  CHECK(EC_POINT_mul(group, sum.get(), number_of(one.of_generator).get(), point.get(), number_of(one.of_key).get(), context.get()) == 1);
+  CHECK(EC_POINT_mul(group, sum.get(), number_of(one.of_generator).get(), point.get(), number_of(one.of_key).get(),
+                     context.get()) == 1);
   if (EC_POINT_is_at_infinity(group, sum.get()) == 1) return false;
   CHECK(EC_POINT_get_affine_coordinates(group, sum.get(), x.get(), nullptr, context.get()) == 1);
   CHECK(BN_nnmod(x.get(), x.get(), EC_GROUP_get0_order(group), context.get()) == 1);
@@ -125,12 +126,11 @@ std::vector<bool> verify_each(std::span<const Signature> signatures, Lanes lanes
       lanes == Lanes::if_able && !lanes::engines().empty() ? &lanes::engines().front() : nullptr;
   if (engine) {
     std::erase_if(equations, [&](const Equation& one) -> bool {
-      return good[one.index] = lanes::has_x_by_table(signatures[one.index].key, one.of_generator,
-                                                     one.of_key, one.r, *engine);
+      return good[one.index] =
+                 lanes::has_x_by_table(signatures[one.index].key, one.of_generator, one.of_key, one.r, *engine);
     });
-    lanes::in_chunks(std::span<const Equation>(equations), engine->recovered_min, [&](std::span<const Equation> chunk) {
-      verify_by_lanes(chunk, signatures, *engine, good);
-    });
+    lanes::in_chunks(std::span<const Equation>(equations), engine->recovered_min,
+                     [&](std::span<const Equation> chunk) { verify_by_lanes(chunk, signatures, *engine, good); });
   }
   for (const Equation& one : equations) {
     if (!good[one.index]) good[one.index] = holds_by_openssl(one, signatures[one.index].key);

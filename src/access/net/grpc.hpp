@@ -93,10 +93,10 @@ Result<std::shared_ptr<const TlsContext>> grpc_client_tls(const PemFile& authori
 
 struct GrpcServerConfig {
   HostPort address;
-  std::shared_ptr<const TlsContext> tls;  // none: plain
-  std::size_t connection_count_max = 4096;  // then a new one takes the place of one without calls
+  std::shared_ptr<const TlsContext> tls;        // none: plain
+  std::size_t connection_count_max = 4096;      // then a new one takes the place of one without calls
   std::size_t incoming_bytes_max = 512u << 20;  // of messages that have come in part, on all connections
-  std::chrono::seconds arrival_time{60};  // of a message that has begun, and a second more for each 128 KiB
+  std::chrono::seconds arrival_time{60};        // of a message that has begun, and a second more for each 128 KiB
 };
 
 class GrpcServer {

@@ -16,8 +16,8 @@
 namespace hanse::net {
 
 using Task = std::move_only_function<void()>;
-// How long a loop that has nothing to do leaves what comes next to gather; asked on the loop. Being woken for each message
-// costs more than the message, and work that stands in a long line gains nothing by it.
+// How long a loop that has nothing to do leaves what comes next to gather; asked on the loop. Being woken for each
+// message costs more than the message, and work that stands in a long line gains nothing by it.
 using Rest = std::function<std::chrono::microseconds()>;
 
 class IoLoop {

@@ -28,7 +28,7 @@ struct Surroundings {
   amop::Broker& amop;
   Registry& metrics;
   Log log;
-  std::span<const Method> more_methods;  // of another part of the node, for pages of its own
+  std::span<const Method> more_methods;             // of another part of the node, for pages of its own
   port::Caller<port::HealthPort> more_health = {};  // of that part; null: there is none
 };
 
