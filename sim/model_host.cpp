@@ -229,6 +229,7 @@ TxSummary ModelHost::summary(const ModelTransaction& tx) const {
 
 std::vector<Hash> ModelHost::held_bodies() const {
   std::vector<Hash> out;
+  out.reserve(bodies_.size());
   for (const auto& [hash, tx] : bodies_) out.push_back(hash);
   std::ranges::sort(out);
   return out;

@@ -7,6 +7,7 @@ namespace {
 
 std::vector<NodeId> vote_keys(ConsensusKind kind, std::size_t nodes) {
   std::vector<NodeId> ids;
+  ids.reserve(nodes);
   for (NodeNumber node = 0; node < nodes; ++node)
     ids.push_back(*(kind == ConsensusKind::raft ? keys_of(node).tls : keys_of(node).identity).identity().p256_key);
   return ids;

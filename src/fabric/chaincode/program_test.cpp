@@ -11,7 +11,7 @@
 namespace hanse::fabric {
 namespace {
 
-class ChaincodeSource : public testing::Test {
+class ChaincodeFolder : public testing::Test {
  protected:
   void add(const std::string& name, const std::string& text = "") const {
     std::filesystem::create_directories((folder_.path() / name).parent_path());
@@ -37,7 +37,7 @@ class ChaincodeSource : public testing::Test {
   const TemporaryFolder folder_{"source"};
 };
 
-TEST_F(ChaincodeSource, OfJarsAloneRunsWithAllOfThem) {
+TEST_F(ChaincodeFolder, OfJarsAloneRunsWithAllOfThem) {
   add("basic-1.0.jar");
   EXPECT_EQ(line_of(start_words(program("java"), "p:1")), "java -jar ./basic-1.0.jar --peerAddress p:1 ");
   add("lib/shim.jar");
@@ -47,19 +47,19 @@ TEST_F(ChaincodeSource, OfJarsAloneRunsWithAllOfThem) {
       "java -cp ./basic-1.0.jar:./lib/shim.jar org.hyperledger.fabric.contract.ContractRouter --peerAddress p:1 ");
 }
 
-TEST_F(ChaincodeSource, IsBuiltByItsOwnWrapperThoughPackagesKeepNoModes) {
+TEST_F(ChaincodeFolder, IsBuiltByItsOwnWrapperThoughPackagesKeepNoModes) {
   add_wrapper("mkdir -p build/libs && : > build/libs/chaincode.jar");
   add("pom.xml");
   ASSERT_TRUE(build(program("java"), {}));
   EXPECT_EQ(start_words(program("java"), "p:1").at(2), "build/libs/chaincode.jar");
 }
 
-TEST_F(ChaincodeSource, DoesNotTakeALibraryForWhatItsBuildLeft) {
+TEST_F(ChaincodeFolder, DoesNotTakeALibraryForWhatItsBuildLeft) {
   add_wrapper("true"), add("library.jar");
   EXPECT_FALSE(build(program("java"), {}));
 }
 
-TEST_F(ChaincodeSource, ShowsTheFirstErrorOfALongFailure) {
+TEST_F(ChaincodeFolder, ShowsTheFirstErrorOfALongFailure) {
   add_wrapper("echo $PWD/A.java: first; seq 5000; echo last; exit 1");
   const auto built = build(program("java"), {});
   ASSERT_FALSE(built);
@@ -68,19 +68,19 @@ TEST_F(ChaincodeSource, ShowsTheFirstErrorOfALongFailure) {
   EXPECT_LT(built.error().text.size(), 4000u);
 }
 
-TEST_F(ChaincodeSource, InJavaIsBuiltWithoutCompilingItsTests) {
+TEST_F(ChaincodeFolder, InJavaIsBuiltWithoutCompilingItsTests) {
   add("pom.xml");
   EXPECT_TRUE(steps_of(program("java")).contains("-Dmaven.test.skip=true"));
 }
 
-TEST_F(ChaincodeSource, InTypeScriptIsCompiledAnewUnlessAPackageBringsIt) {
+TEST_F(ChaincodeFolder, InTypeScriptIsCompiledAnewUnlessAPackageBringsIt) {
   add("tsconfig.json"), add("dist/index.js");
   EXPECT_EQ(steps_of(program("node")), "npm install --no-audit --no-fund --omit=dev ");
   EXPECT_EQ(steps_of(program("node", true)),
             "npm install --no-audit --no-fund --include=dev npm run --if-present build ");
 }
 
-TEST_F(ChaincodeSource, InAGoPackageIsNoPartOfAWorkspaceAboveTheNode) {
+TEST_F(ChaincodeFolder, InAGoPackageIsNoPartOfAWorkspaceAboveTheNode) {
   EXPECT_TRUE(steps_of(program("golang")).starts_with("GOWORK=off "));
   EXPECT_FALSE(steps_of(program("golang", true)).contains("GOWORK"));
 }
