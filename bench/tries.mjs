@@ -3,12 +3,13 @@
 // Copyright the Hanse authors
 // What the tries cost: four nodes with them and without, in turn. Each chain first gets its accounts, and is measured while the same
 // ones are paid again. Medians of all rounds, with the interval in which they lie with 95 %.
+// A round is long enough to hold a flush of the store: shorter ones differ by a fifth with whether they meet one.
 // At last the chain without tries switches them on.
-//   --rounds 20   --accounts 100000   --txs 30000   --seconds 3   --only transfer|erc20
+//   --rounds 20   --accounts 100000   --txs 120000   --seconds 3   --only transfer|erc20
 import { accounts as testAccounts, Chain, ethers, now, option } from '../tests/accept/chain.mjs';
 import { median, table, withInterval } from './figures.mjs';
 
-const [rounds, accounts, txs, seconds] = [option('rounds', 20), option('accounts', 100_000), option('txs', 30_000), option('seconds', 3)];
+const [rounds, accounts, txs, seconds] = [option('rounds', 20), option('accounts', 100_000), option('txs', 120_000), option('seconds', 3)];
 const kinds = ['write-set', 'trie'], rows = [];
 
 function switchOn(chain) {

@@ -79,7 +79,7 @@ TEST_F(DiskTest, WhatLiesBehindAWriteThatDidNotReachTheDiskIsNotRead) {
     const Disk::Loss loss = disk.crash(prng_);
     EXPECT_EQ(loss.kept + loss.lost, 4u);
     EXPECT_EQ(disk.log().size(), loss.kept);
-    if (loss.reordered) EXPECT_LT(loss.kept, 3u) << "an earlier one and a later one than the hole";
+    EXPECT_TRUE(!loss.reordered || loss.kept < 3) << "an earlier one and a later one than the hole";
     reordered |= loss.reordered;
   }
   EXPECT_TRUE(reordered);

@@ -14,7 +14,7 @@
 #include "computing/executor/partition.hpp"
 #include "protocol/block.hpp"
 #include "protocol/ports/node_port.hpp"
-#include "storage/commitment/node.hpp"
+#include "storage/commitment/trie_diff.hpp"
 #include "storage/state/state.hpp"
 
 namespace hanse::vm {

@@ -86,7 +86,9 @@ struct KnownSum {
 
 // A sponge of eight messages: 25 words of eight lanes.
 struct KeccakEight {
+  static constexpr std::size_t kRate = 136;
   alignas(64) std::uint64_t words[25][kLanes];
+  const std::uint8_t* blocks[kLanes];  // the kRate bytes that each takes in next
 };
 
 // SM3 of sixteen messages: the states, and the block that each takes in next.

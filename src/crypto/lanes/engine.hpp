@@ -26,8 +26,8 @@ struct Engine {
   // `point`: x then y, on the curve.
   void (*make_known)(Group group, const std::uint64_t (&point)[8], KnownPoint& known);
   void (*add_known)(Group group, KnownSum& sum);
-  // Keccak-f[1600] (FIPS 202 §3) in each lane.
-  void (*permute)(KeccakEight& states);
+  // Each lane takes its block in, and is permuted by Keccak-f[1600] (FIPS 202 §3, §4).
+  void (*absorb)(KeccakEight& states);
   // Each lane takes its block in (GB/T 32905 §5.3).
   void (*compress)(Sm3Sixteen& sixteen);
 };

@@ -13,6 +13,13 @@ struct KeccakWord {                                   // of four lanes: eight wo
   static KeccakWord load(const std::uint64_t* words) { return {_mm256_load_si256(reinterpret_cast<const __m256i*>(words))}; }
   void store(std::uint64_t* words) const { _mm256_store_si256(reinterpret_cast<__m256i*>(words), value); }
   static KeccakWord all(std::uint64_t word) { return {_mm256_set1_epi64x(static_cast<long long>(word))}; }
+  // Four words of each lane's row, from the byte `at` on.
+  [[gnu::always_inline]] static void load_across(const std::uint8_t* const* rows, std::size_t at, KeccakWord* words) {
+#pragma GCC unroll 4
+    for (int lane = 0; lane < 4; ++lane)
+      words[lane].value = _mm256_loadu_si256(reinterpret_cast<const __m256i*>(rows[lane] + at));
+    transpose(words[0].value, words[1].value, words[2].value, words[3].value);
+  }
 };
 [[gnu::always_inline]] inline KeccakWord operator^(KeccakWord a, KeccakWord b) { return {_mm256_xor_si256(a.value, b.value)}; }
 [[gnu::always_inline]] inline KeccakWord xor3(KeccakWord a, KeccakWord b, KeccakWord c) { return a ^ b ^ c; }

@@ -68,14 +68,15 @@ struct EngineOf {
     else if (group == Group::p256) KnownSums<Field<W, P256>>::add(sum);
     else KnownSums<Field<W, Sm2>>::add(sum);
   }
-  static void permute(KeccakEight& states) {
-    for (std::size_t lane = 0; lane < kLanes; lane += sizeof(KeccakWord) / 8) permute_lanes<KeccakWord>(states, lane);
+  static void absorb(KeccakEight& states) {
+    for (std::size_t lane = 0; lane < kLanes; lane += sizeof(KeccakWord) / 8) absorb_lanes<KeccakWord>(states, lane);
   }
   static void compress(Sm3Sixteen& sixteen) {
     for (std::size_t lane = 0; lane < 2 * kLanes; lane += sizeof(Sm3Word) / 4) compress_lanes<Sm3Word>(sixteen, lane);
   }
   static consteval Engine make(std::string_view name, std::size_t recovered_min, std::size_t verified_min, std::size_t hashes_min) {
-    return {name, recovered_min, verified_min, hashes_min, recover, verify<Sm2>, verify<P256>, verify_again, make_signer_tables, make_table, make_known, add_known, permute, compress};
+    return {name,         recovered_min,      verified_min, hashes_min, recover,   verify<Sm2>, verify<P256>,
+            verify_again, make_signer_tables, make_table,   make_known, add_known, absorb,      compress};
   }
 };
 

@@ -11,25 +11,21 @@ namespace hanse::lanes {
 namespace {
 
 struct KeccakMessages {
-  static constexpr std::size_t kCount = kLanes, kRate = 136, kRateWords = kRate / 8;      // bytes that a permutation absorbs
+  static constexpr std::size_t kCount = kLanes, kRate = KeccakEight::kRate;
   KeccakEight states{};
+  std::uint8_t padded[kLanes][kRate] = {};  // the last block of each
 
+  KeccakMessages() { std::ranges::fill(states.blocks, &padded[0][0]); }  // a lane without a message takes in anything
   static std::size_t blocks_of(BytesView message) { return message.size() / kRate + 1; }   // the last one holds the padding
   void put(std::size_t lane, BytesView message, std::size_t block) {
     const BytesView rest = message.subspan(block * kRate);
-    const std::size_t size = std::min(rest.size(), kRate), whole = size / 8;
-    std::uint64_t word;
-    for (std::size_t i = 0; i < whole; ++i) {
-      std::memcpy(&word, rest.data() + 8 * i, 8);
-      states.words[i][lane] ^= word;
-    }
-    if (size == kRate) return;
-    word = 0;
-    if (size > 8 * whole) std::memcpy(&word, rest.data() + 8 * whole, size - 8 * whole);   // an empty message has no address
-    states.words[whole][lane] ^= word ^ std::uint64_t{1} << 8 * (size - 8 * whole);   // Keccak's first padding, not SHA-3's
-    states.words[kRateWords - 1][lane] ^= std::uint64_t{1} << 63;
+    states.blocks[lane] = rest.size() >= kRate ? rest.data() : padded[lane];
+    if (rest.size() >= kRate) return;
+    std::copy(rest.begin(), rest.end(), padded[lane]);
+    padded[lane][rest.size()] = 1;  // Keccak's first padding, not SHA-3's
+    padded[lane][kRate - 1] |= 0x80;
   }
-  void step(const Engine& engine) { engine.permute(states); }
+  void step(const Engine& engine) { engine.absorb(states); }
   void take(std::size_t lane, Hash& digest) const {
     for (std::size_t i = 0; i < Hash::kSize / 8; ++i) std::memcpy(digest.bytes.data() + 8 * i, &states.words[i][lane], 8);
   }

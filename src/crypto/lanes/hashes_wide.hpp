@@ -8,6 +8,8 @@
 
 #include <cstdint>
 
+#include "crypto/lanes/words_wide.hpp"
+
 namespace hanse::lanes {
 
 template <class M>
@@ -16,6 +18,16 @@ struct WideKeccakWord {                               // of eight lanes
   static WideKeccakWord load(const std::uint64_t* words) { return {_mm512_load_si512(words)}; }
   void store(std::uint64_t* words) const { _mm512_store_si512(words, value); }
   static WideKeccakWord all(std::uint64_t word) { return {_mm512_set1_epi64(static_cast<long long>(word))}; }
+  // Eight words of each lane's row, from the byte `at` on.
+  [[gnu::always_inline]] static void load_across(const std::uint8_t* const* rows, std::size_t at,
+                                                 WideKeccakWord* words) {
+    __m512i in[8], out[8];
+#pragma GCC unroll 8
+    for (int lane = 0; lane < 8; ++lane) in[lane] = _mm512_loadu_si512(rows[lane] + at);
+    transpose<M>(in, out);
+#pragma GCC unroll 8
+    for (int w = 0; w < 8; ++w) words[w].value = out[w];
+  }
 
   using W = WideKeccakWord;
   [[gnu::always_inline]] friend W operator^(W a, W b) { return {_mm512_xor_si512(a.value, b.value)}; }

@@ -36,13 +36,23 @@ template <class Word>
 
 // Of as many lanes as a Word has, from `lane` on.
 template <class Word>
-void permute_lanes(KeccakEight& states, std::size_t lane) {
+void absorb_lanes(KeccakEight& states, std::size_t lane) {
   Word a[25], e[25];
-  for (int i = 0; i < 25; ++i) a[i] = Word::load(states.words[i] + lane);
+  constexpr std::size_t kCount = sizeof(Word) / 8, kLast = KeccakEight::kRate / 8 - 1;
+  alignas(Word) std::uint64_t last[kCount];
+#pragma GCC unroll 8
+  for (std::size_t i = 0; i < kCount; ++i) __builtin_memcpy(&last[i], states.blocks[lane + i] + 8 * kLast, 8);
+#pragma GCC unroll 4
+  for (std::size_t i = 0; i < kLast; i += kCount) Word::load_across(states.blocks + lane, 8 * i, e + i);
+  e[kLast] = Word::load(last);
+#pragma GCC unroll 25
+  for (std::size_t i = 0; i < 25; ++i)
+    a[i] = i <= kLast ? Word::load(states.words[i] + lane) ^ e[i] : Word::load(states.words[i] + lane);
   for (int i = 0; i < 24; i += 2) {
     round(a, e, kKeccakRoundConstants[i]);
     round(e, a, kKeccakRoundConstants[i + 1]);
   }
+#pragma GCC unroll 25
   for (int i = 0; i < 25; ++i) a[i].store(states.words[i] + lane);
 }
 

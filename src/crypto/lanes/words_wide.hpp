@@ -41,17 +41,21 @@ inline WideWords<M> right(WideWords<M> a) { return {_mm512_srli_epi64(a.value, k
 
 // rows[lane] names eight words; word w of every row becomes words[w], lane by lane. And back, rows 8 words apart.
 template <class M>
-inline void transpose(const __m512i (&in)[8], __m512i (&out)[8]) {
+[[gnu::always_inline]] inline void transpose(const __m512i (&in)[8], __m512i (&out)[8]) {
   __m512i pairs[8], fours[8];
+#pragma GCC unroll 4
   for (int i = 0; i < 4; ++i) {
     pairs[2 * i] = _mm512_unpacklo_epi64(in[2 * i], in[2 * i + 1]);
     pairs[2 * i + 1] = _mm512_unpackhi_epi64(in[2 * i], in[2 * i + 1]);
   }
+#pragma GCC unroll 2
   for (int i = 0; i < 2; ++i)
+#pragma GCC unroll 2
     for (int k = 0; k < 2; ++k) {
       fours[4 * i + k] = _mm512_shuffle_i64x2(pairs[4 * i + k], pairs[4 * i + 2 + k], 0x88);
       fours[4 * i + 2 + k] = _mm512_shuffle_i64x2(pairs[4 * i + k], pairs[4 * i + 2 + k], 0xdd);
     }
+#pragma GCC unroll 4
   for (int k = 0; k < 4; ++k) {
     out[k] = _mm512_shuffle_i64x2(fours[k], fours[4 + k], 0x88);
     out[4 + k] = _mm512_shuffle_i64x2(fours[k], fours[4 + k], 0xdd);

@@ -111,8 +111,9 @@ std::unique_ptr<site::Endpoint> Executors::join(std::shared_ptr<port::Channel> c
 
 std::vector<port::Problem> Executors::problems() const {
   std::vector<port::Problem> found;
-  const auto add = [&](port::Severity severity, std::string text, std::string fix) {
-    found.push_back({port::ProblemKind::executor, severity, std::move(text), std::move(fix)});
+  const auto add = [&](port::Severity severity, const std::string& text, const std::string& fix) {
+    const port::Problem problem{port::ProblemKind::executor, severity, text, fix};
+    found.push_back(problem);
   };
   const std::lock_guard lock(mutex_);
   std::set<std::string_view> working;

@@ -3,6 +3,7 @@
 #include "storage/commitment/fold.hpp"
 
 #include <bit>
+#include <numeric>
 
 #include "storage/commitment/node_cache.hpp"
 #include "storage/commitment/sized.hpp"
@@ -34,6 +35,22 @@ std::size_t tail_size(const Child& child) {
 
 unsigned with_bit(unsigned bits, std::size_t x, bool is_set) { return (bits & ~(1u << x)) | unsigned{is_set} << x; }
 
+// Hashes are spread evenly: dealt out by their first bits, few are left to be compared.
+std::vector<std::uint32_t> order_of(std::span<const Hash> paths) {
+  const int bits = std::min<int>(std::bit_width(paths.size()) + 1, 16);
+  const auto heap_of = [&](std::uint32_t i) { return read_be<std::uint16_t>(paths[i].bytes.data()) >> (16 - bits); };
+  std::vector<std::uint32_t> next((1u << bits) + 1), order(paths.size());
+  for (std::uint32_t i = 0; i < paths.size(); ++i) ++next[heap_of(i) + 1];
+  std::partial_sum(next.begin(), next.end(), next.begin());
+  for (std::uint32_t i = 0; i < paths.size(); ++i) order[next[heap_of(i)]++] = i;
+  for (auto first = order.begin(); first != order.end();) {
+    const auto end = order.begin() + next[heap_of(*first)];
+    if (end - first > 1) std::sort(first, end, [&](std::uint32_t a, std::uint32_t b) { return paths[a] < paths[b]; });
+    first = end;
+  }
+  return order;
+}
+
 }  // namespace
 
 void put_in_order(Suite suite, const Owner& owner, std::vector<LeafChange>& changes) {
@@ -47,16 +64,18 @@ void put_in_order(Suite suite, const Owner& owner, std::vector<LeafChange>& chan
     std::ranges::copy(slots, messages.begin());
     hash_each(suite, messages, paths);
   }
-  std::vector<std::pair<std::uint64_t, std::size_t>> order;  // by the first bytes of the path
-  order.reserve(changes.size());
-  for (std::size_t i = 0; i < paths.size(); ++i) order.emplace_back(read_be<std::uint64_t>(paths[i].bytes.data()), i);
-  std::ranges::sort(order, [&](const auto& a, const auto& b) {
-    return a.first != b.first ? a.first < b.first : paths[a.second] < paths[b.second];
-  });
   std::vector<LeafChange> sorted;
   sorted.reserve(changes.size());
-  for (const auto& [start, i] : order) sorted.push_back({paths[i], changes[i].key, changes[i].value});
+  for (const std::uint32_t i : order_of(paths)) sorted.push_back({paths[i], changes[i].key, changes[i].value});
   changes = std::move(sorted);
+}
+
+Fold::Fold(const Trie& trie, TrieDiff& diff) : trie_(trie), diff_(diff), plan_(trie.suite) {
+  if (trie_.cache != nullptr) spare_ = trie_.cache->take_spare();
+}
+
+Fold::~Fold() {
+  if (trie_.cache != nullptr) trie_.cache->add_spare(std::move(spare_));
 }
 
 const Hash* Fold::add(const Owner& owner, const Hash& root, std::span<const LeafChange> changes, Merge merge) {
@@ -69,7 +88,7 @@ const Hash* Fold::add(const Owner& owner, const Hash& root, std::span<const Leaf
   Child& top = draft.placed.emplace_back(0, draft.layout).child;
   if (!changes.empty()) fold(top, 0, changes);
   if (top.kind != Child::none) return &write(key, draft, 0).first->hash;
-  if (draft.before) keep(std::move(draft.before), Node::make(key, 0));
+  if (draft.was) make(key, 0, draft);
   return &empty;
 }
 
@@ -94,8 +113,8 @@ bool Fold::load(BytesView key, const std::uint8_t* hash, Draft& draft) {
   if (error_) return false;
   auto node = trie_.node(key, hash);
   if (!node) return error_ = node.error(), false;
-  draft.before = std::move(*node);
-  return draft.layout.read(*draft.before);
+  draft.was = std::move(*node);
+  return draft.layout.read(*draft.was);
 }
 
 // The branches on the ways of these changes from that depth on, as far as their keys can be guessed: an extension ends
@@ -154,7 +173,7 @@ void Fold::fold_leaf(Child& at, const LeafChange& change) {
 
 // `pushed_down` stood where the branch is put, and becomes its child.
 void Fold::fold_children(std::size_t fork, Draft& draft, const Draft::Placed* pushed_down, Changes changes) {
-  const bool are_many = changes.size() > kPrefetchedMax && draft.before;
+  const bool are_many = changes.size() > kPrefetchedMax && draft.was;
   while (!changes.empty()) {
     const std::uint8_t x = nibbles_[fork] = nibble_of(changes.front(), fork);
     std::size_t count = 1;
@@ -178,7 +197,7 @@ void Fold::close_branch(Child& at, std::size_t depth, std::size_t fork, Draft& d
     at = {.kind = Child::branch, .height = height, .key = extension, .hash = node->hash.bytes.data()};
     return;
   }
-  if (draft.before) keep(std::move(draft.before), Node::make(key, 0));
+  if (draft.was) make(key, 0, draft);
   at = {};
   if (present == 0) return;
   const auto x = static_cast<std::uint8_t>(std::countr_zero(present));
@@ -220,7 +239,7 @@ std::pair<const Node*, int> Fold::write(BytesView key, Draft& draft, std::size_t
     tails = tails + tail_size(child) - old.tails(x, x + 1).size();
   }
   const std::size_t size = is_top ? items : list_head_size(items) + items;
-  auto node = Node::make(key, kRowHeadSize + size + tails);
+  Node* const node = make(key, kRowHeadSize + size + tails, draft);
   std::uint8_t* const rlp = put_u16(put_u16(put_u16(node->row_to_write(), size), leaves), extended);
   std::uint8_t *item = is_top ? rlp : put_list_head(rlp, items), *tail = rlp + size;
   std::size_t next = 0;
@@ -239,9 +258,7 @@ std::pair<const Node*, int> Fold::write(BytesView key, Draft& draft, std::size_t
   copy_up_to(old.count());
   if (is_top) plan_.copy(rlp + 1, below, node->hash.bytes.data());
   else *item = kEmptyItem, plan_.hash({rlp, size}, below + 1, node->hash.bytes.data());
-  const Node* const written = node.get();
-  keep(std::move(draft.before), std::move(node));
-  return {written, below + 1};
+  return {node, below + 1};
 }
 
 // Answers the height after which the item is complete.
@@ -265,10 +282,11 @@ std::uint8_t* Fold::write_tail(const Child& child, std::uint8_t* out) {
   return out + Hash::kSize;
 }
 
-void Fold::keep(NodePtr before, NodePtr after) {
-  diff_.memory_bytes += after->memory_bytes();
-  const HashedKey key(after->key());
-  diff_.nodes.emplace(key, TrieDiff::Change{std::move(before), std::move(after)});
+Node* Fold::make(BytesView key, std::size_t row_size, Draft& draft) {
+  auto node = spare_.make(key, row_size);
+  Node* const made = node.get();
+  diff_.nodes.push_back({std::move(node), HashedKey(key).hash, std::move(draft.was)});
+  return made;
 }
 
 }  // namespace hanse::commitment

@@ -10,6 +10,7 @@
 
 #include "storage/commitment/hash_plan.hpp"
 #include "storage/commitment/row_layout.hpp"
+#include "storage/commitment/spare_nodes.hpp"
 #include "storage/commitment/trie.hpp"
 
 namespace hanse::commitment {
@@ -28,7 +29,8 @@ class Fold {
   // The value that a change leaves, given the one that it finds; empty stands for no leaf in both.
   using Merge = std::function<BytesView(const LeafChange& change, BytesView found)>;
 
-  Fold(const Trie& trie, TrieDiff& diff) : trie_(trie), diff_(diff), plan_(trie.suite) {}
+  Fold(const Trie& trie, TrieDiff& diff);
+  ~Fold();
 
   HashPlan& plan() { return plan_; }
   // Answers where the new root stands after finish().
@@ -48,7 +50,7 @@ class Fold {
       std::uint8_t x;
       Child child;
     };
-    NodePtr before;
+    NodePtr was;
     RowLayout layout;
     boost::container::static_vector<Placed, 16> placed;
   };
@@ -65,11 +67,12 @@ class Fold {
   BytesView leaf_node(Child& leaf, std::size_t depth);
   int write_item(const Child& child, BytesView leaf_node, std::uint8_t* out);
   std::uint8_t* write_tail(const Child& child, std::uint8_t* out);
-  void keep(NodePtr before, NodePtr after);
+  Node* make(BytesView key, std::size_t row_size, Draft& draft);  // for the diff
 
   const Trie& trie_;
   TrieDiff& diff_;
   HashPlan plan_;
+  SpareNodes spare_;
   Owner owner_;
   Merge merge_;
   std::array<std::uint8_t, kPathNibbles> nibbles_{};  // the way to where the fold stands

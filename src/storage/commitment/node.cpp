@@ -19,8 +19,10 @@ NodeKey::NodeKey(const Owner& owner, BytesView nibbles) {
   bytes_[size_++] = static_cast<std::uint8_t>(nibbles.size());
 }
 
-boost::intrusive_ptr<Node> Node::make(BytesView key, std::size_t row_size) {
-  auto* const node = new (::operator new(sizeof(Node) + key.size() + row_size)) Node(key.size(), row_size);
+boost::intrusive_ptr<Node> Node::make(BytesView key, std::size_t row_size, NodePtr spare) {
+  void* const memory =
+      spare ? const_cast<Node*>(spare.detach()) : ::operator new(lines_for(key.size(), row_size) * kLineBytes);
+  auto* const node = new (memory) Node(key.size(), row_size);
   put_bytes(reinterpret_cast<std::uint8_t*>(node + 1), key);
   return {node, false};
 }
@@ -47,12 +49,6 @@ bool Node::read(Children& children) const {
   if (!layout.read(*this)) return false;
   for (std::size_t x = 0; x < layout.count(); ++x) children[x] = layout.child(x);
   return true;
-}
-
-// The nodes lie all over the memory, and waiting for each in turn would be most of the work.
-TrieDiff::~TrieDiff() {
-  for (const auto& [key, change] : nodes)
-    __builtin_prefetch(change.before.get()), __builtin_prefetch(change.after.get());
 }
 
 }  // namespace hanse::commitment

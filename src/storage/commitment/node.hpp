@@ -8,8 +8,6 @@
 
 #include <atomic>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
-#include <boost/unordered/unordered_flat_map.hpp>
-#include <memory>
 #include <optional>
 
 #include "base/seeded_hash.hpp"
@@ -20,6 +18,7 @@ namespace hanse::commitment {
 constexpr std::uint8_t kNodeTag = 0x96;   // the first byte of a node's key (storage/ledger/rows.hpp)
 constexpr std::uint8_t kTopDepth = 0xff;  // the last byte of a top node's key
 constexpr std::size_t kPathNibbles = 2 * Hash::kSize;
+constexpr std::size_t kLineBytes = 64;  // of the processor's cache; a node takes whole lines
 
 using Owner = std::optional<Address>;  // of a trie of slots or rows; none: the trie of accounts
 
@@ -51,16 +50,22 @@ using NodePtr = boost::intrusive_ptr<const Node>;  // owners: the diff that made
 
 class Node {
  public:
-  // Whose row is still to be written; an empty row says that the node is gone.
-  static boost::intrusive_ptr<Node> make(BytesView key, std::size_t row_size);
+  // Whose row is still to be written; an empty row says that the node is gone. It takes the memory of `spare`, which
+  // has as many lines and no other owner.
+  static boost::intrusive_ptr<Node> make(BytesView key, std::size_t row_size, NodePtr spare = nullptr);
+  static std::size_t lines_for(std::size_t key_size, std::size_t row_size) {
+    return (sizeof(Node) + key_size + row_size + kLineBytes - 1) / kLineBytes;
+  }
   static NodePtr parse(Suite suite, BytesView key, BytesView row);  // null: the row is malformed
 
   BytesView key() const { return {bytes(), key_size_}; }
   BytesView row() const { return {bytes() + key_size_, row_size_}; }
   std::uint8_t* row_to_write() { return reinterpret_cast<std::uint8_t*>(this + 1) + key_size_; }
   bool is_top() const { return key().back() == kTopDepth; }
+  bool is(BytesView with_key, const Hash& with_hash) const { return hash == with_hash && equal(key(), with_key); }
   bool is_gone() const { return row_size_ == 0; }
-  std::size_t memory_bytes() const { return sizeof(Node) + key_size_ + row_size_ + kInTableBytes; }
+  bool has_one_owner() const { return owners_.load(std::memory_order_acquire) == 1; }
+  std::size_t lines() const { return lines_for(key_size_, row_size_); }
 
   BytesView rlp() const;                // of a branch
   bool read(Children& children) const;  // of a top node only the first; false: the row is malformed
@@ -68,7 +73,6 @@ class Node {
   Hash hash;  // of a top node: the root
 
  private:
-  static constexpr std::size_t kInTableBytes = 64;  // with what the allocator adds
   Node(std::size_t key_size, std::size_t row_size)
       : key_size_(static_cast<std::uint32_t>(key_size)), row_size_(static_cast<std::uint32_t>(row_size)) {}
   const std::uint8_t* bytes() const { return reinterpret_cast<const std::uint8_t*>(this + 1); }
@@ -92,19 +96,10 @@ struct HashedKey {
   std::uint64_t hash;
 };
 
-// What one block changes in the tries.
-struct TrieDiff {
-  struct Change {
-    NodePtr before, after;  // before: null where there was none
-  };
-  ~TrieDiff();
-
-  Hash root;
-  boost::unordered_flat_map<HashedKey, Change, HashedKey::Hasher> nodes;  // by the key in `after`
-  Bytes keys;  // of the state's changed leaves, each after its size (sized.hpp)
-  std::size_t key_count = 0;
-  std::size_t memory_bytes = 0;
-};
-using TrieDiffPtr = std::shared_ptr<const TrieDiff>;  // owners: the executed proposal, its children, the cache
+// Has the processor fetch the first lines of a node. Nodes lie all over the memory, and waiting for each in turn would
+// be most of the work.
+inline void fetch(const Node* node, std::size_t lines = 1) {
+  for (std::size_t i = 0; i < lines; ++i) __builtin_prefetch(reinterpret_cast<const char*>(node) + i * kLineBytes);
+}
 
 }  // namespace hanse::commitment

@@ -2,13 +2,16 @@
 // Copyright the Hanse authors
 #include "storage/commitment/node_cache.hpp"
 
-#include <mutex>
 #include <ranges>
 
 namespace hanse::commitment {
 namespace {
 
-constexpr std::size_t kTrailBlocksMax = 128;  // a node that is not in memory is looked for in each
+constexpr std::size_t kTrailBlocksMax = 128;  // a node that has been replaced is looked for in each
+constexpr std::size_t kTogether = 32;         // searches that wait for the memory at the same time
+
+// With its place in the table.
+std::size_t bytes_of(std::size_t lines) { return lines * kLineBytes + 48; }
 
 }  // namespace
 
@@ -17,25 +20,24 @@ NodePtr NodeCache::find(BytesView key, const Hash& hash) const {
   const std::shared_lock lock(mutex_);
   const auto latest = nodes_.find(hashed);
   if (latest == nodes_.end()) return nullptr;
-  if (latest->second.node->hash == hash) return latest->second.node;
-  for (const TrieDiffPtr& diff : trail_ | std::views::reverse)
-    if (const auto found = diff->nodes.find(hashed); found != diff->nodes.end())
-      if (const NodePtr& before = found->second.before; before && before->hash == hash) return before;
+  if (latest->node->hash == hash) return latest->node;
+  for (const Replaced& replaced : trail_ | std::views::reverse)
+    for (const Entry& entry : replaced.entries)
+      if (entry.key_hash == hashed.hash && entry.node->is(key, hash)) return entry.node;
   return nullptr;
 }
 
 std::size_t NodeCache::prefetch(std::span<const std::uint64_t> key_hashes) const {
-  constexpr std::size_t kCacheLine = 64, kBytesMax = 2'048, kTogether = 32;
+  constexpr std::uint32_t kLinesMax = 32;
   const std::shared_lock lock(mutex_);
   std::size_t all = 0;
   for (std::size_t first = 0; first < key_hashes.size(); first += kTogether) {
-    std::array<const Entry*, kTogether> entries;  // found first: the searches then overlap
+    std::array<const Entry*, kTogether> entries;
     std::size_t count = 0;
     for (const std::uint64_t hash : key_hashes.subspan(first, std::min(kTogether, key_hashes.size() - first)))
-      if (const auto found = nodes_.find(hash); found != nodes_.end()) entries[count++] = &found->second;
+      if (const auto found = nodes_.find(hash); found != nodes_.end()) entries[count++] = &*found;
     for (const Entry* entry : std::span(entries).first(count))
-      for (std::size_t at = 0; at < std::min<std::size_t>(entry->bytes, kBytesMax); at += kCacheLine)
-        __builtin_prefetch(reinterpret_cast<const char*>(entry->node.get()) + at);
+      fetch(entry->node.get(), std::min(entry->lines, kLinesMax));
     all += count;
   }
   return all;
@@ -43,40 +45,69 @@ std::size_t NodeCache::prefetch(std::span<const std::uint64_t> key_hashes) const
 
 std::size_t NodeCache::bytes() const {
   const std::shared_lock lock(mutex_);
-  return nodes_bytes_ + trail_bytes_;
+  const std::lock_guard spare_lock(spare_mutex_);
+  return nodes_bytes_ + trail_bytes_ + spare_.bytes();
 }
 
-void NodeCache::add(TrieDiffPtr diff) {
-  constexpr int kAhead = 8;  // the nodes lie all over the memory, and waiting for them is most of the work
-  auto ahead = diff->nodes.begin();
-  const auto fetch_next = [&] {
-    if (ahead == diff->nodes.end()) return;
-    __builtin_prefetch(ahead->second.before.get()), __builtin_prefetch(ahead->second.after.get());
-    ++ahead;
-  };
-  for (int i = 0; i < kAhead; ++i) fetch_next();
+SpareNodes NodeCache::take_spare() const {
+  const std::lock_guard lock(spare_mutex_);
+  return std::exchange(spare_, {});
+}
+
+// Over the bound all go, so that sizes which are no longer asked for do not keep out the others.
+void NodeCache::add_spare(SpareNodes more) const {
+  const std::lock_guard lock(spare_mutex_);
+  spare_.add(std::move(more));
+  if (spare_.bytes() > spare_bytes_max_) spare_ = {};
+}
+
+void NodeCache::add(const TrieDiff& diff) {
+  Replaced replaced;
   const std::lock_guard lock(mutex_);
-  for (const auto& [key, change] : diff->nodes) {
-    fetch_next();
-    const std::size_t bytes = change.after->memory_bytes();
-    nodes_bytes_ += bytes, unsaved_bytes_ += bytes;
-    const auto [at, is_new] = nodes_.try_emplace(key);
-    Entry& entry = at->second;
-    if (!is_new) {
-      nodes_bytes_ -= entry.bytes;
-      if (entry.save == next_save_) unsaved_bytes_ -= entry.bytes;
-      const_cast<HashedKey&>(at->first) = key;  // the same bytes, in the node that stays
+  replaced.entries.reserve(std::min(diff.nodes.size(), nodes_.size()));
+  for (std::size_t first = 0; first < diff.nodes.size(); first += kTogether) {
+    const auto some = std::span(diff.nodes).subspan(first, std::min(kTogether, diff.nodes.size() - first));
+    std::array<const Entry*, kTogether> entries;
+    for (std::size_t i = 0; i < some.size(); ++i) {
+      fetch(some[i].node.get());
+      const auto found = nodes_.find(some[i]);
+      entries[i] = found == nodes_.end() ? nullptr : &*found;
     }
-    entry = {change.after, static_cast<std::uint32_t>(bytes), next_save_};
+    for (std::size_t i = 0; i < some.size(); ++i)
+      if (entries[i] != nullptr) replace(*entries[i], entry_for(some[i]), replaced);
+    for (std::size_t i = 0; i < some.size(); ++i)  // last, as it may move the entries
+      if (entries[i] == nullptr) insert(some[i], replaced);
   }
-  trail_bytes_ += diff->memory_bytes;
-  trail_.push_back(std::move(diff));
+  trail_bytes_ += replaced.bytes;
+  trail_.push_back(std::move(replaced));
+}
+
+void NodeCache::insert(const TrieDiff::Written& written, Replaced& replaced) {
+  nodes_.insert(entry_for(written));
+  if (!written.was) return;
+  const std::size_t lines = written.was->lines();  // it was read from the store
+  replaced.entries.push_back({written.key_hash, written.was, static_cast<std::uint32_t>(lines), 0});
+  replaced.bytes += bytes_of(lines);
+}
+
+NodeCache::Entry NodeCache::entry_for(const TrieDiff::Written& written) {
+  const std::size_t lines = written.node->lines();
+  nodes_bytes_ += bytes_of(lines), unsaved_bytes_ += bytes_of(lines);
+  return {written.key_hash, written.node, static_cast<std::uint32_t>(lines), next_save_};
+}
+
+void NodeCache::replace(const Entry& entry, Entry next, Replaced& replaced) {
+  const std::size_t bytes = bytes_of(entry.lines);
+  nodes_bytes_ -= bytes, replaced.bytes += bytes;
+  if (entry.save == next_save_) unsaved_bytes_ -= bytes;
+  std::swap(entry.node, next.node), std::swap(entry.lines, next.lines), std::swap(entry.save, next.save);
+  replaced.entries.push_back(std::move(next));
 }
 
 std::vector<NodePtr> NodeCache::take_unsaved() {
   std::vector<std::pair<std::string_view, const Node*>> unsaved;
-  for (const auto& [key, entry] : nodes_)
-    if (entry.save == next_save_) unsaved.emplace_back(as_text(key.bytes), entry.node.get());
+  for (const Entry& entry : nodes_)
+    if (entry.save == next_save_) unsaved.emplace_back(as_text(entry.node->key()), entry.node.get());
   std::ranges::sort(unsaved);
   std::vector<NodePtr> nodes;
   nodes.reserve(unsaved.size());
@@ -87,22 +118,26 @@ std::vector<NodePtr> NodeCache::take_unsaved() {
 
 // What has not changed since the save before the last goes first.
 void NodeCache::trim() {
-  std::vector<TrieDiffPtr> forgotten;  // freed outside the lock
-  const std::lock_guard lock(mutex_);
-  for (; trail_bytes_ > trail_bytes_max_ || trail_.size() > kTrailBlocksMax; trail_.pop_front()) {
-    trail_bytes_ -= trail_.front()->memory_bytes;
-    forgotten.push_back(std::move(trail_.front()));
+  std::vector<Replaced> forgotten;
+  {
+    const std::lock_guard lock(mutex_);
+    for (; trail_bytes_ > trail_bytes_max_ || trail_.size() > kTrailBlocksMax; trail_.pop_front()) {
+      trail_bytes_ -= trail_.front().bytes;
+      forgotten.push_back(std::move(trail_.front()));
+    }
+    if (nodes_bytes_ > nodes_bytes_max_ && nodes_bytes_ != unsaved_bytes_) evict(next_save_ - 1), evict(next_save_);
   }
-  if (nodes_bytes_ <= nodes_bytes_max_ || nodes_bytes_ == unsaved_bytes_) return;
-  evict(next_save_ - 1);
-  evict(next_save_);
+  SpareNodes spare;
+  for (Replaced& replaced : forgotten)
+    for (Entry& entry : replaced.entries) spare.add(std::move(entry.node), entry.lines);
+  add_spare(std::move(spare));
 }
 
 void NodeCache::evict(std::uint32_t saved_before) {
   const std::size_t goal = nodes_bytes_max_ - nodes_bytes_max_ / 4;
-  boost::unordered::erase_if(nodes_, [&](const auto& one) {
-    const bool goes = nodes_bytes_ > goal && one.second.save < saved_before;
-    if (goes) nodes_bytes_ -= one.second.bytes;
+  boost::unordered::erase_if(nodes_, [&](const Entry& entry) {
+    const bool goes = nodes_bytes_ > goal && entry.save < saved_before;
+    if (goes) nodes_bytes_ -= bytes_of(entry.lines);
     return goes;
   });
 }

@@ -7,24 +7,32 @@
 // changes the cache, any may read it.
 #pragma once
 
+#include <boost/unordered/unordered_flat_set.hpp>
 #include <deque>
+#include <mutex>
 #include <shared_mutex>
 
-#include "storage/commitment/node.hpp"
+#include "storage/commitment/spare_nodes.hpp"
+#include "storage/commitment/trie_diff.hpp"
 
 namespace hanse::commitment {
 
 class NodeCache {
  public:
   explicit NodeCache(std::size_t bytes_max)
-      : nodes_bytes_max_(bytes_max - bytes_max / 8), trail_bytes_max_(bytes_max / 8) {}
+      : nodes_bytes_max_(bytes_max - bytes_max / 8 - bytes_max / 16),
+        trail_bytes_max_(bytes_max / 8),
+        spare_bytes_max_(bytes_max / 16) {}
 
   NodePtr find(BytesView key, const Hash& hash) const;  // null: not in memory
   // Has the processor fetch the nodes with these hashes of their keys, all at once. Answers how many there are.
   std::size_t prefetch(std::span<const std::uint64_t> key_hashes) const;
   std::size_t bytes() const;
+  // For the nodes that a fold makes. It gives back what it has not used.
+  SpareNodes take_spare() const;
+  void add_spare(SpareNodes more) const;
 
-  void add(TrieDiffPtr diff);
+  void add(const TrieDiff& diff);
   bool must_save() const { return nodes_bytes_ > nodes_bytes_max_ && unsaved_bytes_ > nodes_bytes_max_ / 4; }
   // The nodes that the store lacks, in the order of their keys. The caller writes them before its next trim().
   std::vector<NodePtr> take_unsaved();
@@ -32,27 +40,50 @@ class NodeCache {
 
  private:
   struct Entry {
-    NodePtr node;
-    std::uint32_t bytes = 0;  // its memory_bytes()
-    std::uint32_t save = 0;   // the one that takes it to the store
+    std::uint64_t key_hash;
+    mutable NodePtr node;  // replaced only by one with the same key
+    mutable std::uint32_t lines;
+    mutable std::uint32_t save;  // the one that takes it to the store
   };
   // A bare hash is equal to each key that has it.
   struct Hasher : HashedKey::Hasher {
     using is_transparent = void;
     using HashedKey::Hasher::operator();
+    std::size_t operator()(const Entry& entry) const { return entry.key_hash; }
+    std::size_t operator()(const TrieDiff::Written& written) const { return written.key_hash; }
     std::size_t operator()(std::uint64_t hash) const { return hash; }
   };
-  struct Equal : std::equal_to<HashedKey> {
+  struct Equal {
     using is_transparent = void;
-    using std::equal_to<HashedKey>::operator();
-    bool operator()(std::uint64_t hash, const HashedKey& key) const { return hash == key.hash; }
+    bool operator()(std::uint64_t hash, const Entry& entry) const { return hash == entry.key_hash; }
+    bool operator()(const HashedKey& key, const Entry& entry) const {
+      return key.hash == entry.key_hash && equal(key.bytes, entry.node->key());
+    }
+    // The address spares a wait for the key.
+    bool operator()(const TrieDiff::Written& written, const Entry& entry) const {
+      return written.key_hash == entry.key_hash &&
+             (written.was == entry.node || equal(written.node->key(), entry.node->key()));
+    }
+    bool operator()(const Entry& one, const Entry& entry) const {
+      return one.key_hash == entry.key_hash && equal(one.node->key(), entry.node->key());
+    }
   };
+  // By one block.
+  struct Replaced {
+    std::vector<Entry> entries;
+    std::size_t bytes = 0;
+  };
+  void insert(const TrieDiff::Written& written, Replaced& replaced);
+  Entry entry_for(const TrieDiff::Written& written);  // and counts its bytes
+  void replace(const Entry& entry, Entry next, Replaced& replaced);
   void evict(std::uint32_t saved_before);
 
-  const std::size_t nodes_bytes_max_, trail_bytes_max_;
+  const std::size_t nodes_bytes_max_, trail_bytes_max_, spare_bytes_max_;
   mutable std::shared_mutex mutex_;
-  boost::unordered_flat_map<HashedKey, Entry, Hasher, Equal> nodes_;  // by the key in the node
-  std::deque<TrieDiffPtr> trail_;
+  boost::unordered_flat_set<Entry, Hasher, Equal> nodes_;
+  std::deque<Replaced> trail_;
+  mutable std::mutex spare_mutex_;
+  mutable SpareNodes spare_;
   std::size_t nodes_bytes_ = 0, unsaved_bytes_ = 0, trail_bytes_ = 0;
   std::uint32_t next_save_ = 1;
 };

@@ -74,8 +74,7 @@ class Ways {
 
   NodePtr in_memory(BytesView key, const Hash& hash) const {
     for (const TrieDiffPtr& diff : trie_.diffs)
-      if (const auto found = diff->nodes.find(HashedKey(key)); found != diff->nodes.end())
-        if (found->second.after->hash == hash) return found->second.after;
+      if (NodePtr found = diff->find(HashedKey(key), hash)) return found;
     return trie_.cache != nullptr ? trie_.cache->find(key, hash) : nullptr;
   }
 

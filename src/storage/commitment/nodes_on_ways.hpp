@@ -4,6 +4,8 @@
 // are found beforehand, with one read for each level. No result depends on it: what it misses is read as ever.
 #pragma once
 
+#include <boost/unordered/unordered_flat_map.hpp>
+
 #include "storage/commitment/trie.hpp"
 
 namespace hanse::commitment {

@@ -29,7 +29,7 @@ Bytes mark_key(BytesView account_key) {
 class Commit {
  public:
   Commit(const Trie& parent, std::size_t count) : parent_(parent), fold_(parent, *diff_) {
-    diff_->nodes.reserve(2 * count + 8);
+    diff_->nodes.reserve(3 * count + 8);
     diff_->keys.reserve(32 * count);
     accounts_.reserve(count);
   }
@@ -63,6 +63,7 @@ class Commit {
     const Hash* root = fold_.add({}, parent_.root, accounts_, std::bind_front(&Commit::merge, this));
     if (auto folded = fold_.finish(); !folded) return pass(folded);
     diff_->root = *root;
+    diff_->index();
     return diff_;
   }
 

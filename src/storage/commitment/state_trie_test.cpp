@@ -26,9 +26,9 @@ struct StoredTries {
   }
   TrieDiffPtr add(const state::StateDiff& changes) {
     TrieDiffPtr diff = commit(trie, changes).value();
-    for (const auto& [key, change] : diff->nodes) {
-      if (change.after->is_gone()) rows.erase(to_bytes(key.bytes));
-      else rows[to_bytes(key.bytes)] = to_bytes(change.after->row());
+    for (const auto& [node, key_hash, was] : diff->nodes) {
+      if (node->is_gone()) rows.erase(to_bytes(node->key()));
+      else rows[to_bytes(node->key())] = to_bytes(node->row());
     }
     trie.root = diff->root;
     return diff;
@@ -143,15 +143,48 @@ TEST(NodeCache, EvictsOnlyWhatIsSavedAndRemembersWhatWasJustReplaced) {
   StoredTries tries;
   NodeCache cache(16u << 10);
   const TrieDiffPtr first = tries.add(random.next_block(2'000));
-  cache.add(first), cache.trim();
+  cache.add(*first), cache.trim();
   ASSERT_TRUE(cache.must_save());
-  for (const auto& [key, change] : first->nodes) ASSERT_TRUE(cache.find(key.bytes, change.after->hash));
+  for (const auto& [node, key_hash, was] : first->nodes) ASSERT_TRUE(cache.find(node->key(), node->hash));
   EXPECT_EQ(cache.take_unsaved().size(), first->nodes.size());
   cache.trim();
   EXPECT_LE(cache.bytes(), 16u << 10);
-  cache.add(tries.add({{to_bytes(state::account_key({})), tars::encode(state::Account{1})}})), cache.trim();
+  cache.add(*tries.add({{to_bytes(state::account_key({})), tars::encode(state::Account{1})}})), cache.trim();
   EXPECT_TRUE(cache.find(NodeKey({}), first->root));
   EXPECT_TRUE(cache.find(NodeKey({}), tries.trie.root));
+}
+
+TEST(NodeCache, ReusesTheMemoryOfReplacedNodesThatNobodyHolds) {
+  RandomState random(4, 300);
+  NodeCache cache(1u << 20);
+  Trie trie{.find = [&](BytesView key, const Hash& hash) { return cache.find(key, hash); }, .cache = &cache};
+  std::vector<std::pair<NodePtr, Bytes>> held;
+  std::size_t spare_max = 0;
+  for (int block = 0; block < 300; ++block) {
+    const TrieDiffPtr first = commit(trie, random.next_block(30)).value();
+    const TrieDiffPtr second = commit(trie.after(first), random.next_block(30)).value();
+    ASSERT_EQ(second->root, random.root()) << block;
+    trie.root = second->root;
+    cache.add(*first), cache.add(*second), cache.trim();
+    held.emplace_back(first->nodes.back().node, to_bytes(first->nodes.back().node->row()));
+    SpareNodes spare = cache.take_spare();
+    spare_max = std::max(spare_max, spare.bytes());
+    cache.add_spare(std::move(spare));
+    ASSERT_LE(cache.bytes(), 1u << 20);
+  }
+  EXPECT_GT(spare_max, 0u);
+  for (const auto& [node, row] : held) ASSERT_EQ(to_bytes(node->row()), row);
+}
+
+TEST(SpareNodes, GivesTheMemoryOfANodeWithAsManyLines) {
+  const NodeKey key({});
+  NodePtr node = Node::make(key, 200);
+  const Node* const address = node.get();
+  SpareNodes spare;
+  spare.add(std::move(node), address->lines());
+  EXPECT_NE(spare.make(key, 300).get(), address);
+  EXPECT_EQ(spare.make(key, 190).get(), address);
+  EXPECT_EQ(spare.bytes(), 0u);
 }
 
 TEST(ListTrie, HasTheReferencesRootAndProvesEachItem) {

@@ -18,9 +18,9 @@ Trie Trie::after(TrieDiffPtr diff) const {
 
 Result<NodePtr> Trie::node(BytesView key, const std::uint8_t* hash) const {
   const Hash wanted = Hash::of({hash, Hash::kSize});
+  const HashedKey hashed(key);
   for (const TrieDiffPtr& diff : diffs | std::views::reverse)
-    if (const auto found = diff->nodes.find(HashedKey(key)); found != diff->nodes.end())
-      if (found->second.after->hash == wanted) return found->second.after;
+    if (NodePtr found = diff->find(hashed, wanted)) return found;
   auto found = find ? find(key, wanted) : NodePtr();
   if (found && !*found) return fail(Code::not_found, "node {} of the state's trie is not there", to_hex(key));
   return found;

@@ -6,6 +6,7 @@
 #include <functional>
 
 #include "storage/commitment/leaf.hpp"
+#include "storage/commitment/trie_diff.hpp"
 
 namespace hanse::commitment {
 

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "protocol/genesis.hpp"
-#include "storage/commitment/node.hpp"
+#include "storage/commitment/trie_diff.hpp"
 #include "storage/state/state.hpp"
 
 namespace hanse::ledger {

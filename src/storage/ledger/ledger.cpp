@@ -24,7 +24,7 @@ Result<void> write_genesis(kv::KvStore& store, const GenesisBlock& block, TimeMs
   kv::WriteBatch batch;
   add_state(batch, block.diff);
   add_header(batch, block.hash, block.header);
-  if (block.tries) TrieRows(0).add(batch, 0, block.tries);
+  if (block.tries) TrieRows(0).add(batch, 0, *block.tries);
   batch.put(key_of(Tag::config, 0), tars::encode(block.config));
   batch.put(key_of(Tag::head), tars::encode(Head{0, block.hash, block.hash, block.header.timestamp_ms, 0, 0}));
   if (now_ms > 0) batch.put(key_of(Tag::begun), number_value(now_ms));
@@ -162,7 +162,7 @@ void Ledger::add(kv::WriteBatch& batch, const BlockRows& block, RunRows of_run) 
   if (history_.blocks > 0) batch.append(std::move(of_run.history));
   latest_->change(block.diff);
   CHECK((block.tries != nullptr) == config_->features.has(Feature::state_trie));
-  if (block.tries) tries_.add(batch, number, block.tries);
+  if (block.tries) tries_.add(batch, number, *block.tries);
   if (block.next_config) {
     batch.put(key_of(Tag::config, number + 1), tars::encode(*block.next_config));
     config_ = std::make_shared<GroupConfig>(*block.next_config);
@@ -187,7 +187,7 @@ Result<void> Ledger::amend(const state::StateDiff& diff, const std::optional<Gro
     if (!tries) return pass(tries);
     const auto earlier = store_->get(key_of(Tag::trie_changes, head_.number));
     if (!earlier) return pass(earlier);
-    tries_.add(batch, head_.number, *tries, *earlier ? BytesView(**earlier).subspan(Hash::kSize) : BytesView());
+    tries_.add(batch, head_.number, **tries, *earlier ? BytesView(**earlier).subspan(Hash::kSize) : BytesView());
   }
   if (next_config) batch.put(key_of(Tag::config, head_.number + 1), tars::encode(*next_config));
   if (const auto written = write(batch, true); !written) return written;

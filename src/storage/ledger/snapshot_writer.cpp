@@ -42,7 +42,7 @@ Result<void> SnapshotWriter::add_state(const state::StateDiff& rows) {
   const auto diff = commitment::commit({suite, tries_.root().value_or(proof::empty_root(suite)), find, {}}, rows);
   if (!diff) return pass(diff);
   ledger::add_state(batch_, rows);
-  tries_.add_to_first(batch_, number_, *diff);
+  tries_.add_to_first(batch_, number_, **diff);
   return flush();
 }
 

@@ -72,27 +72,28 @@ Result<void> TrieRows::restore(const LedgerView& view) {
   for (const commitment::TrieDiffPtr& diff : tries->diffs) {
     unsaved_changes_ =
         diff->key_count + kChangesForABlock * static_cast<std::size_t>(view.head().number - saved_->number);
-    cache_->add(diff);
+    cache_->add(*diff);
   }
   cache_->trim();
   return {};
 }
 
-void TrieRows::add(kv::WriteBatch& batch, BlockNumber number, commitment::TrieDiffPtr diff, BytesView earlier_keys) {
-  Bytes row = to_bytes(diff->root);
-  if (saved_) append(row, earlier_keys), append(row, diff->keys);  // the first tries are saved at once
+void TrieRows::add(kv::WriteBatch& batch, BlockNumber number, const commitment::TrieDiff& diff,
+                   BytesView earlier_keys) {
+  Bytes row = to_bytes(diff.root);
+  if (saved_) append(row, earlier_keys), append(row, diff.keys);  // the first tries are saved at once
   batch.put(key_of(Tag::trie_changes, number), row);
-  root_ = diff->root;
-  unsaved_changes_ += diff->key_count + kChangesForABlock;
-  cache_->add(std::move(diff));
+  root_ = diff.root;
+  unsaved_changes_ += diff.key_count + kChangesForABlock;
+  cache_->add(diff);
   const bool is_due = !saved_ || (blocks_max_ && number - saved_->number >= *blocks_max_);
   if (is_due || cache_->must_save() || unsaved_changes_ > changes_max_) save(batch, number);
 }
 
-void TrieRows::add_to_first(kv::WriteBatch& batch, BlockNumber number, commitment::TrieDiffPtr diff) {
-  root_ = diff->root;
+void TrieRows::add_to_first(kv::WriteBatch& batch, BlockNumber number, const commitment::TrieDiff& diff) {
+  root_ = diff.root;
   ++unsaved_changes_;
-  cache_->add(std::move(diff));
+  cache_->add(diff);
   if (cache_->must_save()) save(batch, number);
 }
 

@@ -47,9 +47,9 @@ class TrieRows {
   std::shared_ptr<const commitment::NodeCache> cache() const { return cache_; }
 
   // `earlier_keys`: of a block that is amended, the value of its row so far.
-  void add(kv::WriteBatch& batch, BlockNumber number, commitment::TrieDiffPtr diff, BytesView earlier_keys = {});
+  void add(kv::WriteBatch& batch, BlockNumber number, const commitment::TrieDiff& diff, BytesView earlier_keys = {});
   // A piece of the first state, which nobody will rebuild: its keys are not kept.
-  void add_to_first(kv::WriteBatch& batch, BlockNumber number, commitment::TrieDiffPtr diff);
+  void add_to_first(kv::WriteBatch& batch, BlockNumber number, const commitment::TrieDiff& diff);
   void save(kv::WriteBatch& batch, BlockNumber number);  // if anything is unsaved
   void save_every(BlockNumber blocks) { blocks_max_ = blocks; }
   void written() { cache_->trim(); }  // all that was added

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "storage/commitment/spare_nodes.hpp"
+
+namespace hanse::commitment {
+
+void SpareNodes::add(NodePtr node, std::size_t lines) {
+  if (lines < by_lines_.size()) by_lines_[lines].push_back(std::move(node));
+}
+
+void SpareNodes::add(SpareNodes more) {
+  for (std::size_t lines = 0; lines < by_lines_.size(); ++lines) {
+    std::vector<NodePtr>&own = by_lines_[lines], &other = more.by_lines_[lines];
+    if (own.size() < other.size()) own.swap(other);
+    own.insert(own.end(), std::move_iterator(other.begin()), std::move_iterator(other.end()));
+  }
+}
+
+boost::intrusive_ptr<Node> SpareNodes::make(BytesView key, std::size_t row_size) {
+  constexpr std::size_t kAhead = 3;
+  const std::size_t lines = Node::lines_for(key.size(), row_size);
+  if (lines >= by_lines_.size() || by_lines_[lines].empty()) return Node::make(key, row_size);
+  std::vector<NodePtr>& nodes = by_lines_[lines];
+  NodePtr spare = std::move(nodes.back());
+  nodes.pop_back();
+  if (nodes.size() >= kAhead) fetch(nodes[nodes.size() - kAhead].get(), lines);
+  return Node::make(key, row_size, spare->has_one_owner() ? std::move(spare) : nullptr);
+}
+
+std::size_t SpareNodes::bytes() const {
+  std::size_t all = 0;
+  for (std::size_t lines = 0; lines < by_lines_.size(); ++lines) all += by_lines_[lines].size() * lines * kLineBytes;
+  return all;
+}
+
+}  // namespace hanse::commitment
