@@ -32,7 +32,7 @@ bool print_chain(std::uint64_t seed, std::uint64_t block_count) {
     const state::StateDiff changes = random.next_block(1 + block % 12);
     const TrieDiffPtr diff = commit(trie, changes).value();
     trie.root = diff->root;
-    cache.add(diff);
+    cache.add(*diff);
     for (const auto& [key, value] : changes) print_change(key, value);
     fmt::print("root {}\n", to_hex0x(trie.root));
     if (trie.root != random.root()) return false;

@@ -54,11 +54,10 @@ SpareNodes NodeCache::take_spare() const {
   return std::exchange(spare_, {});
 }
 
-// Over the bound all go, so that sizes which are no longer asked for do not keep out the others.
 void NodeCache::add_spare(SpareNodes more) const {
   const std::lock_guard lock(spare_mutex_);
   spare_.add(std::move(more));
-  if (spare_.bytes() > spare_bytes_max_) spare_ = {};
+  spare_.shrink_to(spare_bytes_max_);
 }
 
 void NodeCache::add(const TrieDiff& diff) {

@@ -33,4 +33,11 @@ std::size_t SpareNodes::bytes() const {
   return all;
 }
 
+// Each size loses the same share, so that one which is no longer asked for does not keep out the others.
+void SpareNodes::shrink_to(std::size_t bytes_max) {
+  const std::size_t all = bytes();
+  if (all <= bytes_max) return;
+  for (std::vector<NodePtr>& nodes : by_lines_) nodes.resize(nodes.size() * bytes_max / all);
+}
+
 }  // namespace hanse::commitment

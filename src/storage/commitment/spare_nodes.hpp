@@ -16,6 +16,7 @@ class SpareNodes {
   void add(SpareNodes more);
   boost::intrusive_ptr<Node> make(BytesView key, std::size_t row_size);  // as Node::make()
   std::size_t bytes() const;
+  void shrink_to(std::size_t bytes_max);
 
  private:
   std::array<std::vector<NodePtr>, 32> by_lines_;

@@ -185,6 +185,9 @@ TEST(SpareNodes, GivesTheMemoryOfANodeWithAsManyLines) {
   EXPECT_NE(spare.make(key, 300).get(), address);
   EXPECT_EQ(spare.make(key, 190).get(), address);
   EXPECT_EQ(spare.bytes(), 0u);
+  for (int i = 0; i < 10; ++i) spare.add(Node::make(key, 0), 1), spare.add(Node::make(key, 50), 2);
+  spare.shrink_to(15 * kLineBytes);
+  EXPECT_EQ(spare.bytes(), 15 * kLineBytes);
 }
 
 TEST(ListTrie, HasTheReferencesRootAndProvesEachItem) {
