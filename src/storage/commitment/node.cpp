@@ -2,6 +2,10 @@
 // Copyright the Hanse authors
 #include "storage/commitment/node.hpp"
 
+#if __has_include(<sanitizer/asan_interface.h>)
+#include <sanitizer/asan_interface.h>
+#endif
+
 #include "storage/commitment/hash_plan.hpp"
 #include "storage/commitment/row_layout.hpp"
 #include "storage/commitment/sized.hpp"
@@ -20,8 +24,13 @@ NodeKey::NodeKey(const Owner& owner, BytesView nibbles) {
 }
 
 boost::intrusive_ptr<Node> Node::make(BytesView key, std::size_t row_size, NodePtr spare) {
-  void* const memory =
-      spare ? const_cast<Node*>(spare.detach()) : ::operator new(lines_for(key.size(), row_size) * kLineBytes);
+  const std::size_t size = lines_for(key.size(), row_size) * kLineBytes;
+  auto* const memory = static_cast<char*>(spare ? const_cast<Node*>(spare.detach()) : ::operator new(size));
+#ifdef ASAN_POISON_MEMORY_REGION  // or the sanitizer would let the rest of the last line be read
+  const std::size_t used = sizeof(Node) + key.size() + row_size;
+  ASAN_UNPOISON_MEMORY_REGION(memory, used);
+  ASAN_POISON_MEMORY_REGION(memory + used, size - used);
+#endif
   auto* const node = new (memory) Node(key.size(), row_size);
   put_bytes(reinterpret_cast<std::uint8_t*>(node + 1), key);
   return {node, false};

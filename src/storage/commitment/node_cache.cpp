@@ -22,8 +22,7 @@ NodePtr NodeCache::find(BytesView key, const Hash& hash) const {
   if (latest == nodes_.end()) return nullptr;
   if (latest->node->hash == hash) return latest->node;
   for (const Replaced& replaced : trail_ | std::views::reverse)
-    for (const Entry& entry : replaced.entries)
-      if (entry.key_hash == hashed.hash && entry.node->is(key, hash)) return entry.node;
+    if (NodePtr node = replaced.index.find(replaced.entries, hashed, hash)) return node;
   return nullptr;
 }
 
@@ -77,6 +76,9 @@ void NodeCache::add(const TrieDiff& diff) {
     for (std::size_t i = 0; i < some.size(); ++i)  // last, as it may move the entries
       if (entries[i] == nullptr) insert(some[i], replaced);
   }
+  if (2 * replaced.entries.size() < replaced.entries.capacity()) replaced.entries.shrink_to_fit();
+  replaced.index.make(replaced.entries);
+  replaced.bytes += replaced.index.bytes();
   trail_bytes_ += replaced.bytes;
   trail_.push_back(std::move(replaced));
 }

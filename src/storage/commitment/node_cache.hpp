@@ -71,6 +71,7 @@ class NodeCache {
   // By one block.
   struct Replaced {
     std::vector<Entry> entries;
+    NodeIndex index;
     std::size_t bytes = 0;
   };
   void insert(const TrieDiff::Written& written, Replaced& replaced);

@@ -4,6 +4,8 @@
 
 #include <gtest/gtest.h>
 
+#include <thread>
+
 #include "base/hex.hpp"
 #include "storage/commitment/list_trie.hpp"
 #include "storage/commitment/node_cache.hpp"
@@ -174,6 +176,33 @@ TEST(NodeCache, ReusesTheMemoryOfReplacedNodesThatNobodyHolds) {
   }
   EXPECT_GT(spare_max, 0u);
   for (const auto& [node, row] : held) ASSERT_EQ(to_bytes(node->row()), row);
+}
+
+TEST(NodeCache, ReadersThatAreBehindSeeWholeNodesWhileBlocksAreAdded) {
+  RandomState random(5, 300);
+  NodeCache cache(1u << 20);
+  Trie trie{.find = [&](BytesView key, const Hash& hash) { return cache.find(key, hash); }, .cache = &cache};
+  std::mutex mutex;
+  std::vector<Hash> roots;
+  const std::jthread reader([&](const std::stop_token& stop) {
+    for (std::uint64_t i = 0; !stop.stop_requested(); ++i) {
+      std::unique_lock lock(mutex);
+      if (roots.empty()) continue;
+      const Trie old{.root = roots[roots.size() - 1 - i % std::min<std::size_t>(roots.size(), 20)], .find = trie.find};
+      lock.unlock();
+      const Address address = RandomState::address(i % 300);
+      const auto nodes = account_proof(old, address);
+      ASSERT_TRUE(nodes ? proof::account_in(Suite::standard, old.root, address, *nodes).has_value()
+                        : nodes.error().code == Code::not_found);
+    }
+  });
+  for (int block = 0; block < 1'000; ++block) {
+    const TrieDiffPtr diff = commit(trie, random.next_block(30)).value();
+    cache.add(*diff), cache.trim();
+    const std::lock_guard lock(mutex);
+    roots.push_back(trie.root = diff->root);
+  }
+  EXPECT_TRUE(account_proof({.root = roots.end()[-3], .find = trie.find}, RandomState::address(1)));
 }
 
 TEST(SpareNodes, GivesTheMemoryOfANodeWithAsManyLines) {

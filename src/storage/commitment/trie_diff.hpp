@@ -6,7 +6,7 @@
 #include <memory>
 #include <vector>
 
-#include "storage/commitment/node.hpp"
+#include "storage/commitment/node_index.hpp"
 
 namespace hanse::commitment {
 
@@ -18,10 +18,12 @@ class TrieDiff {
     NodePtr was;  // under that key; null where there was none
   };
 
-  ~TrieDiff();
+  ~TrieDiff() {
+    for (const Written& written : nodes) fetch(written.node.get()), fetch(written.was.get());
+  }
 
-  void index();                                                // once `nodes` is complete, before find()
-  NodePtr find(const HashedKey& key, const Hash& hash) const;  // null: it has no such node
+  void index() { index_.make(nodes); }  // once `nodes` is complete
+  NodePtr find(const HashedKey& key, const Hash& hash) const { return index_.find(nodes, key, hash); }
 
   Hash root;
   std::vector<Written> nodes;  // their keys differ
@@ -29,7 +31,7 @@ class TrieDiff {
   std::size_t key_count = 0;
 
  private:
-  std::vector<std::uint32_t> places_;  // in `nodes`, counted from 1; each in the first free cell from its key's hash on
+  NodeIndex index_;
 };
 using TrieDiffPtr = std::shared_ptr<const TrieDiff>;  // owners: the executed proposal and its children
 

@@ -39,7 +39,8 @@ Result<void> SnapshotWriter::add_state(const state::StateDiff& rows) {
     auto node = cache->find(key, hash);
     return node ? std::move(node) : stored(key, hash);
   };
-  const auto diff = commitment::commit({suite, tries_.root().value_or(proof::empty_root(suite)), find, {}}, rows);
+  const Hash root = tries_.root().value_or(proof::empty_root(suite));
+  const auto diff = commitment::commit({suite, root, find, {}, tries_.cache().get()}, rows);
   if (!diff) return pass(diff);
   ledger::add_state(batch_, rows);
   tries_.add_to_first(batch_, number_, **diff);
