@@ -37,7 +37,7 @@ unsigned with_bit(unsigned bits, std::size_t x, bool is_set) { return (bits & ~(
 
 // Hashes are spread evenly: dealt out by their first bits, few are left to be compared.
 std::vector<std::uint32_t> order_of(std::span<const Hash> paths) {
-  const int bits = std::min<int>(std::bit_width(paths.size()) + 1, 16);
+  const int bits = std::min(static_cast<int>(std::bit_width(paths.size())) + 1, 16);
   const auto heap_of = [&](std::uint32_t i) { return read_be<std::uint16_t>(paths[i].bytes.data()) >> (16 - bits); };
   std::vector<std::uint32_t> next((1u << bits) + 1), order(paths.size());
   for (std::uint32_t i = 0; i < paths.size(); ++i) ++next[heap_of(i) + 1];
