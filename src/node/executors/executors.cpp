@@ -113,7 +113,7 @@ std::vector<port::Problem> Executors::problems() const {
   std::vector<port::Problem> found;
   const auto add = [&](port::Severity severity, const std::string& text, const std::string& fix) {
     const port::Problem problem{port::ProblemKind::executor, severity, text, fix};
-    found.push_back(problem);
+    found.push_back(problem);  // a copy: gcc 12 warns wrongly about the move of its strings
   };
   const std::lock_guard lock(mutex_);
   std::set<std::string_view> working;

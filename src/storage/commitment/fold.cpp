@@ -35,16 +35,16 @@ std::size_t tail_size(const Child& child) {
 
 unsigned with_bit(unsigned bits, std::size_t x, bool is_set) { return (bits & ~(1u << x)) | unsigned{is_set} << x; }
 
-// Hashes are spread evenly: dealt out by their first bits, few are left to be compared.
+// A bucket sort by the first bits of the paths. They are hashes, so a bucket seldom holds two.
 std::vector<std::uint32_t> order_of(std::span<const Hash> paths) {
   const int bits = std::min(static_cast<int>(std::bit_width(paths.size())) + 1, 16);
-  const auto heap_of = [&](std::uint32_t i) { return read_be<std::uint16_t>(paths[i].bytes.data()) >> (16 - bits); };
+  const auto bucket_of = [&](std::uint32_t i) { return read_be<std::uint16_t>(paths[i].bytes.data()) >> (16 - bits); };
   std::vector<std::uint32_t> next((1u << bits) + 1), order(paths.size());
-  for (std::uint32_t i = 0; i < paths.size(); ++i) ++next[heap_of(i) + 1];
+  for (std::uint32_t i = 0; i < paths.size(); ++i) ++next[bucket_of(i) + 1];
   std::partial_sum(next.begin(), next.end(), next.begin());
-  for (std::uint32_t i = 0; i < paths.size(); ++i) order[next[heap_of(i)]++] = i;
+  for (std::uint32_t i = 0; i < paths.size(); ++i) order[next[bucket_of(i)]++] = i;
   for (auto first = order.begin(); first != order.end();) {
-    const auto end = order.begin() + next[heap_of(*first)];
+    const auto end = order.begin() + next[bucket_of(*first)];
     if (end - first > 1) std::sort(first, end, [&](std::uint32_t a, std::uint32_t b) { return paths[a] < paths[b]; });
     first = end;
   }
