@@ -10,6 +10,7 @@
 #include "crypto/lanes/chunks.hpp"
 #include "crypto/lanes/curves.hpp"
 #include "crypto/lanes/known_p256.hpp"
+#include "crypto/lanes/repeat_p256.hpp"
 #include "crypto/lanes/scalars.hpp"
 #include "crypto/openssl_handle.hpp"
 
@@ -20,7 +21,7 @@ using Number = OpensslHandle<BIGNUM, BN_free>;
 using Point = OpensslHandle<EC_POINT, EC_POINT_free>;
 using Wide = unsigned __int128;
 
-constexpr lanes::Words256 kOrder{{0xf3b9cac2fc632551, 0xbce6faada7179e84, 0xffffffffffffffff, 0xffffffff00000000}};
+constexpr lanes::Words256 kOrder = lanes::P256::kOrder;
 
 U256 order() { return lanes::number_of(kOrder); }
 
@@ -117,6 +118,18 @@ void verify_by_lanes(std::span<const Equation> equations, std::span<const Signat
     if (eights[i / lanes::kLanes].good >> (i % lanes::kLanes) & 1) good[equations[i].index] = true;
 }
 
+// Takes those out of `equations` that hold.
+void verify_together(std::vector<Equation>& equations, std::span<const Signature> signatures,
+                     const lanes::Engine& engine, std::vector<bool>& good) {
+  std::vector<lanes::P256Sum> sums;
+  sums.reserve(equations.size());
+  for (const Equation& one : equations)
+    sums.push_back({signatures[one.index].key, one.of_generator, one.of_key, one.r});
+  const std::vector<bool> holds = lanes::have_x_together(sums, engine);
+  for (std::size_t i = 0; i < equations.size(); ++i) good[equations[i].index] = holds[i];
+  std::erase_if(equations, [&](const Equation& one) -> bool { return good[one.index]; });
+}
+
 }  // namespace
 
 std::vector<bool> verify_each(std::span<const Signature> signatures, Lanes lanes) {
@@ -124,10 +137,15 @@ std::vector<bool> verify_each(std::span<const Signature> signatures, Lanes lanes
   auto equations = equations_of(signatures);
   const lanes::Engine* const engine =
       lanes == Lanes::if_able && !lanes::engines().empty() ? &lanes::engines().front() : nullptr;
+  const bool are_many = engine && equations.size() >= lanes::kP256TogetherMin;
+  if (are_many) verify_together(equations, signatures, *engine, good);
+  std::vector<PublicKey> held_alone;
   if (engine) {
     std::erase_if(equations, [&](const Equation& one) -> bool {
-      return good[one.index] =
-                 lanes::has_x_by_table(signatures[one.index].key, one.of_generator, one.of_key, one.r, *engine);
+      const PublicKey& key = signatures[one.index].key;
+      good[one.index] = lanes::has_x_by_table(key, one.of_generator, one.of_key, one.r, *engine);
+      if (are_many && good[one.index]) held_alone.push_back(key);
+      return good[one.index];
     });
     lanes::in_chunks(std::span<const Equation>(equations), engine->recovered_min,
                      [&](std::span<const Equation> chunk) { verify_by_lanes(chunk, signatures, *engine, good); });
@@ -135,7 +153,9 @@ std::vector<bool> verify_each(std::span<const Signature> signatures, Lanes lanes
   for (const Equation& one : equations) {
     if (!good[one.index]) good[one.index] = holds_by_openssl(one, signatures[one.index].key);
     if (good[one.index] && engine) lanes::count_p256_signature(signatures[one.index].key, *engine);
+    if (good[one.index] && are_many) held_alone.push_back(signatures[one.index].key);
   }
+  if (are_many) lanes::count_p256_together(held_alone, *engine);
   return good;
 }
 

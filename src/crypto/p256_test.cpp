@@ -11,6 +11,7 @@
 #include "base/prng.hpp"
 #include "base/uint256.hpp"
 #include "crypto/lanes/known_p256.hpp"
+#include "crypto/lanes/repeat_p256.hpp"
 #include "crypto/lanes/test_numbers.hpp"
 #include "crypto/openssl_handle.hpp"
 
@@ -134,6 +135,11 @@ class ChosenFactors {
     const U256 a = U256::from_be(BytesView(key_).first(32)), b = U256::from_be(BytesView(key_).last(32));
     return lanes::has_x_by_table(key_, a, b, x_of(a, b), lanes::engines().front());
   }
+  bool has_combs() const {
+    const U256 a(0x123456789abcdef), b(0xfedcba987654321);
+    const std::vector sums(lanes::kP256TogetherMin, lanes::P256Sum{key_, a, b, x_of(a, b)});
+    return lanes::have_x_together(sums, lanes::engines().front()).front();
+  }
   U256 times_secret(const U256& factor) const { return modulo(BN_mod_mul, factor, secret_); }
   U256 negated(const U256& number) const { return modulo(BN_mod_sub, U256(0), number); }
 
@@ -192,6 +198,23 @@ TEST_F(P256Verification, SaysTheSameBeforeAndAfterAKeyHasItsTable) {
     for (int round = 0; round < 200 && !key.has_table(); ++round) verify_all(batch, Lanes::if_able);  // others give way
     ASSERT_TRUE(key.has_table());
     EXPECT_EQ(verify_all(batch, Lanes::if_able), expected);
+    for (std::size_t i = 0; i < batch.size(); ++i)
+      EXPECT_EQ(verify_all({&batch[i], 1}, Lanes::if_able)[0], expected[i]);
+  }
+}
+
+TEST_F(P256Verification, ManySignaturesOfFewKeysAreCheckedByTheirCombs) {
+  if (lanes::engines().empty()) GTEST_SKIP() << "this CPU has no lanes";
+  const ChosenFactors keys[] = {ChosenFactors(number()), ChosenFactors(number()), ChosenFactors(number())};
+  ASSERT_FALSE(keys[0].has_combs());
+  for (const std::size_t size : {90, 16, 17, 64, 65, 150}) {
+    std::vector<Signed> batch;
+    for (std::size_t i = 0; i < size; ++i) {
+      const Signed one = keys[prng_.below(3)].sign(number(), number());
+      batch.push_back(prng_.chance(1, 4) ? mutated(one) : one);
+    }
+    EXPECT_EQ(verify_all(batch, Lanes::if_able), verify_all(batch, Lanes::none)) << size;
+    for (const ChosenFactors& key : keys) ASSERT_TRUE(key.has_combs());
   }
 }
 

@@ -38,6 +38,10 @@ const SignerTable& generator_combs(Group group, const Engine& engine) {
     static const auto table = make(Secp256k1::kGenerator);
     return *table;
   }
+  if (group == Group::p256) {
+    static const auto table = make(P256::kGenerator);
+    return *table;
+  }
   static const auto table = make(Sm2::kGenerator);
   return *table;
 }

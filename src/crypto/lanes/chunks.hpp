@@ -26,6 +26,6 @@ inline void put(EightNumbers& numbers, std::size_t lane, const U256& number) {
 
 // Made once, by whichever engine comes first: it is the same.
 const GeneratorTable& generator_table(Group group, const Engine& engine);
-const SignerTable& generator_combs(Group group, const Engine& engine);  // of secp256k1 or SM2
+const SignerTable& generator_combs(Group group, const Engine& engine);
 
 }  // namespace hanse::lanes

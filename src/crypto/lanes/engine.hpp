@@ -17,7 +17,7 @@ struct Engine {
   void (*recover)(RecoverEight* eights, std::size_t count, const GeneratorTable& secp256k1);
   void (*verify_sm2)(VerifyEight* eights, std::size_t count, const GeneratorTable& sm2);
   void (*verify_p256)(VerifyEight* eights, std::size_t count, const GeneratorTable& p256);
-  // Signatures of secp256k1 or SM2 whose keys have tables, one for each lane, and how those of up to eight keys are made, which must be
+  // Signatures whose keys have tables, one for each lane, and how those of up to eight keys are made, which must be
   // points of the curve.
   void (*verify_again)(Group group, VerifyEight* eights, std::size_t count, const SignerTable* const* tables,
                        const SignerTable& generator);

@@ -37,6 +37,7 @@ struct EngineOf {
       walk.verify(eights, count, tables, generator);
     };
     if (group == Group::secp256k1) verify.template operator()<Secp256k1>();
+    else if (group == Group::p256) verify.template operator()<P256>();
     else verify.template operator()<Sm2>();
   }
   static void make_signer_tables(Group group, const VerifyEight& keys, SignerTable* const (&tables)[kLanes]) {
@@ -46,6 +47,7 @@ struct EngineOf {
       walk.make(keys, tables);
     };
     if (group == Group::secp256k1) make.template operator()<Secp256k1>();
+    else if (group == Group::p256) make.template operator()<P256>();
     else make.template operator()<Sm2>();
   }
   static void make_table(Group group, GeneratorTable& generator) {

@@ -110,6 +110,8 @@ KnownSum::Part part_of(const KnownPoint& point, const U256& number) {
     const std::size_t step = window / kLanes, lane = window % kLanes;
     out.size[step][lane] = static_cast<std::uint8_t>(upper ? (1u << kWindow) - rounded : rounded);
     out.negative[step] = static_cast<std::uint8_t>(out.negative[step] | upper << lane);
+    __builtin_prefetch(
+        point.rows[step][(out.size[step][lane] - 1u) % kRows][lane]);  // the tables are seldom in a cache
   }
   return out;
 }
