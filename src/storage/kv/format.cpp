@@ -7,7 +7,7 @@ namespace hanse::kv {
 Result<void> check_format_row(BytesView row, const std::string& where) {
   if (row.size() != 4) return fail(Code::corrupt, "{}: the format row has {} bytes instead of 4", where, row.size());
   const auto version = read_be<std::uint32_t>(row.data());
-  if (version == kFormatVersion) return {};
+  if (version == kFormatVersion || version == kPackedFormatVersion) return {};
   const bool newer = version > kFormatVersion;
   return fail(
       newer ? Code::newer_data : Code::older_data,

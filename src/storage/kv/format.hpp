@@ -9,6 +9,7 @@
 namespace hanse::kv {
 
 constexpr std::uint32_t kFormatVersion = 4;
+constexpr std::uint32_t kPackedFormatVersion = 6;  // the same, from a store's first packed row on (packed_rows.hpp)
 constexpr std::uint8_t kFormatTag = 0xff;  // the row's key; it begins only keys that describe one copy of a store
 
 // Rows that are written once each, which a store may keep apart from those that change, by the first byte of their
