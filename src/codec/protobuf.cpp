@@ -3,6 +3,7 @@
 #include "codec/protobuf.hpp"
 
 #include <algorithm>
+#include <cstring>
 
 namespace hanse::protobuf {
 
@@ -17,11 +18,19 @@ namespace {
 constexpr std::uint64_t kNumberMax = (1u << 29) - 1;
 constexpr std::size_t kMemoryPerByte = 32, kMemoryMin = 4096, kMemoryMax = 256u << 20;  // of the items of all lists
 
-void put_tag(std::string& out, int number, WireType type) {
-  append_varint(out, static_cast<std::uint64_t>(number) << 3 | static_cast<std::uint64_t>(type));
+void put_varint(Writer& out, std::uint64_t value) {
+  for (;; value >>= 7) {
+    if (out.place) out.place[out.size] = static_cast<char>(value < 0x80 ? value : value | 0x80);
+    ++out.size;
+    if (value < 0x80) return;
+  }
 }
 
-bool take_varint(std::string_view& rest, std::uint64_t& value) {
+void put_tag(Writer& out, int number, WireType type) {
+  put_varint(out, static_cast<std::uint64_t>(number) << 3 | static_cast<std::uint64_t>(type));
+}
+
+[[gnu::always_inline]] inline bool take_varint(std::string_view& rest, std::uint64_t& value) {
   value = 0;
   for (unsigned shift = 0; shift < 64 && !rest.empty(); shift += 7) {
     const auto byte = static_cast<std::uint8_t>(rest.front());
@@ -50,28 +59,32 @@ bool take_field(std::string_view& rest, Field& field) {
 
 }  // namespace
 
-void put_integer(std::string& out, int number, std::uint64_t value) {
-  put_tag(out, number, WireType::varint);
-  append_varint(out, value);
+void Writer::integer(int number, std::uint64_t value) {
+  put_tag(*this, number, WireType::varint);
+  put_varint(*this, value);
 }
 
-void put_bytes(std::string& out, int number, std::string_view value) {
-  put_tag(out, number, WireType::bytes);
-  append_varint(out, value.size());
-  out.append(value);
+void Writer::bytes(int number, std::string_view value) {
+  put_tag(*this, number, WireType::bytes);
+  put_varint(*this, value.size());
+  if (place) value.copy(place + size, value.size());
+  size += value.size();
 }
 
 // One byte stands for the length until that is known.
-std::size_t begin_nested(std::string& out, int number) {
-  put_tag(out, number, WireType::bytes);
-  out.push_back(0);
-  return out.size();
+std::size_t Writer::begin_nested(int number) {
+  put_tag(*this, number, WireType::bytes);
+  return ++size;
 }
 
-void end_nested(std::string& out, std::size_t begin) {
-  std::string length;
-  append_varint(length, out.size() - begin);
-  out.replace(begin - 1, 1, length);
+void Writer::end_nested(std::size_t begin) {
+  const std::size_t length = size - begin;
+  Writer counter;
+  put_varint(counter, length);
+  if (place && counter.size > 1) std::memmove(place + begin + counter.size - 1, place + begin, length);
+  size = begin - 1;
+  put_varint(*this, length);
+  size += length;
 }
 
 Reader::Reader(std::size_t input_size) : memory_left(std::min(kMemoryMin + kMemoryPerByte * input_size, kMemoryMax)) {}

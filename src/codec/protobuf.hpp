@@ -30,55 +30,61 @@ enum class WireType : std::uint8_t { varint = 0, fixed64 = 1, bytes = 2, fixed32
 template <class T>
 concept Integer = std::is_integral_v<T> || std::is_enum_v<T>;
 
-void put_integer(std::string& out, int number, std::uint64_t value);
-void put_bytes(std::string& out, int number, std::string_view value);
-std::size_t begin_nested(std::string& out, int number);
-void end_nested(std::string& out, std::size_t begin);
+// A message is written twice: first with no place for it, which only counts its bytes.
+struct Writer {
+  void integer(int number, std::uint64_t value);
+  void bytes(int number, std::string_view value);
+  std::size_t begin_nested(int number);
+  void end_nested(std::size_t begin);
+
+  char* place = nullptr;
+  std::size_t size = 0;
+};
 
 template <class T>
-void put_members(std::string& out, const T& message);
+void put_members(Writer& out, const T& message);
 
 template <class T>
-void put_item(std::string& out, int number, const T& value) {
+void put_item(Writer& out, int number, const T& value) {
   if constexpr (Integer<T>) {
-    put_integer(out, number, static_cast<std::uint64_t>(value));
+    out.integer(number, static_cast<std::uint64_t>(value));
   } else if constexpr (std::is_convertible_v<T, std::string_view>) {
-    put_bytes(out, number, value);
+    out.bytes(number, value);
   } else {
-    const std::size_t begin = begin_nested(out, number);
+    const std::size_t begin = out.begin_nested(number);
     put_members(out, value);
-    end_nested(out, begin);
+    out.end_nested(begin);
   }
 }
 
 template <class T>
-void put_member(std::string& out, int number, const T& value) {
+void put_member(Writer& out, int number, const T& value) {
   if constexpr (Integer<T> || std::is_convertible_v<T, std::string_view>)
     if (value == T{}) return;
   put_item(out, number, value);
 }
 
 template <class T>
-void put_member(std::string& out, int number, const std::optional<T>& value) {
+void put_member(Writer& out, int number, const std::optional<T>& value) {
   if (value) put_item(out, number, *value);
 }
 
 template <class T>
-void put_member(std::string& out, int number, const std::vector<T>& values) {
+void put_member(Writer& out, int number, const std::vector<T>& values) {
   for (const T& value : values) put_item(out, number, value);
 }
 
 template <class Key, class T>
-void put_member(std::string& out, int number, const std::map<Key, T>& values) {
+void put_member(Writer& out, int number, const std::map<Key, T>& values) {
   for (const auto& [key, value] : values) {
-    const std::size_t begin = begin_nested(out, number);
+    const std::size_t begin = out.begin_nested(number);
     put_item(out, 1, key), put_item(out, 2, value);
-    end_nested(out, begin);
+    out.end_nested(begin);
   }
 }
 
 template <class T>
-[[gnu::noinline]] void put_members(std::string& out, const T& message) {
+[[gnu::noinline]] void put_members(Writer& out, const T& message) {
   T::fields(message, [&out](int number, const auto& member) { put_member(out, number, member); });
 }
 
@@ -153,9 +159,21 @@ template <class T>
 }  // namespace detail
 
 template <class T>
+std::size_t encoded_size(const T& message) {
+  detail::Writer counter;
+  detail::put_members(counter, message);
+  return counter.size;
+}
+
+template <class T>
 std::string encode(const T& message) {
   std::string out;
-  detail::put_members(out, message);
+  const std::size_t size = encoded_size(message);
+  out.resize_and_overwrite(size, [&](char* place, std::size_t) {
+    detail::Writer writer{place};
+    detail::put_members(writer, message);
+    return size;
+  });
   return out;
 }
 

@@ -62,7 +62,7 @@ Result<void> read_texts(const TlsFiles& files, const std::vector<PemFile*>& want
 
 std::size_t TlsPipe::take(std::span<std::uint8_t> into) {
   const std::size_t count = std::min(in.size(), into.size());
-  std::ranges::copy(in.first(count), into.begin());
+  std::copy_n(in.data(), count, into.data());
   in = in.subspan(count);
   return count;
 }
