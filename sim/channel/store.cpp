@@ -4,6 +4,7 @@
 
 #include "codec/tars.hpp"
 #include "fabric/wire/envelopes.hpp"
+#include "storage/kv/packed_rows.hpp"
 
 namespace hanse::channel {
 namespace {
@@ -52,7 +53,7 @@ std::vector<sim::ModelTransaction> Store::bodies_of(const Proposal& proposal) co
   std::vector<sim::ModelTransaction> bodies;
   const std::optional<Bytes> row = rows_->get(key).value();
   if (!row) return bodies;
-  const auto envelopes = tars::decode<std::vector<std::string>>(*row).value();
+  const auto envelopes = tars::decode<std::vector<std::string>>(kv::unpacked(*row).value()).value();
   for (const std::string& envelope : envelopes) bodies.push_back({.hash = fabric::sha256_of({envelope})});
   return bodies;
 }

@@ -3,7 +3,9 @@
 // The peer's side of the shim protocol, on one stream to a chaincode that has registered. Any number of transactions
 // run at once, each with one request at a time. Every invocation ends exactly once, whatever the chaincode does.
 #pragma once
+#include <boost/container_hash/hash.hpp>
 #include <stop_token>
+#include <unordered_map>
 
 #include "fabric/chaincode/invocation.hpp"
 #include "fabric/transport/transport.hpp"
@@ -51,7 +53,7 @@ class Session : public std::enable_shared_from_this<Session> {
 
   const SessionParts& parts_;
   const GrpcStreamPtr stream_;
-  std::map<Key, RunningPtr> running_;
+  std::unordered_map<Key, RunningPtr, boost::hash<Key>> running_;
 };
 
 }  // namespace hanse::fabric

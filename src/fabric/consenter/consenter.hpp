@@ -62,6 +62,9 @@ class Consenter {
   const NodeId& self() const { return self_; }
   std::uint64_t height() const { return head_.number + 1; }
   const OrderedBlocks& blocks() const { return blocks_; }
+  Result<Block> opened_block(std::uint64_t number) const {
+    return blocks_.opened_block(number, [this](const Proposal& proposal) { return envelopes_of(proposal); });
+  }
   group::GroupStatus status() const { return core_->status(); }
   // Once the store has refused a write nothing more happens: a new consenter must begin from what is durable.
   const std::optional<Error>& failure() const { return failure_; }

@@ -49,7 +49,7 @@ ConfigPtr config_in(const std::string& envelope, const ChannelConfig& config, Si
 
 // Protocol Buffers merge a header that stands twice, and a glance sees only the second.
 bool has_one_header(const Glance& glance) {
-  return encode(*decode<BorrowedPair>(glance.payload)).size() == glance.payload.size();
+  return protobuf::encoded_size(*decode<BorrowedPair>(glance.payload)) == glance.payload.size();
 }
 
 bool is_too_large(const Glance& glance, const ChannelConfig& config) {

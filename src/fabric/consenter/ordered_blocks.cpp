@@ -7,6 +7,7 @@
 #include "codec/tars.hpp"
 #include "fabric/wire/envelopes.hpp"
 #include "scheduling/group/payload.hpp"
+#include "storage/kv/packed_rows.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -37,9 +38,12 @@ Bytes numbered(std::uint8_t tag, BlockNumber number, BytesView rest = {}) {
 
 template <class T>
 Result<T> read_row(const kv::KvStore& store, const Bytes& key) {
-  const auto row = store.get(key);
+  auto row = store.get(key);
   if (!row) return pass(row);
-  auto value = *row ? tars::decode<T>(**row) : fail(Code::corrupt, "it is missing");
+  const auto plain = !*row                     ? fail(Code::corrupt, "it is missing")
+                     : key[0] == kEnvelopesTag ? kv::unpacked(std::move(**row))
+                                               : std::move(**row);
+  auto value = plain ? tars::decode<T>(*plain) : pass(plain);
   if (!value) return fail(Code::corrupt, "a row of the orderer's store cannot be read: {}", value.error().text);
   return value;
 }
@@ -70,8 +74,7 @@ Result<bool> OrderedBlocks::has_begun(const kv::KvStore& store) {
 Result<OrderedBlocks::Loaded> OrderedBlocks::load() {
   const auto beginning = read_row<Beginning>(store_, {kBeginningTag});
   const auto head = beginning ? read_row<BlockSeal>(store_, {kHeadTag}) : pass(beginning);
-  const auto bytes = head ? block(head->last_config) : pass(head);
-  const auto config_block = bytes ? decode<Block>(*bytes) : pass(bytes);
+  const auto config_block = head ? opened_block(head->last_config) : pass(head);
   const auto config = config_block ? ChannelConfig::from(*config_block) : pass(config_block);
   const auto genesis = config ? decode<Block>(beginning->genesis) : pass(config);
   if (!genesis) return pass(genesis);
@@ -134,7 +137,7 @@ void OrderedBlocks::add_envelopes(kv::WriteBatch& batch, const ProposalKey& key,
   std::vector<std::string_view> all;
   all.reserve(envelopes.size());
   for (const EnvelopeBytes& one : envelopes) all.emplace_back(*one);
-  batch.put(numbered(kEnvelopesTag, key.first, key.second), tars::encode(all));
+  kv::put_packed(batch, numbered(kEnvelopesTag, key.first, key.second), tars::encode(all));
 }
 
 Result<void> OrderedBlocks::add_record(const group::Persist& persist, const BlockSeal& seal,
@@ -174,15 +177,29 @@ Result<std::string> OrderedBlocks::block(std::uint64_t number) const {
     auto beginning = read_row<Beginning>(store_, {kBeginningTag});
     return beginning ? Result<std::string>(std::move(beginning->genesis)) : pass(beginning);
   }
+  const auto opened = opened_block(number);
+  return opened ? Result<std::string>(encode(*opened)) : pass(opened);
+}
+
+Result<Block> OrderedBlocks::opened_block(
+    std::uint64_t number, const std::function<std::optional<EnvelopeList>(const Proposal&)>& at_hand) const {
+  if (number == 0) {
+    const auto genesis = block(0);
+    return genesis ? decode<Block>(*genesis) : pass(genesis);
+  }
   auto stored = ordered(static_cast<BlockNumber>(number));
-  auto listed = stored ? envelopes(key_of(stored->proposal)) : pass(stored);
+  if (!stored) return pass(stored);
+  const auto known = at_hand ? at_hand(stored->proposal) : std::nullopt;
+  auto listed = known ? std::vector<std::string>() : envelopes(key_of(stored->proposal));
   if (!listed) return pass(listed);
+  if (known)
+    for (const EnvelopeBytes& one : *known) listed->push_back(*one);
   Block block{stored->seal.header(), BlockData(), {std::vector<std::string>(kSlotCount)}};
   for (std::uint32_t i = 0; i < listed->size(); ++i)
     if (!std::ranges::binary_search(stored->left_out, i)) block.data->envelopes.push_back(std::move((*listed)[i]));
   block.metadata.slots[kSignaturesSlot] = std::move(stored->signatures);
   block.metadata.slots[kLastConfigSlot] = encode(Metadata{encode(LastConfig{stored->seal.last_config})});
-  return encode(block);
+  return block;
 }
 
 Result<CertifiedBlock> OrderedBlocks::certified(BlockNumber number) const {

@@ -4,6 +4,7 @@
 // envelopes of a proposal are written once, when it is first voted for, and become the block's if it is decided.
 // One thread; any other may sync the store. Errors: io, corrupt.
 #pragma once
+#include <functional>
 #include <set>
 
 #include "fabric/consenter/cut_block.hpp"
@@ -58,6 +59,9 @@ class OrderedBlocks {
   Result<void> add_block(const OrderedBlock& block, const EnvelopeList& envelopes);
 
   Result<std::string> block(std::uint64_t number) const;  // a Block
+  // `at_hand`, if given, may know the envelopes of its proposal, which then are not read.
+  Result<Block> opened_block(std::uint64_t number,
+                             const std::function<std::optional<EnvelopeList>(const Proposal&)>& at_hand = {}) const;
   Result<CertifiedBlock> certified(BlockNumber number) const;
 
  private:

@@ -62,7 +62,11 @@ Result<void> check_in_channel(const Invocation& invocation) {
 Result<std::string> package_for(const Invocation& invocation, const Chaincodes& chaincodes) {
   const std::string& name = invocation.chaincode;
   if (!invocation.simulation) return fail(Code::not_found, "could not get channel config for channel ''");
-  std::ignore = invocation.simulation->value(sequence_key(name));
+  const StateKey sequence = sequence_key(name);
+  const auto& known = invocation.channel.definitions->sequences;
+  if (const auto found = known.find(sequence); found != known.end())
+    invocation.simulation->note_read(sequence, found->second);
+  else std::ignore = invocation.simulation->value(sequence);
   const Definition* definition = invocation.channel.definitions->find(name);
   if (!definition) std::ignore = invocation.simulation->value(legacy_key(name));
   if (!definition) return fail(Code::not_found, "chaincode {:.200} not found", printable(name));

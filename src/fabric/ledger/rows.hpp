@@ -10,7 +10,7 @@ namespace hanse::fabric {
 
 enum class RowTag : std::uint8_t {
   tx_place = 0x84,       // id → TxPlace
-  block = 0x85,          // number → Block
+  block = 0x85,          // number → Block, packed
   outcome = 0x86,        // number → BlockOutcome
   state = 0xa0,          // scope, key or its hash → StateRow
   private_state = 0xa1,  // scope, key → StateRow, only while its hash is the one in `state`

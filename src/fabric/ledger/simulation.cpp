@@ -23,8 +23,12 @@ std::string values_of(const Scope& scope) {
 
 std::optional<StateRow> Simulation::read(const StateKey& key) {
   auto row = reader_.state(as_stored(key));
-  touched_[key.scope].reads[key.key] = row ? std::optional(row->version) : std::nullopt;
+  touched_[key.scope].reads[key.key] = {row ? std::optional(row->version) : std::nullopt, !key_policy_of(row).empty()};
   return row;
+}
+
+void Simulation::note_read(const StateKey& key, const Version& version) {
+  touched_[key.scope].reads[key.key] = {version};
 }
 
 Result<std::string> Simulation::value(const StateKey& key) {
@@ -132,7 +136,7 @@ Cursor Simulation::history(const StateKey& key) {
 CollectionSet Simulation::hashed_set(const Scope& scope, const Touched& touched, Simulated& out) const {
   HashedSet hashed;
   KeySet plain;
-  for (const auto& [key, version] : touched.reads) hashed.reads.push_back({digest_of(key), version});
+  for (const auto& [key, one] : touched.reads) hashed.reads.push_back({digest_of(key), one.version});
   for (const auto& [key, write] : touched.writes) {
     const PrivateRef ref =
         ref_of(out.private_values.emplace_back(PrivateValue{tx_id_, scope, {key, write.is_delete, write.value}}));
@@ -162,7 +166,9 @@ Result<ChaincodeInterest> Simulation::interest() {
           of_chaincode
               .try_emplace(scope.chaincode, ChaincodeCall{.name = scope.chaincode, .disregard_namespace_policy = true})
               .first->second;
-      const auto row = reader_.state(as_stored({scope, key}));
+      const auto seen = touched.reads.find(key);
+      const bool may_have_policy = seen == touched.reads.end() || seen->second.may_have_policy;
+      const auto row = may_have_policy ? reader_.state(as_stored({scope, key})) : std::nullopt;
       auto policy = unmarshal<SignaturePolicyEnvelope>(key_policy_of(row), "SignaturePolicyEnvelope");
       if (!policy) return pass(policy);
       if (key_policy_of(row).empty()) has_plain_key = true;
@@ -195,7 +201,7 @@ Result<Simulated> Simulation::finish() {
     }
     KeySet set;
     std::set<std::tuple<std::string, std::string, bool>> ranges;
-    for (const auto& [key, version] : touched.reads) set.reads.push_back({key, version});
+    for (const auto& [key, one] : touched.reads) set.reads.push_back({key, one.version});
     for (auto& [query, digest] : touched.ranges)
       if (ranges.emplace(query.start_key, query.end_key, query.is_exhausted).second)
         std::move(digest).finish(set.ranges.emplace_back(query));

@@ -31,6 +31,7 @@ class Simulation {
 
   // Empty: there is none. Errors: not_found (this peer has only the hash of a private value).
   Result<std::string> value(const StateKey& key);
+  void note_read(const StateKey& key, const Version& version);  // of a row that the caller knows in this view
   std::string value_hash(const StateKey& key);
   std::vector<MetadataEntry> metadata(const StateKey& key);
 
@@ -51,8 +52,12 @@ class Simulation {
     RangeQuery query;
     RangeDigest digest;
   };
+  struct Read {
+    std::optional<Version> version;
+    bool may_have_policy = true;
+  };
   struct Touched {
-    std::map<std::string, std::optional<Version>> reads;
+    std::map<std::string, Read> reads;
     std::map<std::string, KeyWrite> writes;
     std::map<std::string, MetadataEntry> metadata;
     std::deque<Range> ranges;

@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "fabric/ledger/view.hpp"
 
+#include "storage/kv/packed_rows.hpp"
+
 namespace hanse::fabric {
 
 Result<ViewPtr> LedgerView::of(std::shared_ptr<kv::KvStore> store, const LedgerView* same_indexes) {
@@ -24,6 +26,15 @@ std::optional<std::string> RowReader::bytes(std::string_view key) {
   if (!value && status_) status_ = pass(value);
   if (!value || !*value) return std::nullopt;
   return std::string(as_text(**value));
+}
+
+std::optional<std::string> RowReader::block(std::uint64_t number) {
+  auto row = rows_.get(as_bytes(row_key(RowTag::block, number)));
+  if (row && !*row) return std::nullopt;
+  const auto plain = row ? kv::unpacked(std::move(**row)) : pass(row);
+  if (plain) return std::string(as_text(*plain));
+  if (status_) status_ = pass(plain);
+  return std::nullopt;
 }
 
 void RowReader::scan(std::string_view first, std::string_view last, const Visit& visit) {

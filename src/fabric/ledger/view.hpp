@@ -52,7 +52,7 @@ class RowReader {
     return row<StateRow>(row_key(RowTag::state, key.scope, key.key));
   }
   std::optional<TxPlace> place(std::string_view tx_id) { return row<TxPlace>(row_key(RowTag::tx_place, tx_id)); }
-  std::optional<std::string> block(std::uint64_t number) { return bytes(row_key(RowTag::block, number)); }
+  std::optional<std::string> block(std::uint64_t number);
   std::optional<BlockOutcome> outcome(std::uint64_t number) {
     return row<BlockOutcome>(row_key(RowTag::outcome, number));
   }

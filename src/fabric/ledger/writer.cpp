@@ -3,6 +3,7 @@
 #include "fabric/ledger/writer.hpp"
 
 #include "fabric/query/rich_query.hpp"
+#include "storage/kv/packed_rows.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -36,6 +37,11 @@ void LedgerWriter::set_value(RowTag tag, const StateKey& key, const std::optiona
     if (auto entry = entry_key(index, key.key, next)) put(std::move(*entry), key.key);
   }
   changed_[std::move(place)] = next ? std::optional(encode(*next)) : std::nullopt;
+}
+
+// Most of a block is the same few certificates.
+void LedgerWriter::add_block(const Block& block) {
+  kv::put_packed(batch_, as_bytes(row_key(RowTag::block, block.header.number)), as_bytes(encode(block)));
 }
 
 void LedgerWriter::set_public(const StateKey& key, const std::optional<StateRow>& row) {

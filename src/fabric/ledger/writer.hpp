@@ -3,6 +3,7 @@
 // Changes to a view, which later reads here see, on their way into one batch. Indexes follow the values.
 #pragma once
 #include "fabric/ledger/view.hpp"
+#include "fabric/wire/block.hpp"
 
 namespace hanse::fabric {
 
@@ -15,6 +16,7 @@ class LedgerWriter {
   void add(std::string_view key, std::string_view value) {
     batch_.put(as_bytes(key), as_bytes(value));
   }  // is not read here
+  void add_block(const Block& block);
   void set_public(const StateKey& key, const std::optional<StateRow>& row);
 
   // A write to a collection. Its value is taken from the transient rows, or noted as missing. A peer that is no member

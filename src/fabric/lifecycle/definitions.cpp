@@ -46,12 +46,14 @@ Result<std::shared_ptr<const Definitions>> Definitions::read(ViewPtr view, const
                                                              const std::string& own_msp_id) {
   auto all = std::make_shared<Definitions>();
   add_system_definitions(config, *all);
+  RowReader reader(*view);
   Simulation simulation(std::move(view), "");
   LifecycleRecords records(simulation);
   for (const std::string& name : records.names({kLifecycle})) {
     const auto committed = records.committed(name);
     if (!committed) continue;
     Definition& definition = all->chaincodes[name] = {*committed};
+    if (const auto row = reader.state(sequence_key(name))) all->sequences[sequence_key(name)] = row->version;
     if (const auto policy = decode<ApplicationPolicy>(committed->validation_parameter))
       definition.endorsement = policy_of(*policy, config);
     for (const CollectionConfig& one : committed->collections->configs) {
@@ -64,6 +66,7 @@ Result<std::shared_ptr<const Definitions>> Definitions::read(ViewPtr view, const
           package_id_of(records.approved(own_msp_id, name, committed->sequence).value_or(DefinitionArgs()));
   }
   if (const auto read = simulation.finish(); !read) return pass(read);
+  if (!reader.status()) return pass(reader.status());
   return all;
 }
 

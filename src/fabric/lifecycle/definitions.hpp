@@ -36,6 +36,7 @@ struct Definitions {
   const Collection* find(const Scope& scope) const;       // also implicit ones
 
   std::map<std::string, Definition> chaincodes;
+  std::map<StateKey, Version> sequences;  // of their rows, which every transaction reads
   Definition lifecycle;
   std::map<std::string, Collection> implicit;
   bool has_expiry = false;

@@ -101,8 +101,7 @@ void OrderedChannel::tick() {
   }
   if (consenter_->failure()) return fail_with(Error(*consenter_->failure()));
   if (joined_config_ && height() > joined_with_->header.number) {
-    const auto own = block(joined_with_->header.number);
-    const auto header = own ? decode<Block>(*own) : pass(own);
+    const auto header = opened_block(joined_with_->header.number);
     if (!header) return fail_with(header.error());
     if (hash_of(header->header) != hash_of(joined_with_->header))
       return fail_with({Code::wrong_genesis,
@@ -146,6 +145,10 @@ void OrderedChannel::ask_for_genesis() {
 Result<std::string> OrderedChannel::block(std::uint64_t number) const {
   if (number >= height()) return fail(Code::not_found, "no such block number [{}] in index", number);
   return consenter_->blocks().block(number);
+}
+
+Result<Block> OrderedChannel::opened_block(std::uint64_t number) const {
+  return number < height() ? consenter_->opened_block(number) : BlockSource::opened_block(number);
 }
 
 bool OrderedChannel::is_ordering() const {

@@ -40,6 +40,7 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   ConfigPtr config() const override { return consenter_ ? consenter_->config() : nullptr; }
   std::uint64_t height() const override { return consenter_ ? consenter_->height() : 0; }
   Result<std::string> block(std::uint64_t number) const override;
+  Result<Block> opened_block(std::uint64_t number) const override;
   OrderingStatus status() const;
   bool is_ordering() const;
   const Consenter* consenter() const { return consenter_.get(); }       // null: it does not run

@@ -58,7 +58,7 @@ void BlockPuller::choose_source() {
   };
   stream_->on_message = [this](const std::string& message) {
     const auto response = decode<DeliverResponse>(message).value_or(DeliverResponse());
-    if (response.block && next_ < asked_up_to_) take(*response.block, false);
+    if (response.block && next_ < asked_up_to_) take(decode<Block>(*response.block), false);
     else if (response.status != Status::success)
       give_up_source(fmt::format("it answers {}", name_of(response.status.value_or(Status()))));
   };
@@ -75,8 +75,8 @@ void BlockPuller::give_up_source(const std::string& why) {
 void BlockPuller::pull() {
   const std::uint64_t room_up_to = state_.view->head.height + kAhead;
   while (own_ && next_ < std::min(own_->height(), room_up_to)) {
-    const auto block = own_->block(next_);
-    if (block) take(*block, true);
+    auto block = own_->opened_block(next_);
+    if (block) take(std::move(block), true);
     else give_up_source(block.error().text);
   }
   if (!stream_ || asked_up_to_ > room_up_to) return;
@@ -85,8 +85,7 @@ void BlockPuller::pull() {
   asked_up_to_ += kAhead;
 }
 
-void BlockPuller::take(std::string_view bytes, bool is_trusted) {
-  auto block = decode<Block>(bytes);
+void BlockPuller::take(Result<Block> block, bool is_trusted) {
   if (!block || !block->data || block->header.number != next_)
     return give_up_source(fmt::format("it sends something else than block {}", next_));
   ++next_, heard_ms_ = parts_.runtime.steady_ms();

@@ -29,7 +29,7 @@ class BlockPuller {
  private:
   void choose_source();
   void give_up_source(const std::string& why);
-  void take(std::string_view block, bool is_trusted);
+  void take(Result<Block> block, bool is_trusted);
 
   PeerParts& parts_;
   const ChannelState& state_;

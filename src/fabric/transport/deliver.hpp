@@ -14,6 +14,7 @@ class BlockSource {
   virtual ConfigPtr config() const = 0;  // null: it does not run
   virtual std::uint64_t height() const = 0;
   virtual Result<std::string> block(std::uint64_t number) const = 0;
+  virtual Result<Block> opened_block(std::uint64_t number) const;
 
   // `wake` is called after each new block until it answers false.
   void follow(std::function<bool()> wake);

@@ -51,11 +51,12 @@ void add_changes(const JudgedBlock& judged, const Definitions& definitions, cons
 OutcomePtr add_block(const JudgedBlock& judged, const LedgerHead& before, LedgerWriter& writer) {
   const BlockHeader& header = judged.block.header;
   const auto outcome = std::make_shared<BlockOutcome>(BlockOutcome{header.number, {}, judged.commit_hash});
+  outcome->transactions.reserve(judged.transactions.size());
   for (const Examined& tx : judged.transactions) outcome->transactions.push_back(tx.outcome);
   const LedgerHead head{header.number + 1, hash_of(header), header.previous_hash, judged.commit_hash,
                         judged.next_config ? header.number : before.last_config};
   add_places(judged, writer);
-  writer.add(row_key(RowTag::block, header.number), encode(judged.block));
+  writer.add_block(judged.block);
   writer.add(row_key(RowTag::outcome, header.number), encode(*outcome));
   writer.add(row_key(RowTag::block_number, head.hash), encode(Version{header.number}));
   writer.add(row_key(RowTag::head), encode(head));
@@ -89,8 +90,8 @@ Result<ChannelState> Committer::open(const std::shared_ptr<kv::KvStore>& store, 
   }
   if (!view) return pass(view);
   RowReader reader(**view);
-  const auto block = reader.row<Block>(row_key(RowTag::block, (*view)->head.last_config));
-  const auto config = reader.status() ? ChannelConfig::from(block.value_or(Block())) : pass(reader.status());
+  const auto block = reader.decoded<Block>(reader.block((*view)->head.last_config).value_or(""));
+  const auto config = reader.status() ? ChannelConfig::from(block) : pass(reader.status());
   const auto definitions = config ? Definitions::read(*view, **config, own_msp_id) : pass(config);
   if (!definitions) return pass(definitions);
   return ChannelState{*view, *config, *definitions};

@@ -85,12 +85,11 @@ bool open_transaction(const std::string& bytes, const ChannelConfig& config, Ope
   return true;
 }
 
-void note_keys(const Scope& scope, auto& set, RowReader& reader, Examined& tx) {
-  for (KeyRead& read : set.reads) {
-    StateKey key{scope, std::move(read.key)};
-    const auto row = reader.state(key);
-    tx.reads.push_back({std::move(key), read.version, row ? std::optional(row->version) : std::nullopt});
-  }
+std::optional<Version> version_of(const std::optional<StateRow>& row) {
+  return row ? std::optional(row->version) : std::nullopt;
+}
+
+void note_keys(const Scope& scope, auto& set, const Definitions& definitions, RowReader& reader, Examined& tx) {
   std::map<std::string, NotedWrite> writes;
   for (KeyWrite& write : set.writes) {
     write.is_purge &= scope.is_private();
@@ -103,25 +102,34 @@ void note_keys(const Scope& scope, auto& set, RowReader& reader, Examined& tx) {
   for (auto& [key, noted] : writes) {
     noted.key = {scope, key};
     noted.committed = reader.state(noted.key);
-    tx.writes.push_back(std::move(noted));
   }
+  for (KeyRead& read : set.reads) {
+    StateKey key{scope, std::move(read.key)};
+    const auto written = writes.find(key.key);
+    const auto sequence = definitions.sequences.find(key);
+    const auto committed = written != writes.end()                   ? version_of(written->second.committed)
+                           : sequence != definitions.sequences.end() ? std::optional(sequence->second)
+                                                                     : version_of(reader.state(key));
+    tx.reads.push_back({std::move(key), read.version, committed});
+  }
+  for (auto& [key, noted] : writes) tx.writes.push_back(std::move(noted));
 }
 
-bool note_results(const ReadWriteSet& results, RowReader& reader, Examined& tx) {
+bool note_results(const ReadWriteSet& results, const Definitions& definitions, RowReader& reader, Examined& tx) {
   std::set<Scope> seen;
   for (const NamespaceSet& one : results.namespaces) {
     auto set = decode<KeySet>(one.set);
     if (!set) return tx.refuse(bad_rwset, "its read and write set cannot be read");
     if (!seen.insert({one.name}).second)
       return tx.refuse(illegal_writeset, "its results name " + shown(one.name) + " twice");
-    note_keys({one.name}, *set, reader, tx);
+    note_keys({one.name}, *set, definitions, reader, tx);
     for (RangeQuery& range : set->ranges) tx.ranges.emplace_back(Scope{one.name}, std::move(range));
     for (const CollectionSet& collection : one.collections) {
       auto hashed = decode<HashedSet>(collection.set);
       if (!hashed) return tx.refuse(bad_rwset, "the hashes of a collection cannot be read");
       if (!seen.insert({one.name, collection.collection}).second)
         return tx.refuse(illegal_writeset, "its results name a collection twice, or one without a name");
-      note_keys({one.name, collection.collection}, *hashed, reader, tx);
+      note_keys({one.name, collection.collection}, *hashed, definitions, reader, tx);
     }
   }
   return true;
@@ -194,7 +202,7 @@ bool examine_action(const Opened& opened, const Signers& endorsers, const Defini
     if (!event || event->chaincode != name) return tx.refuse(invalid_other_reason, "its event is not of its chaincode");
     tx.outcome.event = std::move(*event);
   }
-  if (!note_results(*results, reader, tx)) return false;
+  if (!note_results(*results, definitions, reader, tx)) return false;
   if (!definitions.find(name)) return tx.refuse(invalid_chaincode, "the chaincode " + shown(name) + " is not defined");
   return check_policies(definitions, endorsers, tx);
 }
