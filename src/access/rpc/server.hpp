@@ -42,6 +42,8 @@ struct GroupEndpoint {
   port::Caller<port::NodePort> feed = node;
   std::shared_ptr<ClientTraffic> traffic = std::make_shared<ClientTraffic>();  // shared by the copies of an endpoint
   port::Caller<port::IndexPort> index = {};                                    // null: this process cannot reach one
+  // Of the endpoint without a group: a line for each reason why a channel is not ready.
+  std::function<std::string(const std::string& channel_id)> why_not_ready = {};
 };
 
 // What the console port serves beside metrics and health.

@@ -27,6 +27,7 @@ struct ChaincodeOptions {
   std::string folder, source, organisation;
   ChaincodePlan plan;
   std::vector<std::string> args;
+  bool is_init = false;
 };
 
 std::string json_text(const Json& json) { return json.dump(-1, ' ', false, Json::error_handler_t::replace); }
@@ -114,7 +115,7 @@ Result<cli::Answer> chaincode_call(const ChaincodeOptions& options, bool submits
   const auto network = LocalNetwork::open(options.folder);
   const auto peer = network ? (*network)->peer_of(options.organisation) : pass(network);
   if (!peer) return pass(peer);
-  const Call call{options.plan.channel_id, options.plan.name, options.args};
+  const Call call{options.plan.channel_id, options.plan.name, options.args, options.is_init};
   const auto shown = [](const std::string& result) {
     return ::isatty(STDOUT_FILENO) != 0 ? printable(result) : result;
   };
@@ -195,12 +196,17 @@ void add_chaincode(cli::Commands& commands) {
     app->add_option("--collections", options->plan.collections_file,
                     "a JSON file of private collections, as `peer lifecycle` takes it");
   }
+  deployment.add_option("--version", options->plan.version, "of the definition; without it the sequence");
+  deployment.add_flag("--init-required", options->plan.init_required,
+                      "nothing runs before `hanse chaincode invoke --init` has, once for each version");
   CLI::App& invoke = commands.add(chaincode, "invoke", "send a transaction, and wait until it is committed",
                                   "hanse chaincode invoke basic TransferAsset asset1 Riga --dir /tmp/chain",
                                   [options](cli::Format) { return chaincode_call(*options, true); });
   CLI::App& query = commands.add(chaincode, "query", "run a function at one peer, and change nothing",
                                  "hanse chaincode query basic GetAllAssets --dir /tmp/chain",
                                  [options](cli::Format) { return chaincode_call(*options, false); });
+  invoke.add_flag("--init", options->is_init,
+                  "call it as Init, for a chaincode that was deployed with --init-required");
   for (CLI::App* app : {&invoke, &query}) {
     app->add_option("NAME", options->plan.name, "of the chaincode")->required();
     app->add_option(cli::kVerbatim, options->args, "the function, and its arguments")->required();

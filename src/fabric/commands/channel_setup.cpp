@@ -74,7 +74,7 @@ Result<DefinitionArgs> definition_of(const ChaincodePlan& plan) {
     if (!parsed) return pass(parsed);
     policy = {*parsed};
   }
-  return DefinitionArgs{1, plan.name, "1", "", "", encode(policy), *collections};
+  return DefinitionArgs{1, plan.name, plan.version, "", "", encode(policy), *collections, plan.init_required};
 }
 
 Call lifecycle(const std::string& channel_id, const char* function, std::string argument) {
@@ -86,13 +86,15 @@ Result<bool> continue_sequence(LocalNetwork& network, const LocalNode& peer, con
                                DefinitionArgs& wanted) {
   const auto answer =
       network.ask(peer, lifecycle(channel_id, "QueryChaincodeDefinition", encode(DefinitionName{wanted.name})));
+  const std::string named = std::exchange(wanted.version, wanted.version.empty() ? "1" : wanted.version);
   if (!answer && answer.error().code == Code::not_found) return false;
   const auto present = answer ? decode<QueriedDefinition<Approvals>>(*answer) : pass(answer);
   if (!present) return pass(present);
-  const bool is_same = present->validation_parameter == wanted.validation_parameter && !present->init_required &&
+  const bool is_same = present->validation_parameter == wanted.validation_parameter &&
+                       present->init_required == wanted.init_required && (named.empty() || named == present->version) &&
                        present->collections.value_or(CollectionConfigs()) == *wanted.collections;
   wanted.sequence = present->sequence + (is_same ? 0 : 1);
-  wanted.version = is_same ? present->version : std::to_string(wanted.sequence);
+  if (named.empty()) wanted.version = is_same ? present->version : std::to_string(wanted.sequence);
   return is_same;
 }
 
@@ -192,9 +194,10 @@ Result<std::int64_t> define_chaincode(LocalNetwork& network, const ChaincodePlan
                                                      encode(DefinitionName{plan.name, approval.sequence})));
     const auto old =
         decode<QueriedDefinition<ChaincodeSource>>(answer.value_or("")).value_or(QueriedDefinition<ChaincodeSource>());
-    const bool has_approved =
-        old.last.package_id && old.last.package_id->text == plan.package_id && old.version == approval.version &&
-        old.validation_parameter == approval.validation_parameter && old.collections == approval.collections;
+    const bool has_approved = old.last.package_id && old.last.package_id->text == plan.package_id &&
+                              old.version == approval.version &&
+                              old.validation_parameter == approval.validation_parameter &&
+                              old.collections == approval.collections && old.init_required == approval.init_required;
     if (!organisations.insert(msp_id).second || has_approved) continue;
     if (const auto sent = network.submit(
             *peer, lifecycle(plan.channel_id, "ApproveChaincodeDefinitionForMyOrg", encode(approval)), {msp_id});

@@ -24,6 +24,8 @@ struct ChaincodePlan {
   std::string package_id;  // to approve
   std::string policy;      // as people write one; empty: the channel's
   std::string collections_file;
+  std::string version;  // empty: the committed one where nothing else changes, else the sequence
+  bool init_required = false;
 };
 
 // Installs, approves for each organisation of the folder, and commits. Answers the sequence; where all is as planned

@@ -23,6 +23,7 @@ class PeerChannel final : public BlockSource {
   Result<OutcomePtr> outcome(std::uint64_t number) const;
   const ChannelState& state() const { return state_; }
   Standing standing() const;
+  const std::string& pull_problem() const { return puller_.problem(); }
   std::uint64_t earlier_height() const { return heights_.front(); }  // two meetings ago: a peer that has less is behind
   std::vector<port::Problem> problems() const;
 
@@ -32,6 +33,7 @@ class PeerChannel final : public BlockSource {
   void tell_status(const std::string& tx_id, const GrpcStreamPtr& stream);
 
   Neighbours& neighbours() { return neighbours_; }
+  const Neighbours& neighbours() const { return neighbours_; }
   PrivateData& private_data() { return private_data_; }
 
  private:

@@ -2,6 +2,10 @@
 // Copyright the Hanse authors
 #include "fabric/service/problems.hpp"
 
+#include <algorithm>
+
+#include "base/text_encoding.hpp"
+
 namespace hanse::fabric {
 namespace {
 
@@ -10,6 +14,7 @@ using port::ProblemKind;
 using port::Severity;
 
 constexpr TimeMs kStalledAfterMs = 10'000;
+constexpr std::uint64_t kInStepBlocks = 8;
 constexpr ProblemKind kOfNode[] = {ProblemKind::certificate, ProblemKind::behind};
 constexpr ProblemKind kOfChannel[] = {ProblemKind::halted,     ProblemKind::disk_failing, ProblemKind::not_member,
                                       ProblemKind::behind,     ProblemKind::no_quorum,    ProblemKind::stalled,
@@ -76,6 +81,23 @@ std::vector<Problem> problems_of(const PeerChannel& channel, const Peer& peer) {
   return out;
 }
 
+std::string why_not_in_step(const OrderedChannel& channel) {
+  if (!channel.is_ordering()) return "it does not order yet";
+  const group::GroupStatus core = channel.consenter()->status();
+  const std::size_t count = channel.config()->consenters.size();
+  if (core.peers.size() + 1 < quorum_weight(channel.config()->consensus, count))
+    return fmt::format("it has met only {} of the {} other consenters", core.peers.size(), count - 1);
+  return core.syncing ? fmt::format("catching up, block {} of {}", core.appended, core.highest_known) : "";
+}
+
+// Of the other peers; one that boasts does not raise it, unless it is the only one.
+std::uint64_t middle_height(const PeerChannel& channel) {
+  std::vector<std::uint64_t> heights;
+  for (const Neighbour& one : channel.neighbours().alive()) heights.push_back(one.standing.height);
+  std::ranges::sort(heights);
+  return heights.empty() ? 0 : heights[(heights.size() - 1) / 2];
+}
+
 }  // namespace
 
 ChannelProblems problems_of(const Roles& roles) {
@@ -94,6 +116,30 @@ ChannelProblems problems_of(const Roles& roles) {
     add(id, "peer", {{ProblemKind::halted, Severity::error, "the store does not open: " + why, kSeeManual}});
   for (const auto& [id, channel] : roles.peer->channels()) add(id, "peer", problems_of(*channel, *roles.peer));
   return all;
+}
+
+std::string why_not_ready(const Roles& roles, const std::string& channel_id, std::span<const Problem> problems) {
+  std::string lines;
+  for (const Problem& one : problems)
+    if (one.severity >= Severity::error) lines += printable(one.text) + '\n';
+  if (!lines.empty()) return lines;
+  const auto add = [&](std::string_view role, std::string_view text) {
+    lines += fmt::format("channel {}, at its {}: {}\n", channel_id, role, text);
+  };
+  std::optional<std::uint64_t> ordered;
+  if (roles.orderer && roles.orderer->channels().contains(channel_id)) {
+    const OrderedChannel& channel = *roles.orderer->channels().at(channel_id);
+    ordered = channel.height();
+    if (const std::string why = why_not_in_step(channel); !why.empty()) add("orderer", why);
+  }
+  if (roles.peer && roles.peer->channels().contains(channel_id)) {
+    const PeerChannel& channel = *roles.peer->channels().at(channel_id);
+    if (const std::uint64_t known = ordered ? *ordered : middle_height(channel);
+        known > channel.height() + kInStepBlocks)
+      add("peer", fmt::format("catching up, {} of {} blocks", channel.height(), known));
+    else if (!ordered && !channel.pull_problem().empty()) add("peer", printable(channel.pull_problem()));
+  }
+  return lines;
 }
 
 void ProblemReport::tell(const ChannelProblems& problems, TimeMs steady_ms) {

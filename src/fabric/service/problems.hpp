@@ -19,6 +19,9 @@ using ChannelProblems = std::map<std::string, std::vector<port::Problem>>;
 
 ChannelProblems problems_of(const Roles& roles);  // each text begins with the role: "its peer: …"
 
+// A line for each error among its `problems`, and for a role that has yet to meet the others or to catch up.
+std::string why_not_ready(const Roles& roles, const std::string& channel_id, std::span<const port::Problem> problems);
+
 class ProblemReport {
  public:
   ProblemReport(Registry& metrics, Log log) : metrics_(metrics), log_(std::move(log)) {}

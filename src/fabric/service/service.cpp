@@ -90,6 +90,7 @@ struct Service::Impl {
   ProblemReport report{around.metrics, around.log};
   mutable std::mutex problems_mutex;
   std::vector<port::Problem> problems;
+  std::map<std::string, std::string> why_not_ready;  // of every channel
 };
 
 // About as long as one step of each that waits would take, so the rests cost a busy node no more than its work does.
@@ -230,8 +231,11 @@ void Service::Impl::look() {
   report.tell(by_channel, runtime.steady_ms());
   std::vector<port::Problem> found;
   for (const auto& [id, of_one] : by_channel) found.insert(found.end(), of_one.begin(), of_one.end());
+  std::map<std::string, std::string> reasons;
+  for (const auto& [id, of_one] : by_channel)
+    if (!id.empty()) reasons[id] = fabric::why_not_ready(roles(), id, of_one);
   const std::lock_guard lock(problems_mutex);
-  problems = std::move(found);
+  problems = std::move(found), why_not_ready = std::move(reasons);
   loop.after(kLookEvery, [this] { look(); });
 }
 
@@ -259,6 +263,12 @@ Service::~Service() = default;
 std::span<const console::Method> Service::console_methods() const { return impl_->console_methods; }
 
 port::Caller<port::HealthPort> Service::health() { return port::local<port::HealthPort>(*impl_); }
+
+std::string Service::why_not_ready(const std::string& channel_id) const {
+  const std::lock_guard lock(impl_->problems_mutex);
+  const auto found = impl_->why_not_ready.find(channel_id);
+  return found == impl_->why_not_ready.end() ? "this node has joined no channel of that name\n" : found->second;
+}
 
 Result<void> Service::copy_stores(const std::string& to) const {
   OpenStores open;

@@ -25,8 +25,9 @@ class Service {
                                                 Registry& metrics, const Log& log);
   ~Service();
 
-  std::span<const console::Method> console_methods() const;  // for a console that stops before it
-  port::Caller<port::HealthPort> health();                   // for callers that stop before it; any thread
+  std::span<const console::Method> console_methods() const;        // for a console that stops before it
+  port::Caller<port::HealthPort> health();                         // for callers that stop before it; any thread
+  std::string why_not_ready(const std::string& channel_id) const;  // a line for each reason; any thread
   // For a backup, as fabric::copy_stores(). Any thread but its own.
   Result<void> copy_stores(const std::string& to) const;
 

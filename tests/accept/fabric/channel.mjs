@@ -10,10 +10,10 @@ export const fabricTests = join(root, 'tests/fabric');
 if (!existsSync(join(fabricTests, 'node_modules'))) execFileSync('npm', ['ci', '--silent', '--no-audit', '--no-fund'], { cwd: fabricTests, stdio: 'inherit' });
 export const load = path => import(join(fabricTests, path));
 
-// Each node takes four ports, 2000 above those of the one before.
+// Each node takes four ports, 2000 above those of the one before. Modulo 16 they are apart from those that the chain has chosen.
 export async function freeFabricPort(nodes) {
   for (;;) {
-    const first = await freePorts(11_000, 4), others = [];
+    const first = await freePorts(11_008, 4), others = [];
     for (let i = 1; i < nodes; i++) others.push(await freePorts(first + 2000 * i, 4, 1) === first + 2000 * i);
     if (others.every(Boolean)) return first;
   }

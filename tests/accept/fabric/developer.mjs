@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // `hanse dev --fabric`, Fabric's gateway SDK for Node, and a chaincode in JavaScript under `hanse chaincode run`.
 //   --ready-ms 3000
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { createPrivateKey } from 'node:crypto';
 import { once } from 'node:events';
 import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -45,6 +45,19 @@ async function useSample(network) {
   assert(refusal instanceof sdk.EndorseError && refusal.details[0].message.includes('asset70 does not exist'), String(refusal));
 }
 
+function deployVersions(folder) {
+  const run = (...args) => { const { stdout, stderr } = spawnSync(hanse, ['chaincode', ...args, '--dir', folder], { encoding: 'utf8' }); return stdout + stderr; };
+  const answers = (words, ...args) => { const said = run(...args); assert(said.includes(words), `${args.join(' ')}: ${said}`); };
+  const deploy = ['deploy', 'sample', '--name', 'guarded', '--init-required'];
+  for (let again = 0; again < 2; again++) answers('at sequence 1', ...deploy, '--version', '1.0');
+  answers('must call as init first', 'invoke', 'guarded', 'InitLedger');
+  answers('is valid', 'invoke', '--init', 'guarded', 'InitLedger');
+  answers('at sequence 1', ...deploy);
+  answers('asset1', 'query', 'guarded', 'ReadAsset', 'asset1');
+  answers('at sequence 2', ...deploy, '--version', '1.1');
+  answers('must call as init first', 'query', 'guarded', 'ReadAsset', 'asset1');
+}
+
 async function useShelf(network) {
   const shelf = network.getContract('shelf'), ask = async (...args) => JSON.parse(text(await shelf.evaluateTransaction(...args)));
   const events = await network.getChaincodeEvents('shelf', { startBlock: 0n }), puts = [['a', 5], ['b', 1], ['c', 9], ['d', 7], ['a', 6]];
@@ -71,6 +84,7 @@ export async function run() {
     assert(now() - began <= option('ready-ms', 3000), 'that is too long');
     ({ client, network } = connect(data, port + 1));
     await useSample(network);
+    deployVersions(data);
 
     cpSync(join(fabricTests, 'chaincode/shelf'), source, { recursive: true });
     symlinkSync(join(fabricTests, 'node_modules'), join(source, 'node_modules'));

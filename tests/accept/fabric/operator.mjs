@@ -37,6 +37,11 @@ class Operator {
   doctor(i) { return said('doctor', this.node(i)); }
   async page(i, path) { return (await fetch(this.chain.console(i) + path)).text(); }
   async problems(i) { return (JSON.parse(await this.page(i, '/problems')).problems ?? []).map(one => `${one.problem}: ${one.text}`).join('\n'); }
+  async readiness(i, channel = 'mychannel') {
+    const answer = await fetch(`${this.chain.console(i)}/readyz?channel=${channel}`);
+    return `${answer.status} ${await answer.text()}`;
+  }
+  isReady(i) { return until(`node${i} is ready`, kWithinMs, async () => (assert.equal(await this.readiness(i), '200 ready\n'), true)); }
   reports(i, pattern) { return until(`node${i} reports ${pattern}`, kWithinMs, async () => (assert.match(await this.problems(i), pattern), true)); }
   isWell(i) { return until(`node${i} reports nothing`, kWithinMs, async () => (assert.equal(await this.problems(i), ''), true)); }
   create() { return this.chain.jsonLater('chaincode', 'invoke', 'basic', 'CreateAsset', `made${this.#serial++}`, 'blue', '1', 'Riga', '1', '--dir', this.chain.dir); }
@@ -83,8 +88,14 @@ async function halfStop(operator, meanwhile) {
   assert.match(await operator.page(0, '/healthz'), /^channel mychannel, at its orderer/m);
   assert.match(await operator.page(0, '/metrics'), /^hanse_channel_problem{channel="mychannel",problem="no_quorum"} 1$/m);
   assert.match(operator.doctor(0), /no_quorum: channel mychannel/);
+  assert.match(await operator.readiness(0), /^503 channel mychannel, at its orderer: only 2 of its 4/);
+  assert.match(await operator.readiness(0, 'other'), /^503 .*no channel of that name/);
+  operator.stop(1);
+  operator.start(1);
+  assert.match(await operator.readiness(1), /^503 /, 'a node that has just started has met no quorum');
   operator.start(2);
   await operator.isWell(0);
+  for (const i of [0, 1, 2]) await operator.isReady(i);
   console.log('half of the nodes stop: the channel is named, and nothing is left of it afterwards');
 }
 
