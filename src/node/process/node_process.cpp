@@ -335,9 +335,8 @@ Result<void> NodeProcess::Impl::start_rpc(const NodeConfig& config) {
       [this] { return neighbours(); }, console ? console->pages() : rpc::Pages());
   if (!started) return pass(started);
   rpc = std::move(*started);
-  if (fabric)
-    rpc->add_group({.health = fabric->health(),
-                    .why_not_ready = [this](const std::string& id) { return fabric->why_not_ready(id); }});
+  const auto why_not_ready = [this](const std::string& id) { return fabric->why_not_ready(id); };
+  if (fabric) rpc->add_group({.health = fabric->health(), .why_not_ready = why_not_ready});
   for (const GroupSlot& group : groups)
     if (!group.runs()) rpc->remove_group(group.name().id);
   add_web3_paths();
