@@ -62,6 +62,14 @@ net::HttpResponse readiness(const All& all) {
   return why_not.empty() ? plain(200, "ready\n") : plain(503, std::move(why_not));
 }
 
+std::optional<std::string> channel_in(std::string target) {
+  constexpr std::string_view kName = "&channel=";
+  std::ranges::replace(target, '?', '&');
+  const std::size_t at = target.find(kName), begin = at + kName.size();
+  if (at == std::string::npos) return std::nullopt;
+  return target.substr(begin, target.find('&', begin) - begin);
+}
+
 net::HttpResponse channel_readiness(const std::vector<GroupEndpoint>& endpoints, const std::string& channel_id) {
   const auto found = std::ranges::find_if(endpoints, [](const GroupEndpoint& one) { return !!one.why_not_ready; });
   std::string why_not = found == endpoints.end() ? "this process runs no channels\n" : found->why_not_ready(channel_id);
@@ -132,8 +140,8 @@ net::HttpHandler monitoring_handler(std::function<std::vector<GroupEndpoint>()> 
     if (request.method != "GET" && request.method != "HEAD") return reply(plain(405, "GET expected\n"));
     if (path == "/metrics")
       return reply({.content_type = kPrometheusText, .body = metrics.render() + traffic_metrics(endpoints())});
-    if (constexpr std::string_view kOfChannel = "/readyz?channel="; request.target.starts_with(kOfChannel))
-      return reply(channel_readiness(endpoints(), request.target.substr(kOfChannel.size())));
+    if (const auto channel_id = page == readiness ? channel_in(request.target) : std::nullopt)
+      return reply(channel_readiness(endpoints(), *channel_id));
     if (page == nullptr)
       return reply(plain(404,
                          "no such page; there are /metrics, /healthz, /readyz and /problems. A node serves its "

@@ -310,6 +310,7 @@ void expect_sums_by_tables() {
 }
 TEST(LanesSignerTables, FindTheSumsThatTheLibraryFinds) { expect_sums_by_tables<Sm2>(); }
 TEST(LanesSignerTables, FindThemOnSecp256k1WithTheParityOfTheirY) { expect_sums_by_tables<Secp256k1>(); }
+TEST(LanesSignerTables, FindThemOnP256) { expect_sums_by_tables<P256>(); }
 
 // Any digits, of which the library, the checked words and each engine make the same sum.
 template <class C>

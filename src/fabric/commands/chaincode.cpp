@@ -196,7 +196,8 @@ void add_chaincode(cli::Commands& commands) {
     app->add_option("--collections", options->plan.collections_file,
                     "a JSON file of private collections, as `peer lifecycle` takes it");
   }
-  deployment.add_option("--version", options->plan.version, "of the definition; without it the sequence");
+  deployment.add_option("--version", options->plan.version,
+                        "without it a definition that changes takes its sequence as its version");
   deployment.add_flag("--init-required", options->plan.init_required,
                       "nothing runs before `hanse chaincode invoke --init` has, once for each version");
   CLI::App& invoke = commands.add(chaincode, "invoke", "send a transaction, and wait until it is committed",

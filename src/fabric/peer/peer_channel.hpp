@@ -23,7 +23,7 @@ class PeerChannel final : public BlockSource {
   Result<OutcomePtr> outcome(std::uint64_t number) const;
   const ChannelState& state() const { return state_; }
   Standing standing() const;
-  const std::string& pull_problem() const { return puller_.problem(); }
+  std::uint64_t received_height() const { return puller_.received_height(); }
   std::uint64_t earlier_height() const { return heights_.front(); }  // two meetings ago: a peer that has less is behind
   std::vector<port::Problem> problems() const;
 

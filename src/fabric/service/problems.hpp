@@ -19,8 +19,15 @@ using ChannelProblems = std::map<std::string, std::vector<port::Problem>>;
 
 ChannelProblems problems_of(const Roles& roles);  // each text begins with the role: "its peer: …"
 
-// A line for each error among its `problems`, and for a role that has yet to meet the others or to catch up.
-std::string why_not_ready(const Roles& roles, const std::string& channel_id, std::span<const port::Problem> problems);
+class Readiness {
+ public:
+  // Of every channel a line for each error among its `problems`, and for a role that has yet to meet the others or to
+  // catch up.
+  std::map<std::string, std::string> judge(const Roles& roles, const ChannelProblems& problems, TimeMs steady_ms);
+
+ private:
+  std::map<std::string, TimeMs> settled_at_ms_;
+};
 
 class ProblemReport {
  public:

@@ -88,6 +88,7 @@ struct Service::Impl {
   const std::vector<CertificateLife> certificates = certificate_lives(settings);
   Marks marks{settings.files};
   ProblemReport report{around.metrics, around.log};
+  Readiness readiness;
   mutable std::mutex problems_mutex;
   std::vector<port::Problem> problems;
   std::map<std::string, std::string> why_not_ready;  // of every channel
@@ -231,9 +232,7 @@ void Service::Impl::look() {
   report.tell(by_channel, runtime.steady_ms());
   std::vector<port::Problem> found;
   for (const auto& [id, of_one] : by_channel) found.insert(found.end(), of_one.begin(), of_one.end());
-  std::map<std::string, std::string> reasons;
-  for (const auto& [id, of_one] : by_channel)
-    if (!id.empty()) reasons[id] = fabric::why_not_ready(roles(), id, of_one);
+  auto reasons = readiness.judge(roles(), by_channel, runtime.steady_ms());
   const std::lock_guard lock(problems_mutex);
   problems = std::move(found), why_not_ready = std::move(reasons);
   loop.after(kLookEvery, [this] { look(); });

@@ -146,12 +146,12 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
 
 }  // namespace
 
-// Those who have left are found by asking all, which is done whenever there are twice as many.
 Result<Block> BlockSource::opened_block(std::uint64_t number) const {
   const auto bytes = block(number);
   return bytes ? decode<Block>(*bytes) : pass(bytes);
 }
 
+// Those who have left are found by asking all, which is done whenever there are twice as many.
 void BlockSource::follow(std::function<bool()> wake) {
   if (followers_.size() > 2 * swept_at_count_) wake_followers(), swept_at_count_ = followers_.size();
   followers_.push_back(std::move(wake));

@@ -9,10 +9,10 @@ Result<void> check_format_row(BytesView row, const std::string& where) {
   const auto version = read_be<std::uint32_t>(row.data());
   if (version == kFormatVersion || version == kPackedFormatVersion) return {};
   const bool newer = version > kFormatVersion;
-  return fail(
-      newer ? Code::newer_data : Code::older_data,
-      "{} was written in data format {}, this program reads format {}: run the {} version of hanse that wrote it",
-      where, version, kFormatVersion, newer ? "newer" : "older");
+  return fail(newer ? Code::newer_data : Code::older_data,
+              "{} was written in data format {}, this program reads formats {} and {}: run the {} version of hanse "
+              "that wrote it",
+              where, version, kFormatVersion, kPackedFormatVersion, newer ? "newer" : "older");
 }
 
 Result<void> check_format(KvStore& store, const std::string& where) {

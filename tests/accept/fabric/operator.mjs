@@ -96,6 +96,8 @@ async function halfStop(operator, meanwhile) {
   operator.start(2);
   await operator.isWell(0);
   for (const i of [0, 1, 2]) await operator.isReady(i);
+  assert.equal(await operator.readiness(0, 'mychannel&t=1'), '200 ready\n');
+  assert.match(await operator.page(0, '/readyz?t=1&channel=other'), /no channel of that name/);
   console.log('half of the nodes stop: the channel is named, and nothing is left of it afterwards');
 }
 
