@@ -73,7 +73,7 @@ std::optional<std::string> channel_in(std::string target) {
 net::HttpResponse channel_readiness(const std::vector<GroupEndpoint>& endpoints, const std::string& channel_id) {
   const auto found = std::ranges::find_if(endpoints, [](const GroupEndpoint& one) { return !!one.why_not_ready; });
   std::string why_not = found == endpoints.end() ? "this process runs no channels\n" : found->why_not_ready(channel_id);
-  return why_not.empty() ? plain(200, "ready\n") : plain(503, std::move(why_not));
+  return why_not.empty() ? plain(200, fmt::format("ready: {}\n", channel_id)) : plain(503, std::move(why_not));
 }
 
 void write_problems(JsonWriter& json, const std::vector<Problem>& problems) {

@@ -32,7 +32,7 @@ struct ChaincodeOptions {
 
 std::string json_text(const Json& json) { return json.dump(-1, ' ', false, Json::error_handler_t::replace); }
 
-Result<std::int64_t> deploy(LocalNetwork& network, ChaincodePlan plan, std::string package) {
+Result<DefinitionArgs> deploy(LocalNetwork& network, ChaincodePlan plan, std::string package) {
   const auto opened = open_package(package);
   if (!opened) return pass(opened);
   plan.package = std::move(package), plan.package_id = opened->package.id;
@@ -43,11 +43,13 @@ Result<cli::Answer> chaincode_deploy(const ChaincodeOptions& options) {
   auto package =
       options.source == kSampleType ? make_package(kSampleType, kSampleType, {}) : read_whole_file(options.source);
   const auto network = package ? LocalNetwork::open(options.folder) : pass(package);
-  const auto sequence = network ? deploy(**network, options.plan, std::move(*package)) : pass(network);
-  if (!sequence) return pass(sequence);
+  const auto defined = network ? deploy(**network, options.plan, std::move(*package)) : pass(network);
+  if (!defined) return pass(defined);
   return cli::Answer{
-      fmt::format("{} is defined on {}, at sequence {}", options.plan.name, options.plan.channel_id, *sequence),
-      json_text({{"sequence", *sequence}})};
+      fmt::format("{} is defined on {}, at sequence {}, version {}{}", options.plan.name, options.plan.channel_id,
+                  defined->sequence, printable(defined->version),
+                  defined->init_required ? "; each version begins with `hanse chaincode invoke --init`" : ""),
+      json_text({{"sequence", defined->sequence}, {"version", defined->version}})};
 }
 
 void say(const std::string& line) {
@@ -196,8 +198,14 @@ void add_chaincode(cli::Commands& commands) {
     app->add_option("--collections", options->plan.collections_file,
                     "a JSON file of private collections, as `peer lifecycle` takes it");
   }
-  deployment.add_option("--version", options->plan.version,
-                        "without it a definition that changes takes its sequence as its version");
+  deployment
+      .add_option("--version", options->plan.version,
+                  "without it a definition that changes takes its sequence as its version")
+      ->check([](const std::string& text) {
+        return text.empty() || text.size() > 256 || text.starts_with('-')
+                   ? "it has 1 to 256 characters, and begins with no -"
+                   : "";
+      });
   deployment.add_flag("--init-required", options->plan.init_required,
                       "nothing runs before `hanse chaincode invoke --init` has, once for each version");
   CLI::App& invoke = commands.add(chaincode, "invoke", "send a transaction, and wait until it is committed",

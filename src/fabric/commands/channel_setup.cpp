@@ -174,7 +174,7 @@ Result<std::vector<std::string>> join_nodes(const LocalNetwork& network, const s
   return all_joined ? Result<std::vector<std::string>>(outcomes) : pass(all_joined);
 }
 
-Result<std::int64_t> define_chaincode(LocalNetwork& network, const ChaincodePlan& plan) {
+Result<DefinitionArgs> define_chaincode(LocalNetwork& network, const ChaincodePlan& plan) {
   const auto first = network.peer_of("");
   auto definition = first ? definition_of(plan) : pass(first);
   const auto is_committed =
@@ -204,12 +204,12 @@ Result<std::int64_t> define_chaincode(LocalNetwork& network, const ChaincodePlan
         !sent)
       return pass(sent);
   }
-  if (*is_committed) return definition->sequence;
+  if (*is_committed) return definition;
   // The last to approve has all blocks with approvals.
   const auto sent = network.submit(*network.peers().back(),
                                    lifecycle(plan.channel_id, "CommitChaincodeDefinition", encode(*definition)));
   if (!sent) return within("the organisations of this folder have approved, and it is not committed", sent.error());
-  return definition->sequence;
+  return definition;
 }
 
 }  // namespace hanse::fabric

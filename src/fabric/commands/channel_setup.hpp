@@ -28,9 +28,9 @@ struct ChaincodePlan {
   bool init_required = false;
 };
 
-// Installs, approves for each organisation of the folder, and commits. Answers the sequence; where all is as planned
+// Installs, approves for each organisation of the folder, and commits. Answers the definition; where all is as planned
 // already, nothing is sent.
-Result<std::int64_t> define_chaincode(LocalNetwork& network, const ChaincodePlan& plan);
+Result<DefinitionArgs> define_chaincode(LocalNetwork& network, const ChaincodePlan& plan);
 
 void add_channel_update(cli::Commands& commands, CLI::App& channel);
 void add_channel_prove(cli::Commands& commands, CLI::App& channel);

@@ -12,6 +12,7 @@ namespace {
 
 constexpr std::array<std::uint8_t, 1> kJoinedWithKey{0xa2};
 constexpr TimeMs kOpenAgainMs = 5'000, kAskAgainMs = 1'000, kNoQuorumPatienceMs = 3'000;
+constexpr TimeMs kHangsAfterMs = 8'000;  // consenters tell how far they are also when nothing happens
 
 }  // namespace
 
@@ -48,8 +49,10 @@ Result<void> OrderedChannel::start_consenter() {
   auto opened = Consenter::open(*store_, parts_.keys, parts_.around.signatures.cache(), {}, routes, log_);
   if (!opened) return pass(opened);
   consenter_ = std::move(*opened);
-  links_.emplace(parts_.dialer, log_,
-                 [this](const NodeId& peer, bool is_connected) { consenter_->on_peer(peer, is_connected); });
+  links_.emplace(parts_.dialer, log_, [this](const NodeId& peer, bool is_connected) {
+    if (is_connected) heard_ms_[peer] = parts_.runtime.steady_ms();
+    consenter_->on_peer(peer, is_connected);
+  });
   syncs_.emplace(0).start(parts_.runtime, node::StrandKind::sync, [this] { return sync_turn(); });
   had_quorum_ms_ = parts_.runtime.steady_ms();
   log_.info("the channel has {} block(s), and is ordered by {}", height(), config()->consensus_in_words());
@@ -151,6 +154,11 @@ Result<Block> OrderedChannel::opened_block(std::uint64_t number) const {
   return number < height() ? consenter_->opened_block(number) : BlockSource::opened_block(number);
 }
 
+bool OrderedChannel::has_heard(const NodeId& consenter) const {
+  const auto heard = heard_ms_.find(consenter);
+  return heard != heard_ms_.end() && parts_.runtime.steady_ms() - heard->second < kHangsAfterMs;
+}
+
 bool OrderedChannel::is_ordering() const {
   return consenter_ && !joined_config_ && parts_.runtime.steady_ms() - had_quorum_ms_ < kNoQuorumPatienceMs &&
          parts_.keys.votes_in(*config());
@@ -199,8 +207,9 @@ void OrderedChannel::take_link(const GrpcStreamPtr& stream) {
     stream->on_message = [weak, stream](const std::string& message) {
       const auto self = weak.lock();
       const auto sender = self && self->links_ ? self->links_->consenter_with(stream->peer()) : std::nullopt;
-      if (sender) self->consenter_->on_message(*sender, as_bytes(message));
-      else stream->finish({GrpcCode::permission_denied, "it knows this orderer as a consenter no more"});
+      if (!sender) return stream->finish({GrpcCode::permission_denied, "it knows this orderer as a consenter no more"});
+      self->heard_ms_[*sender] = self->parts_.runtime.steady_ms();
+      self->consenter_->on_message(*sender, as_bytes(message));
     };
   });
 }

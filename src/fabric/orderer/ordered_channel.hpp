@@ -41,6 +41,7 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   std::uint64_t height() const override { return consenter_ ? consenter_->height() : 0; }
   Result<std::string> block(std::uint64_t number) const override;
   Result<Block> opened_block(std::uint64_t number) const override;
+  bool has_heard(const NodeId& consenter) const;  // lately; one that hangs stays connected
   OrderingStatus status() const;
   bool is_ordering() const;
   const Consenter* consenter() const { return consenter_.get(); }       // null: it does not run
@@ -68,6 +69,7 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   std::optional<Block> joined_with_;
   ConfigPtr joined_config_;  // until the blocks have led there
   std::vector<Consenter::Submission> submissions_;
+  std::map<NodeId, TimeMs> heard_ms_;
   std::vector<std::weak_ptr<net::GrpcStream>> incoming_;
   std::string failure_;
   TimeMs due_ms_ = 0, had_quorum_ms_ = 0;

@@ -33,17 +33,19 @@ Problem problem_in(const OrderingStatus& status) {
 }
 
 // Of an orderer that is connected to a quorum.
-void judge_votes(const group::GroupStatus& core, const ChannelConfig& config, std::vector<Problem>& out) {
+void judge_votes(const OrderedChannel& channel, std::vector<Problem>& out) {
+  const group::GroupStatus core = channel.consenter()->status();
+  const ChannelConfig& config = *channel.config();
   const bool is_silent = core.condition == group::Condition::votes_lost;
   std::size_t voting = is_silent ? 0 : 1, silent = 1 - voting;
   for (const ConsenterEntry& one : config.consenters)
     if (std::ranges::count(core.peers, one.vote_key, &PeerHead::node) > 0)
-      ++(std::ranges::count(core.silent, one.vote_key) > 0 ? silent : voting);
+      ++(std::ranges::count(core.silent, one.vote_key) > 0 || !channel.has_heard(one.vote_key) ? silent : voting);
   if (silent > 0 && voting < quorum_weight(config.consensus, config.consenters.size()))
     out.push_back({ProblemKind::no_quorum, Severity::error,
                    fmt::format("only {} of its {} consenters vote, which is no quorum; {} more connected, and silent",
                                voting, config.consenters.size(), silent),
-                   "start those that are stopped; if all run, put back the old store of a silent one"});
+                   "start those that are stopped or hang; if all run, put back the old store of a silent one"});
   if (core.waits_ms >= kStalledAfterMs)
     out.push_back({ProblemKind::stalled, Severity::error,
                    fmt::format("transactions wait, and nothing was ordered for {} s", core.waits_ms / 1000),
@@ -62,7 +64,7 @@ void judge_votes(const group::GroupStatus& core, const ChannelConfig& config, st
 std::vector<Problem> problems_of(const OrderedChannel& channel) {
   if (const OrderingStatus status = channel.status(); !status.problem.empty()) return {problem_in(status)};
   std::vector<Problem> out;
-  if (channel.is_ordering()) judge_votes(channel.consenter()->status(), *channel.config(), out);
+  if (channel.is_ordering()) judge_votes(channel, out);
   return out;
 }
 
@@ -101,7 +103,7 @@ std::uint64_t middle_height(const PeerChannel& channel) {
 std::string why_not_ready(const Roles& roles, const std::string& channel_id, std::span<const Problem> problems) {
   std::string lines;
   for (const Problem& one : problems)
-    if (one.severity >= Severity::error) lines += printable(one.text) + '\n';
+    if (one.severity >= Severity::error || one.kind == ProblemKind::votes_lost) lines += printable(one.text) + '\n';
   if (!lines.empty()) return lines;
   const auto add = [&](std::string_view role, std::string_view text) {
     lines += fmt::format("channel {}, at its {}: {}\n", channel_id, role, text);

@@ -52,7 +52,8 @@ function deployVersions(folder) {
   for (let again = 0; again < 2; again++) answers('at sequence 1', ...deploy, '--version', '1.0');
   answers('must call as init first', 'invoke', 'guarded', 'InitLedger');
   answers('is valid', 'invoke', '--init', 'guarded', 'InitLedger');
-  answers('at sequence 1', ...deploy);
+  answers('at sequence 1, version 1.0', ...deploy);
+  for (const version of ['', '--init-required']) answers('1 to 256 characters', ...deploy, '--version', version);
   answers('asset1', 'query', 'guarded', 'ReadAsset', 'asset1');
   answers('at sequence 2', ...deploy, '--version', '1.1');
   answers('must call as init first', 'query', 'guarded', 'ReadAsset', 'asset1');

@@ -41,7 +41,7 @@ class Operator {
     const answer = await fetch(`${this.chain.console(i)}/readyz?channel=${channel}`);
     return `${answer.status} ${await answer.text()}`;
   }
-  isReady(i) { return until(`node${i} is ready`, kWithinMs, async () => (assert.equal(await this.readiness(i), '200 ready\n'), true)); }
+  isReady(i) { return until(`node${i} is ready`, kWithinMs, async () => (assert.equal(await this.readiness(i), '200 ready: mychannel\n'), true)); }
   reports(i, pattern) { return until(`node${i} reports ${pattern}`, kWithinMs, async () => (assert.match(await this.problems(i), pattern), true)); }
   isWell(i) { return until(`node${i} reports nothing`, kWithinMs, async () => (assert.equal(await this.problems(i), ''), true)); }
   create() { return this.chain.jsonLater('chaincode', 'invoke', 'basic', 'CreateAsset', `made${this.#serial++}`, 'blue', '1', 'Riga', '1', '--dir', this.chain.dir); }
@@ -66,6 +66,7 @@ async function aDiskDies(operator) {
   assert.deepEqual(stores(chain.json('restore', backup, operator.node(3))), ['peer/mychannel', 'orderer/mychannel silent']);
   operator.start(3);
   await operator.reports(3, /^votes_lost: channel mychannel/m);
+  assert.match(await operator.readiness(3), /^503 .*silent/s);
   await operator.has(3);
   await until('its package is installed', kWithinMs, () => existsSync(operator.node(3, 'fabric/packages')));
 
@@ -96,9 +97,23 @@ async function halfStop(operator, meanwhile) {
   operator.start(2);
   await operator.isWell(0);
   for (const i of [0, 1, 2]) await operator.isReady(i);
-  assert.equal(await operator.readiness(0, 'mychannel&t=1'), '200 ready\n');
+  assert.equal(await operator.readiness(0, 'mychannel&t=1'), '200 ready: mychannel\n');
   assert.match(await operator.page(0, '/readyz?t=1&channel=other'), /no channel of that name/);
   console.log('half of the nodes stop: the channel is named, and nothing is left of it afterwards');
+}
+
+async function halfHang(operator) {
+  const pids = [2, 3].map(i => Number(readFileSync(operator.node(i, 'node.pid'), 'utf8')));
+  await operator.isReady(0);
+  try {
+    for (const pid of pids) process.kill(pid, 'SIGSTOP');
+    await operator.reports(0, /^no_quorum: channel mychannel/m);
+    assert.match(await operator.readiness(0), /^503 /);
+  } finally {
+    for (const pid of pids) process.kill(pid, 'SIGCONT');
+  }
+  await operator.isReady(0);
+  console.log('half of the nodes hang: an idle channel is not ready');
 }
 
 // Node 3 is stopped.
@@ -173,6 +188,7 @@ export const run = () => acceptChannel('fabric, operator', { nodes: 4, prepare }
   await until('the sample is deployed', kWithinMs, () => chain.jsonLater('chaincode', 'deploy', 'sample', '--name', 'basic', '--dir', chain.dir));
   await until('a first asset', kWithinMs, async () => said('chaincode', 'invoke', 'basic', 'InitLedger', '--dir', chain.dir).includes('is valid'));
   await aDiskDies(operator);
+  await halfHang(operator);
   await halfStop(operator, wrongSettings);
   await aFolderIsLost(operator);
   await mistakes(operator);
