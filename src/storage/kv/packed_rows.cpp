@@ -22,8 +22,8 @@ void put_packed(WriteBatch& batch, BytesView key, BytesView value) {
   if (value.size() < kPackedFromBytes || value.size() > LZ4_MAX_INPUT_SIZE) return batch.put(key, value);
   const std::size_t room = value.size() / 4 * 3;
   const auto row = std::make_unique_for_overwrite<char[]>(kHeadBytes + room);  // most of it is never touched
-  const int size = LZ4_compress_default(as_text(value).data(), row.get() + kHeadBytes, static_cast<int>(value.size()),
-                                        static_cast<int>(room));
+  const int size = LZ4_compress_default(reinterpret_cast<const char*>(value.data()), row.get() + kHeadBytes,
+                                        static_cast<int>(value.size()), static_cast<int>(room));
   if (size == 0) return batch.put(key, value);
   Bytes head{0}, version;
   append_be(head, static_cast<std::uint32_t>(value.size()));
