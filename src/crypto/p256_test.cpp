@@ -205,6 +205,7 @@ TEST_F(P256Verification, SaysTheSameBeforeAndAfterAKeyHasItsTable) {
 
 TEST_F(P256Verification, ManySignaturesOfFewKeysAreCheckedByTheirCombs) {
   if (lanes::engines().empty()) GTEST_SKIP() << "this CPU has no lanes";
+  prng_ = Prng(12);  // the tables of other tests' keys are still there
   const ChosenFactors keys[] = {ChosenFactors(number()), ChosenFactors(number()), ChosenFactors(number())};
   ASSERT_FALSE(keys[0].has_combs());
   for (const std::size_t size : {90, 16, 17, 64, 65, 150}) {
