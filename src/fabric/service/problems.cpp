@@ -4,8 +4,6 @@
 
 #include <algorithm>
 
-#include "base/text_encoding.hpp"
-
 namespace hanse::fabric {
 namespace {
 
@@ -13,8 +11,7 @@ using port::Problem;
 using port::ProblemKind;
 using port::Severity;
 
-constexpr TimeMs kStalledAfterMs = 10'000, kSettlesMs = 2'000;
-constexpr std::uint64_t kInStepBlocks = 8;
+constexpr TimeMs kStalledAfterMs = 10'000;
 constexpr ProblemKind kOfNode[] = {ProblemKind::certificate, ProblemKind::behind};
 constexpr ProblemKind kOfChannel[] = {ProblemKind::halted,     ProblemKind::disk_failing, ProblemKind::not_member,
                                       ProblemKind::behind,     ProblemKind::no_quorum,    ProblemKind::stalled,
@@ -83,46 +80,6 @@ std::vector<Problem> problems_of(const PeerChannel& channel, const Peer& peer) {
   return out;
 }
 
-std::string why_not_in_step(const OrderedChannel& channel) {
-  if (!channel.is_ordering()) return "it does not order yet";
-  const group::GroupStatus core = channel.consenter()->status();
-  const std::size_t count = channel.config()->consenters.size();
-  if (core.peers.size() + 1 < quorum_weight(channel.config()->consensus, count))
-    return fmt::format("it has met only {} of the {} other consenters", core.peers.size(), count - 1);
-  return core.syncing ? fmt::format("catching up, block {} of {}", core.appended, core.highest_known) : "";
-}
-
-// Of the other peers; one that boasts does not raise it, unless it is the only one.
-std::uint64_t middle_height(const PeerChannel& channel) {
-  std::vector<std::uint64_t> heights;
-  for (const Neighbour& one : channel.neighbours().alive()) heights.push_back(one.standing.height);
-  std::ranges::sort(heights);
-  return heights.empty() ? 0 : heights[(heights.size() - 1) / 2];
-}
-
-std::string why_not_ready(const Roles& roles, const std::string& channel_id, std::span<const Problem> problems) {
-  std::string lines;
-  for (const Problem& one : problems)
-    if (one.severity >= Severity::error || one.kind == ProblemKind::votes_lost) lines += printable(one.text) + '\n';
-  if (!lines.empty()) return lines;
-  const auto add = [&](std::string_view role, std::string_view text) {
-    lines += fmt::format("channel {}, at its {}: {}\n", channel_id, role, text);
-  };
-  std::optional<std::uint64_t> ordered;
-  if (roles.orderer && roles.orderer->channels().contains(channel_id)) {
-    const OrderedChannel& channel = *roles.orderer->channels().at(channel_id);
-    ordered = channel.height();
-    if (const std::string why = why_not_in_step(channel); !why.empty()) add("orderer", why);
-  }
-  if (roles.peer && roles.peer->channels().contains(channel_id)) {
-    const PeerChannel& channel = *roles.peer->channels().at(channel_id);
-    const std::uint64_t known = std::max(ordered ? *ordered : middle_height(channel), channel.received_height());
-    if (known > channel.height() + kInStepBlocks)
-      add("peer", fmt::format("catching up, {} of {} blocks", channel.height(), known));
-  }
-  return lines;
-}
-
 }  // namespace
 
 ChannelProblems problems_of(const Roles& roles) {
@@ -141,22 +98,6 @@ ChannelProblems problems_of(const Roles& roles) {
     add(id, "peer", {{ProblemKind::halted, Severity::error, "the store does not open: " + why, kSeeManual}});
   for (const auto& [id, channel] : roles.peer->channels()) add(id, "peer", problems_of(*channel, *roles.peer));
   return all;
-}
-
-// Just after a start or a join nobody has told the node how far the channel is, so the first answer waits.
-std::map<std::string, std::string> Readiness::judge(const Roles& roles, const ChannelProblems& problems,
-                                                    TimeMs steady_ms) {
-  std::erase_if(settled_at_ms_, [&](const auto& one) { return !problems.contains(one.first); });
-  std::map<std::string, std::string> reasons;
-  for (const auto& [id, found] : problems) {
-    if (id.empty()) continue;
-    std::string& lines = reasons[id] = why_not_ready(roles, id, found);
-    TimeMs& settled_at_ms = settled_at_ms_.try_emplace(id, steady_ms + kSettlesMs).first->second;
-    if (steady_ms >= settled_at_ms) continue;
-    if (lines.empty()) lines = fmt::format("channel {}: it is asking the others how far they are\n", id);
-    else settled_at_ms = steady_ms + kSettlesMs;
-  }
-  return reasons;
 }
 
 void ProblemReport::tell(const ChannelProblems& problems, TimeMs steady_ms) {

@@ -19,16 +19,6 @@ using ChannelProblems = std::map<std::string, std::vector<port::Problem>>;
 
 ChannelProblems problems_of(const Roles& roles);  // each text begins with the role: "its peer: …"
 
-class Readiness {
- public:
-  // Of every channel a line for each error among its `problems`, and for a role that has yet to meet the others or to
-  // catch up.
-  std::map<std::string, std::string> judge(const Roles& roles, const ChannelProblems& problems, TimeMs steady_ms);
-
- private:
-  std::map<std::string, TimeMs> settled_at_ms_;
-};
-
 class ProblemReport {
  public:
   ProblemReport(Registry& metrics, Log log) : metrics_(metrics), log_(std::move(log)) {}

@@ -13,6 +13,7 @@
 #include "fabric/service/examine.hpp"
 #include "fabric/service/marks.hpp"
 #include "fabric/service/pages.hpp"
+#include "fabric/service/readiness.hpp"
 #include "fabric/service/waiting_packages.hpp"
 
 namespace hanse::fabric {

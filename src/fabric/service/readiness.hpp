@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Whether a load balancer may send a channel's clients to this node. On the loop.
+#pragma once
+#include "fabric/service/problems.hpp"
+
+namespace hanse::fabric {
+
+class Readiness {
+ public:
+  // Of every channel a line for each error among its `problems`, and for a role that has yet to meet the others or to
+  // catch up.
+  std::map<std::string, std::string> judge(const Roles& roles, const ChannelProblems& problems, TimeMs steady_ms);
+
+ private:
+  std::map<std::string, TimeMs> settled_at_ms_;
+};
+
+}  // namespace hanse::fabric
