@@ -126,7 +126,7 @@ void OrderedChannel::ask_for_genesis() {
   const std::string& address = consenters[genesis_tries_++ % consenters.size()].address;
   const auto client = parts_.dialer.client(address, joined_config_->tls_authorities(joined_config_->orderers));
   if (!client) return void(failure_ = client.error().text);
-  const Envelope seek = seek_envelope(parts_.keys.identity, id_, parts_.dialer.certificate_hash(), 0, 0);
+  const Envelope seek = seek_envelope(parts_.keys.identity, id_, parts_.dialer.certificate_hash(), seek_blocks(0, 0));
   (*client)->call(kOrdererDeliver, encode(seek), std::chrono::seconds(10),
                   [weak = weak_from_this(), life = life_, address](const net::GrpcAnswer& answer) {
                     const auto self = weak.lock();

@@ -8,8 +8,7 @@ namespace hanse::fabric {
 namespace {
 
 constexpr std::uint64_t kAhead = 16;  // blocks that wait for the committer, and as many that are asked for
-constexpr TimeMs kWithheldAfterMs = 3'000, kSilentAfterMs = 60'000;
-constexpr TimeMs kStandsAfterMs = 15'000;  // a stream to somebody who does not answer has ended by then
+constexpr TimeMs kWithheldAfterMs = 3'000, kHeaderWithinMs = 10'000, kSilentAfterMs = 60'000;
 
 }  // namespace
 
@@ -24,8 +23,9 @@ void BlockPuller::tick() {
     give_up_source(""), turn_ = 0;
   else if (now_ms - heard_ms_ > kWithheldAfterMs && std::ranges::any_of(neighbours_.alive(), is_ahead))
     give_up_source("other peers have later blocks");
+  else if (stream_ && awaits_header_ && now_ms - heard_ms_ > kHeaderWithinMs) give_up_source("it does not answer");
   else if (now_ms - heard_ms_ > kSilentAfterMs) give_up_source("");
-  const bool has_source = own ? own->height() == next_ : stream_ && now_ms - heard_ms_ > kStandsAfterMs;
+  const bool has_source = own ? own->height() == next_ : stream_ && !awaits_header_;
   if (!problem_.empty() && has_source && std::ranges::none_of(neighbours_.alive(), is_ahead))
     problem_.clear();  // the channel is idle
   if (!own_ && !stream_) choose_source();
@@ -46,6 +46,7 @@ void BlockPuller::choose_source() {
     for (const std::string& address : one.addresses) sources.emplace_back(address, nullptr);
   for (const Neighbour& one : neighbours_.alive())
     if (one.standing.height > next_) sources.emplace_back(one.standing.address, one.client);
+  if (failure_count_ >= sources.size()) is_served_ = false;
   if (sources.empty()) return void(problem_ = "the configuration names no orderer's address");
   const auto& [address, peer] = sources[turn_ % sources.size()];
   const auto client = peer ? peer : parts_.dialer.client(address, config.tls_authorities(config.orderers));
@@ -57,11 +58,21 @@ void BlockPuller::choose_source() {
     if (stream == stream_.get()) give_up_source(status.message);
   };
   stream_->on_message = [this](const std::string& message) {
-    const auto response = decode<DeliverResponse>(message).value_or(DeliverResponse());
-    if (response.block && next_ < asked_up_to_) take(decode<Block>(*response.block), false);
-    else if (response.status != Status::success)
-      give_up_source(fmt::format("it answers {}", name_of(response.status.value_or(Status()))));
+    on_response(decode<DeliverResponse>(message).value_or(DeliverResponse()));
   };
+  awaits_header_ = true;
+  ask(seek_newest_header());
+}
+
+void BlockPuller::ask(const SeekInfo& seek) {
+  stream_->send(encode(seek_envelope(parts_.signer, state_.config->id, parts_.dialer.certificate_hash(), seek)));
+}
+
+void BlockPuller::on_response(const DeliverResponse& response) {
+  if (response.block && std::exchange(awaits_header_, false)) is_served_ = true, failure_count_ = 0;
+  else if (response.block && next_ < asked_up_to_) take(decode<Block>(*response.block), false);
+  else if (response.status != Status::success)
+    give_up_source(fmt::format("it answers {}", name_of(response.status.value_or(Status()))));
 }
 
 void BlockPuller::give_up_source(const std::string& why) {
@@ -69,7 +80,7 @@ void BlockPuller::give_up_source(const std::string& why) {
       !why.empty() && problem_.empty())
     log_.warn("{}", problem_ = problem);
   if (stream_) std::exchange(stream_, nullptr)->cancel();
-  own_ = nullptr, ++turn_;
+  own_ = nullptr, ++turn_, failure_count_ += why.empty() ? 0 : 1;
 }
 
 void BlockPuller::pull() {
@@ -80,8 +91,7 @@ void BlockPuller::pull() {
     else give_up_source(block.error().text);
   }
   if (!stream_ || asked_up_to_ > room_up_to) return;
-  stream_->send(encode(seek_envelope(parts_.signer, state_.config->id, parts_.dialer.certificate_hash(), asked_up_to_,
-                                     asked_up_to_ + kAhead - 1)));
+  ask(seek_blocks(asked_up_to_, asked_up_to_ + kAhead - 1));
   asked_up_to_ += kAhead;
 }
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Where a peer's blocks come from: the orderer in its own node, else the channel's orderers, else other peers. A source
-// that fails, sends a bad block, or keeps back blocks that other peers have, gives way to the next.
+// that fails, sends a bad block, or keeps back blocks that other peers have, gives way to the next. Another node is first
+// asked for its newest header, by which it shows that it serves even when no block is due.
 #pragma once
 #include "fabric/peer/neighbours.hpp"
 #include "fabric/validator/committer.hpp"
@@ -25,10 +26,13 @@ class BlockPuller {
 
   std::uint64_t received_height() const { return next_; }
   const std::string& problem() const { return problem_; }  // of the last source that failed, until another serves
+  bool is_served() const { return is_served_; }            // false until a source serves, and once all have failed
 
  private:
   void choose_source();
   void give_up_source(const std::string& why);
+  void ask(const SeekInfo& seek);
+  void on_response(const DeliverResponse& response);
   void take(Result<Block> block, bool is_trusted);
 
   PeerParts& parts_;
@@ -41,8 +45,10 @@ class BlockPuller {
   GrpcStreamPtr stream_;
   std::string source_, problem_;
   std::uint64_t next_, asked_up_to_ = 0;
-  std::size_t turn_ = 0;  // 0: the own orderer's
+  std::size_t turn_ = 0;           // 0: the own orderer's
+  std::size_t failure_count_ = 0;  // of sources, since one has served
   TimeMs heard_ms_ = 0;
+  bool awaits_header_ = false, is_served_ = false;
 };
 
 }  // namespace hanse::fabric

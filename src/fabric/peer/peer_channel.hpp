@@ -24,6 +24,7 @@ class PeerChannel final : public BlockSource {
   const ChannelState& state() const { return state_; }
   Standing standing() const;
   std::uint64_t received_height() const { return puller_.received_height(); }
+  bool is_served() const { return puller_.is_served(); }
   std::uint64_t earlier_height() const { return heights_.front(); }  // two meetings ago: a peer that has less is behind
   std::vector<port::Problem> problems() const;
 

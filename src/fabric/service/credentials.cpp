@@ -3,7 +3,7 @@
 #include "fabric/service/credentials.hpp"
 
 #include <filesystem>
-#include <set>
+#include <map>
 
 #include "crypto/pem_file.hpp"
 #include "crypto/x509.hpp"
@@ -47,20 +47,20 @@ Result<OrdererCredentials> read_orderer_credentials(const Settings& settings) {
 }
 
 std::vector<CertificateLife> certificate_lives(const Settings& settings) {
-  std::set<std::string> files{settings.admin_ca_file};
+  std::map<std::string, bool> is_own{{settings.admin_ca_file, false}};  // by file
   for (const auto& role : {settings.peer, settings.orderer}) {
     if (!role) continue;
-    files.insert(role->tls_cert_file);
+    is_own[role->tls_cert_file] = true;
     std::error_code absent;
-    for (const char* kind : {"signcerts", "cacerts", "intermediatecerts", "tlscacerts", "tlsintermediatecerts"})
+    for (const std::string_view kind : {"signcerts", "cacerts", "intermediatecerts", "tlscacerts", "tlsintermediatecerts"})
       for (const auto& entry : fs::directory_iterator(fs::path(role->msp_folder) / kind, absent))
-        files.insert(entry.path());
+        is_own[entry.path()] |= kind == "signcerts";
   }
   std::vector<CertificateLife> lives;
-  for (const std::string& file : files)
+  for (const auto& [file, own] : is_own)
     if (const auto all = x509::load_certificates(file)) {
       const x509::Certificate first = std::ranges::min(*all, {}, &x509::Certificate::valid_until_s);
-      lives.push_back({file, first.valid_from_s, first.valid_until_s});
+      lives.push_back({file, first.valid_from_s, first.valid_until_s, own});
     }
   return lives;
 }

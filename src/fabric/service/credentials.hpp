@@ -25,6 +25,7 @@ Result<OrdererCredentials> read_orderer_credentials(const Settings& settings);
 struct CertificateLife {
   std::string file;
   std::int64_t from_s = 0, until_s = 0;
+  bool is_own = false;  // not an authority's
 };
 
 // Of the node's own certificates and their authorities, as far as they can be read.

@@ -67,7 +67,7 @@ void look_at_settings(const Settings& settings, TimeMs now_ms, ChannelExaminatio
 }  // namespace
 
 std::optional<port::Problem> expiry_problem(const CertificateLife& certificate, TimeMs now_ms) {
-  const auto& [file, from_s, until_s] = certificate;
+  const auto& [file, from_s, until_s, is_own] = certificate;
   const std::int64_t now_s = now_ms / 1000;
   if (now_s < from_s)
     return {{ProblemKind::certificate, Severity::error,

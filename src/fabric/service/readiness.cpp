@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "base/text_encoding.hpp"
+#include "fabric/service/examine.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -52,6 +53,7 @@ std::string why_not_ready(const Roles& roles, const std::string& channel_id, std
     const std::uint64_t known = std::max(ordered ? *ordered : middle_height(channel), channel.received_height());
     if (known > channel.height() + kInStepBlocks)
       add("peer", fmt::format("catching up, {} of {} blocks", channel.height(), known));
+    if (!ordered && !channel.is_served()) add("peer", "it reaches none of the channel's orderers");
   }
   return lines;
 }
@@ -61,11 +63,15 @@ std::string why_not_ready(const Roles& roles, const std::string& channel_id, std
 // Just after a start or a join nobody has told the node how far the channel is, so the first answer waits.
 std::map<std::string, std::string> Readiness::judge(const Roles& roles, const ChannelProblems& problems,
                                                     TimeMs steady_ms) {
+  std::string of_node;
+  for (const CertificateLife& one : certificates_)
+    if (const auto problem = expiry_problem(one, wall_ms()); problem && one.is_own && problem->severity >= Severity::error)
+      of_node += printable(problem->text) + '\n';
   std::erase_if(settled_at_ms_, [&](const auto& one) { return !problems.contains(one.first); });
   std::map<std::string, std::string> reasons;
   for (const auto& [id, found] : problems) {
     if (id.empty()) continue;
-    std::string& lines = reasons[id] = why_not_ready(roles, id, found);
+    std::string& lines = reasons[id] = of_node + why_not_ready(roles, id, found);
     TimeMs& settled_at_ms = settled_at_ms_.try_emplace(id, steady_ms + kSettlesMs).first->second;
     if (steady_ms >= settled_at_ms) continue;
     if (lines.empty()) lines = fmt::format("channel {}: it is asking the others how far they are\n", id);

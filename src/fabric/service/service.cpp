@@ -89,7 +89,7 @@ struct Service::Impl {
   const std::vector<CertificateLife> certificates = certificate_lives(settings);
   Marks marks{settings.files};
   ProblemReport report{around.metrics, around.log};
-  Readiness readiness;
+  Readiness readiness{certificates};
   mutable std::mutex problems_mutex;
   std::vector<port::Problem> problems;
   std::map<std::string, std::string> why_not_ready;  // of every channel

@@ -184,9 +184,17 @@ net::GrpcHandler deliver_method(const Surroundings& around, DeliverRules rules) 
   };
 }
 
+SeekInfo seek_blocks(std::uint64_t first, std::uint64_t last) {
+  return {SeekPosition{.specified = SeekNumber{first}}, SeekPosition{.specified = SeekNumber{last}}};
+}
+
+SeekInfo seek_newest_header() {
+  const SeekPosition newest{.newest = Empty()};
+  return {.start = newest, .stop = newest, .headers_only = true};
+}
+
 Envelope seek_envelope(const Signer& signer, const std::string& channel_id, const std::string& certificate_hash,
-                       std::uint64_t first, std::uint64_t last) {
-  const SeekInfo seek{SeekPosition{.specified = SeekNumber{first}}, SeekPosition{.specified = SeekNumber{last}}};
+                       const SeekInfo& seek) {
   return signer.envelope({.type = HeaderType::deliver_seek_info,
                           .timestamp = timestamp_at(wall_ms()),
                           .channel_id = channel_id,

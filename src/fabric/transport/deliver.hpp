@@ -43,7 +43,9 @@ struct DeliverRules {
 
 net::GrpcHandler deliver_method(const Surroundings& around, DeliverRules rules);
 
+SeekInfo seek_blocks(std::uint64_t first, std::uint64_t last);
+SeekInfo seek_newest_header();  // is answered at once, also where the channel is idle
 Envelope seek_envelope(const Signer& signer, const std::string& channel_id, const std::string& certificate_hash,
-                       std::uint64_t first, std::uint64_t last);
+                       const SeekInfo& seek);
 
 }  // namespace hanse::fabric

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// A node that is only a peer, beside two that only order: what is listed, and when each is ready.
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { until } from '../chain.mjs';
+import { acceptChannel, editSettings, load, without } from './channel.mjs';
+
+const { issue } = await load('wire/certificates.mjs');
+
+const kWithinMs = 60_000, kPeer = 2;
+
+function prepare(chain) {
+  for (const i of [0, 1]) editSettings(chain, i, without('peer'));
+}
+
+export const run = () => acceptChannel('fabric, roles', { nodes: 3, orderers: 2, prepare }, async chain => {
+  const node = i => join(chain.dir, `node${i}`);
+  const answers = (i, pattern) => until(`node${i} answers ${pattern}`, kWithinMs, async () => {
+    const answer = await fetch(`${chain.console(i)}/readyz?channel=mychannel`);
+    return assert.match(`${answer.status} ${await answer.text()}`, pattern) ?? true;
+  });
+  for (const i of [0, 1, kPeer]) await answers(i, /^200/);
+
+  for (const i of [0, 1]) chain.run('chain', 'stop', node(i));
+  await answers(kPeer, /^503 .*reaches none of the channel's orderers/);
+  chain.run('chain', 'start', node(1));
+  await answers(kPeer, /^200/);
+  await until('the problem is gone', kWithinMs, async () => !(await (await fetch(`${chain.console(kPeer)}/problems`)).text()).includes('no blocks come'));
+  chain.start();
+  await until('blocks come again', kWithinMs, () => chain.jsonLater('chaincode', 'deploy', 'sample', '--name', 'basic', '--dir', chain.dir));
+
+  chain.run('chain', 'stop', node(kPeer));
+  const expired = issue(null, { mspId: 'Org3MSP', lifeMs: 1000 });
+  writeFileSync(join(node(kPeer), 'old.crt'), expired.certificate);
+  writeFileSync(join(node(kPeer), 'old.key'), expired.key.export({ type: 'pkcs8', format: 'pem' }));
+  editSettings(chain, kPeer, text => text.replace(/^tls_cert = .*/m, 'tls_cert = old.crt').replace(/^tls_key = .*/m, 'tls_key = old.key'));
+  chain.start();
+  await answers(kPeer, /^503 .*old\.crt expired/);
+});
