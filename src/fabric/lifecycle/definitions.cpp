@@ -61,9 +61,10 @@ Result<std::shared_ptr<const Definitions>> Definitions::read(ViewPtr view, const
       definition.collections[one.collection->name] = collection_of(*one.collection, config);
       all->has_expiry |= one.collection->block_to_live != 0;
     }
-    if (records.mismatches(own_msp_id, *committed).empty())
-      definition.package_id =
-          package_id_of(records.approved(own_msp_id, name, committed->sequence).value_or(DefinitionArgs()));
+    if (!records.mismatches(own_msp_id, *committed).empty()) continue;
+    const auto approval = records.approved(own_msp_id, name, committed->sequence);
+    definition.package_id = package_id_of(approval.value_or(DefinitionArgs()));
+    definition.lacks_approval = !approval;
   }
   if (const auto read = simulation.finish(); !read) return pass(read);
   if (!reader.status()) return pass(reader.status());

@@ -25,6 +25,7 @@ struct Definition {
   PolicyPtr endorsement;  // null: it cannot be read, so nothing satisfies it
   std::map<std::string, Collection> collections;
   std::optional<std::string> package_id;  // none: this peer's organisation has not approved the definition
+  bool lacks_approval = false;            // its organisation has approved, and this peer has only the hashes of that
 };
 
 struct Definitions {

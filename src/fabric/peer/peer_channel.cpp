@@ -159,11 +159,16 @@ std::vector<port::Problem> PeerChannel::problems() const {
   if (!puller_.problem().empty())
     all.push_back({ProblemKind::behind, Severity::warning, puller_.problem(),
                    "it goes on to its next source; if this stays, look at the channel's orderers"});
-  if (private_data_.missing_count() > 0)
+  for (const auto& [scope, count] : private_data_.missing_counts())
     all.push_back({ProblemKind::behind, Severity::warning,
-                   fmt::format("{} or more private values are missing, which no connected peer has given yet",
-                               private_data_.missing_count()),
-                   "start a peer of the collection that has them"});
+                   fmt::format("{} or more private values are missing in the collection {} of {}, which no connected "
+                               "peer has given yet", count, scope.collection, scope.chaincode),
+                   "start a peer of the collection that has them; if there is none, write or delete those keys"});
+  for (const auto& [name, definition] : state_.definitions->chaincodes)
+    if (definition.lacks_approval)
+      all.push_back({ProblemKind::behind, Severity::warning,
+                     fmt::format("it lacks its organisation's approval of the chaincode {}, and does not run it", name),
+                     "start another peer of the organisation, or approve it again: `hanse chaincode deploy`"});
   return all;
 }
 

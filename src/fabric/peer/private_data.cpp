@@ -30,6 +30,12 @@ std::vector<Neighbour> receivers(std::vector<Neighbour> all, const Collection& c
   return first;
 }
 
+// A value that has been replaced or deleted is still asked for, but no chaincode can miss it.
+bool is_needed(const PrivateRef& ref, RowReader& reader) {
+  const auto hashed = reader.state({ref.scope, ref.key_hash});
+  return hashed && hashed->private_key.empty() && hashed->value == ref.value_hash;
+}
+
 }  // namespace
 
 struct PrivateData::Search {
@@ -163,7 +169,9 @@ void PrivateData::reconcile() {
       return refs.push_back(reader.decoded<PrivateRef>(value)), true;
     });
   }
-  missing_count_ = refs.size();
+  missing_counts_.clear();
+  for (const PrivateRef& ref : refs)
+    if (ref.scope.chaincode != kLifecycle && is_needed(ref, reader)) ++missing_counts_[ref.scope];
   if (refs.empty()) return;
   is_reconciling_ = true;
   search(std::move(refs), [this](Committer::Reconciled found) {

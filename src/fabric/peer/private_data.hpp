@@ -34,7 +34,8 @@ class PrivateData {
   void spread(const std::vector<PrivateValue>& values, const Definitions& definitions, Done done);
   void fetch_for_block(std::vector<PrivateRef> refs);
   void reconcile();
-  std::size_t missing_count() const { return missing_count_; }  // at the last look, up to a thousand a collection
+  // How many keys of chaincodes lacked their present value at the last look, up to a thousand a collection.
+  const std::map<Scope, std::size_t>& missing_counts() const { return missing_counts_; }
 
   // For another peer.
   void keep(std::string_view values, Done done);
@@ -53,7 +54,8 @@ class PrivateData {
   Neighbours& neighbours_;
   Committer& committer_;
   std::map<Scope, std::string> reconciled_up_to_;
-  std::size_t turn_ = 0, missing_count_ = 0;
+  std::map<Scope, std::size_t> missing_counts_;
+  std::size_t turn_ = 0;
   bool is_reconciling_ = false;
 };
 

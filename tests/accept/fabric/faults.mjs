@@ -13,7 +13,7 @@ const { issue, revocationList } = await load('wire/certificates.mjs');
 const { approve } = await load('wire/lifecycle.mjs');
 const { collections, or } = await load('wire/policies.mjs');
 
-const kWithinMs = 60_000, kAll = [0, 1, 2, 3];
+const kWithinMs = 60_000, kAll = [0, 1, 2, 3], kOwn = '_implicit_org_Org2MSP';
 const kDefinition = { collections: collections({ name: 'pair', members: or('Org1MSP.member', 'Org2MSP.member'), maximumPeerCount: 1 }) };
 
 class Run {
@@ -115,9 +115,15 @@ async function updates(run, descriptor) {
 }
 
 async function onTheDisk(run) {
-  const { chain } = run, node = join(chain.dir, 'node1'), password = join(chain.dir, 'password'), store = join(node, 'fabric/peer/mychannel');
+  const { chain, network } = run, own = network.orgs[1], node = join(chain.dir, 'node1'), password = join(chain.dir, 'password'), store = join(node, 'fabric/peer/mychannel');
   const filesWith = text => spawnSync('grep', ['-rlF', text, join(node, 'fabric')], { encoding: 'utf8' }).stdout;
+  const reports = (...words) => until(`node1 reports only [${words}]`, kWithinMs, async () => {
+    const { problems = [] } = await (await fetch(`${chain.console(1)}/problems`)).json();
+    assert(problems.length === words.length && words.every(one => problems.some(({ text }) => text.includes(one))), JSON.stringify(problems));
+    return true;
+  });
   const states = () => chain.json('encryption', 'status', node).nodes[0].parts.filter(part => part.path.startsWith('fabric/')).map(part => part.state).join();
+  await until('a value that only this peer has', kWithinMs, () => network.transact(network.propose([['put', 'own', '1', kOwn]], { signer: own.user }), [own]));
   await run.kill(1);
   assert(filesWith('Org1MSP'), 'a plain store shows nothing');
   writeFileSync(password, 'a password of some length', { mode: 0o600 });
@@ -147,9 +153,12 @@ async function onTheDisk(run) {
   chain.start();
   await chain.jsonLater('channel', 'join', join(chain.dir, 'mychannel.block'), '--dir', node);
   // Which package it approved was private to the organisation, and so to this peer.
-  const { network } = run, definition = { name: 'probe', version: '1', sequence: 1, ...kDefinition };
-  await until('it has caught up, and approves again', kWithinMs, () => approve(network, network.orgs[1], definition, network.probe.package.id));
+  await reports('approval of the chaincode probe', `1 or more private values are missing in the collection ${kOwn} of probe`);
+  const definition = { name: 'probe', version: '1', sequence: 1, ...kDefinition };
+  await until('it has caught up, and approves again', kWithinMs, () => approve(network, own, definition, network.probe.package.id));
   await run.agree();
+  await network.transact(network.propose([['delete', 'own', kOwn]], { signer: own.user }), [own]);
+  await reports();
   console.log('on the disk: encrypted, rotated, restored; a damaged store is found, and fetched again');
 }
 
