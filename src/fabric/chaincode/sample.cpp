@@ -67,8 +67,10 @@ class Sample {
 
   void on_message(const ShimMessage& message) {
     const Key key{message.channel_id, message.tx_id};
-    if (message.type == ShimType::transaction || message.type == ShimType::init)
-      return begin(key, decode<ChaincodeInput>(message.payload).value_or(ChaincodeInput()).args);
+    if (message.type == ShimType::transaction || message.type == ShimType::init) {
+      const Arguments args = decode<ChaincodeInput>(message.payload).value_or(ChaincodeInput()).args;
+      return message.type == ShimType::init && args.empty() ? end(key, {{kOk}}, "") : begin(key, args);
+    }
     auto waiting = waiting_.extract(key);
     if (!waiting) return;
     if (message.type == ShimType::error) end(key, refusal(message.payload), "");

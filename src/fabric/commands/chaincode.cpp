@@ -113,6 +113,12 @@ Result<cli::Answer> chaincode_run(ChaincodeOptions options) {
   return cli::Answer{};
 }
 
+// The peer's words are Fabric's, which know nothing of this command.
+std::unexpected<Error> with_hint(Error error) {
+  if (error.text.contains("must call as init first")) error.text += "\n`hanse chaincode invoke --init` does that";
+  return std::unexpected(std::move(error));
+}
+
 Result<cli::Answer> chaincode_call(const ChaincodeOptions& options, bool submits) {
   const auto network = LocalNetwork::open(options.folder);
   const auto peer = network ? (*network)->peer_of(options.organisation) : pass(network);
@@ -123,11 +129,11 @@ Result<cli::Answer> chaincode_call(const ChaincodeOptions& options, bool submits
   };
   if (!submits) {
     const auto result = (*network)->evaluate(**peer, call);
-    if (!result) return pass(result);
+    if (!result) return with_hint(result.error());
     return cli::Answer{shown(*result), json_text({{"result", *result}, {"hex", to_hex(as_bytes(*result))}})};
   }
   const auto done = (*network)->submit(**peer, call);
-  if (!done) return pass(done);
+  if (!done) return with_hint(done.error());
   return cli::Answer{
       fmt::format("the transaction {} is valid, in block {}\n{}", done->tx_id, done->block_number, shown(done->result)),
       json_text({{"id", done->tx_id},
@@ -214,8 +220,8 @@ void add_chaincode(cli::Commands& commands) {
   CLI::App& query = commands.add(chaincode, "query", "run a function at one peer, and change nothing",
                                  "hanse chaincode query basic GetAllAssets --dir /tmp/chain",
                                  [options](cli::Format) { return chaincode_call(*options, false); });
-  invoke.add_flag("--init", options->is_init,
-                  "call it as Init, for a chaincode that was deployed with --init-required");
+  invoke.add_flag_callback("--init", [options, &invoke] { options->is_init = true, invoke.get_option(cli::kVerbatim)->required(false); },
+                  "call it as Init, for a chaincode that was deployed with --init-required; it needs no function");
   for (CLI::App* app : {&invoke, &query}) {
     app->add_option("NAME", options->plan.name, "of the chaincode")->required();
     app->add_option(cli::kVerbatim, options->args, "the function, and its arguments")->required();

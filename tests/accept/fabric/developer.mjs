@@ -56,7 +56,10 @@ function deployVersions(folder) {
   for (const version of ['', '--init-required']) answers('1 to 256 characters', ...deploy, '--version', version);
   answers('asset1', 'query', 'guarded', 'ReadAsset', 'asset1');
   answers('at sequence 2', ...deploy, '--version', '1.1');
-  answers('must call as init first', 'query', 'guarded', 'ReadAsset', 'asset1');
+  answers('`hanse chaincode invoke --init` does that', 'query', 'guarded', 'ReadAsset', 'asset1');
+  answers('is valid', 'invoke', '--init', 'guarded');
+  answers('asset1', 'query', 'guarded', 'ReadAsset', 'asset1');
+  answers('ARGUMENTS is required', 'invoke', 'guarded');
 }
 
 async function useShelf(network) {
