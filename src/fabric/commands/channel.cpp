@@ -99,39 +99,45 @@ Result<cli::Answer> channel_join(const std::string& file, const std::string& fol
                      {{"channel", id}});
 }
 
+// Those of its peer; of a node that is none, those of its orderer.
+void list_channels(LocalNetwork& network, const LocalNode& node, cli::Answer& answer, Json& all) {
+  const Settings& settings = node.settings;
+  const std::string name = cli::folder_name(node.folder);
+  const std::string& organisation = settings.peer ? settings.peer->msp_id : settings.orderer->msp_id;
+  const std::string_view role = settings.peer ? node::kPeerRole : node::kOrdererRole;
+  std::set<std::string> served;
+  if (settings.peer) {
+    const auto listed = network.ask(node, {"", "cscc", {"GetChannels"}});
+    if (!listed) {
+      answer.exit_code = cli::kFailed, answer.text += fmt::format("{}  {}\n", name, listed.error().text);
+      return all.push_back({{"node", name}, {"error", listed.error().text}});
+    }
+    for (const auto& [id] : decode<ChannelList>(*listed).value_or(ChannelList()).channels) served.insert(id);
+  }
+  const std::vector<std::string> stored = channels_in(settings.files.role_folder(role));
+  std::set<std::string> ids = served;
+  ids.insert(stored.begin(), stored.end());
+  for (const std::string& id : ids) {
+    const auto height = settings.peer && !served.contains(id)
+                            ? fail(Code::io, "its store does not open; the node's log says why")
+                            : network.height(node, id);
+    if (!height) {
+      answer.exit_code = cli::kFailed, answer.text += fmt::format("{}  {}  {}\n", name, id, height.error().text);
+      all.push_back({{"node", name}, {"channel", id}, {"error", height.error().text}});
+      continue;
+    }
+    answer.text += fmt::format("{}  {}  {}  {} block(s)\n", name, organisation, id, *height);
+    all.push_back({{"node", name}, {"role", role}, {"organisation", organisation}, {"channel", id}, {"blocks", *height}});
+  }
+}
+
 Result<cli::Answer> channel_list(const std::string& folder) {
   const auto network = LocalNetwork::open(folder);
   if (!network) return pass(network);
   cli::Answer answer;
   Json all = Json::array();
-  for (const LocalNode* peer : (*network)->peers()) {
-    const std::string node = cli::folder_name(peer->folder);
-    const auto listed = (*network)->ask(*peer, {"", "cscc", {"GetChannels"}});
-    if (!listed)
-      answer.exit_code = cli::kFailed, answer.text += fmt::format("{}  {}\n", node, listed.error().text),
-      all.push_back({{"node", node}, {"error", listed.error().text}});
-    const std::vector<std::string> stored = channels_in(peer->settings.files.role_folder(node::kPeerRole));
-    std::set<std::string> closed(stored.begin(), stored.end());
-    for (const auto& [id] : decode<ChannelList>(listed.value_or("")).value_or(ChannelList()).channels) {
-      closed.erase(id);
-      const auto told = (*network)->ask(*peer, {"", "qscc", {"GetChainInfo", id}});
-      const auto info = told ? decode<BlockchainInfo>(*told) : pass(told);
-      if (!info) {
-        answer.exit_code = cli::kFailed, answer.text += fmt::format("{}  {}  {}\n", node, id, info.error().text);
-        all.push_back({{"node", node}, {"channel", id}, {"error", info.error().text}});
-        continue;
-      }
-      answer.text += fmt::format("{}  {}  {}  {} block(s)\n", node, peer->settings.peer->msp_id, id, info->height);
-      all.push_back(
-          {{"node", node}, {"organisation", peer->settings.peer->msp_id}, {"channel", id}, {"blocks", info->height}});
-    }
-    for (const std::string& id : listed ? closed : std::set<std::string>()) {
-      constexpr const char* kClosed = "its store does not open; the node's log says why";
-      answer.exit_code = cli::kFailed, answer.text += fmt::format("{}  {}  {}\n", node, id, kClosed);
-      all.push_back({{"node", node}, {"channel", id}, {"error", kClosed}});
-    }
-  }
-  if (all.empty()) answer.text = "no peer serves a channel";
+  for (const LocalNode& node : (*network)->nodes()) list_channels(**network, node, answer, all);
+  if (all.empty()) answer.text = "no node serves a channel";
   answer.json = all.dump();
   return answer;
 }
@@ -176,7 +182,7 @@ void add_channel(cli::Commands& commands) {
   join.add_option("--dir", names->second, "a chain's folder, or a node's")->required();
   add_channel_update(commands, channel);
   commands
-      .add(channel, "list", "the channels of each peer, and their blocks", "hanse channel list --dir /tmp/chain",
+      .add(channel, "list", "the channels of each node, and their blocks", "hanse channel list --dir /tmp/chain",
            [names](cli::Format) { return channel_list(names->second); })
       .add_option("--dir", names->second, "a chain's folder, or a node's")
       ->required();

@@ -2,8 +2,6 @@
 // Copyright the Hanse authors
 #include "fabric/commands/channel_setup.hpp"
 
-#include <openssl/x509v3.h>
-
 #include <filesystem>
 #include <thread>
 
@@ -42,26 +40,6 @@ Result<void> wait_for_joining(const fs::path& file, const std::string& node_fold
 
 Result<FabricMspConfig> organisation_of(const RoleSettings& role) {
   return check_organisation(read_node_msp(role.msp_id, role.msp_folder, role.tls_cert_file), role.msp_folder);
-}
-
-// Whoever dials checks the host against the certificate.
-std::string certified_host(const std::string& pem, const std::string& wanted) {
-  const auto certificates = x509::read_certificates(pem);
-  if (!certificates) return wanted;
-  X509* const own = certificates->front().get();
-  if (X509_check_ip_asc(own, wanted.c_str(), 0) == 1 ||
-      X509_check_host(own, wanted.data(), wanted.size(), 0, nullptr) == 1)
-    return wanted;
-  const OpensslHandle<GENERAL_NAMES, GENERAL_NAMES_free> names(
-      static_cast<GENERAL_NAMES*>(X509_get_ext_d2i(own, NID_subject_alt_name, nullptr, nullptr)));
-  for (int i = 0; i < sk_GENERAL_NAME_num(names.get()); ++i) {
-    const GENERAL_NAME* name = sk_GENERAL_NAME_value(names.get(), i);
-    if (name->type != GEN_DNS) continue;
-    const std::string_view host = as_text(
-        {ASN1_STRING_get0_data(name->d.dNSName), static_cast<std::size_t>(ASN1_STRING_length(name->d.dNSName))});
-    if (!host.contains('*')) return std::string(host);
-  }
-  return wanted;
 }
 
 Result<DefinitionArgs> definition_of(const ChaincodePlan& plan) {

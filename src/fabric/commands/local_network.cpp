@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "fabric/commands/local_network.hpp"
 
+#include <openssl/x509v3.h>
+
 #include <filesystem>
 #include <fstream>
 #include <future>
@@ -9,6 +11,7 @@
 
 #include "base/text_encoding.hpp"
 #include "fabric/msp/msp_folder.hpp"
+#include "fabric/transport/deliver.hpp"
 #include "fabric/wire/envelopes.hpp"
 #include "management/cli/chain_files.hpp"
 #include "management/cli/node_process.hpp"
@@ -61,6 +64,25 @@ Result<Signer> user_beside(const RoleSettings& node, std::string_view name) {
               users.string(), name);
 }
 
+std::string certified_host(const std::string& pem, const std::string& wanted) {
+  const auto certificates = x509::read_certificates(pem);
+  if (!certificates) return wanted;
+  X509* const own = certificates->front().get();
+  if (X509_check_ip_asc(own, wanted.c_str(), 0) == 1 ||
+      X509_check_host(own, wanted.data(), wanted.size(), 0, nullptr) == 1)
+    return wanted;
+  const OpensslHandle<GENERAL_NAMES, GENERAL_NAMES_free> names(
+      static_cast<GENERAL_NAMES*>(X509_get_ext_d2i(own, NID_subject_alt_name, nullptr, nullptr)));
+  for (int i = 0; i < sk_GENERAL_NAME_num(names.get()); ++i) {
+    const GENERAL_NAME* name = sk_GENERAL_NAME_value(names.get(), i);
+    if (name->type != GEN_DNS) continue;
+    const std::string_view host = as_text(
+        {ASN1_STRING_get0_data(name->d.dNSName), static_cast<std::size_t>(ASN1_STRING_length(name->d.dNSName))});
+    if (!host.contains('*')) return std::string(host);
+  }
+  return wanted;
+}
+
 Result<std::string> read_whole_file(const std::string& path) {
   std::error_code error;
   const auto size = fs::file_size(path, error);
@@ -106,14 +128,15 @@ Result<const LocalNode*> LocalNetwork::peer_of(const std::string& msp_id) const 
 Result<std::string> LocalNetwork::call(const LocalNode& from, const Target& to, const std::string& path,
                                        const std::string& request) {
   const Settings& settings = from.settings;
-  const auto tls = read_tls(*settings.peer);
-  const auto msp =
-      tls ? read_node_msp(settings.peer->msp_id, settings.peer->msp_folder, settings.peer->tls_cert_file) : pass(tls);
+  const RoleSettings& role = settings.peer ? *settings.peer : *settings.orderer;
+  const auto tls = read_tls(role);
+  const auto msp = tls ? read_node_msp(role.msp_id, role.msp_folder, role.tls_cert_file) : pass(tls);
   const auto own = msp ? Msp::from(*msp) : pass(msp);
   if (!own) return pass(own);
-  const Target target = to.address.empty() ? Target{settings.peer_address, own->tls_authorities()} : to;
+  const std::string own_address = settings.peer ? settings.peer_address : net::to_text({certified_host(tls->certificate.text, "localhost"), role.port});
+  const Target target = to.address.empty() ? Target{own_address, own->tls_authorities()} : to;
   auto reached_at = settings.reached_at;
-  reached_at[settings.peer_address] = net::to_text({net::reachable_host(settings.listen_host), settings.peer->port});
+  reached_at[own_address] = net::to_text({net::reachable_host(settings.listen_host), role.port});
   std::promise<Result<std::string>> answered;
   loop_.post([&] {
     const auto client =
@@ -186,6 +209,23 @@ Result<ConfigPtr> LocalNetwork::config(const LocalNode& peer, const std::string&
   const auto bytes = ask(peer, {channel_id, "cscc", {"GetChannelConfig", channel_id}});
   auto tree = bytes ? decode<Config>(*bytes) : pass(bytes);
   return tree ? ChannelConfig::from(channel_id, std::move(*tree)) : pass(tree);
+}
+
+Result<std::uint64_t> LocalNetwork::height(const LocalNode& node, const std::string& channel_id) {
+  if (node.settings.peer) {
+    const auto told = ask(node, {"", "qscc", {"GetChainInfo", channel_id}});
+    const auto info = told ? decode<BlockchainInfo>(*told) : pass(told);
+    if (!info) return pass(info);
+    return info->height;
+  }
+  const auto own = read_signer(node.settings.orderer->msp_id, node.settings.orderer->msp_folder);
+  const auto answer = own ? call(node, {}, kOrdererDeliver, encode(seek_envelope(*own, channel_id, "", seek_newest_header()))) : pass(own);
+  const auto response = answer ? decode<DeliverResponse>(*answer) : pass(answer);
+  if (response && !response->block)
+    return fail(Code::refused, "its orderer answers {}", name_of(response->status.value_or(Status())));
+  const auto block = response ? decode<Block>(*response->block) : pass(response);
+  if (!block) return pass(block);
+  return block->header.number + 1;
 }
 
 Result<void> LocalNetwork::broadcast(const LocalNode& from, const ChannelConfig& config, const Envelope& envelope) {

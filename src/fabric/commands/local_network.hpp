@@ -28,6 +28,9 @@ struct Committed {
 // read_signer's.
 Result<Signer> user_beside(const RoleSettings& node, std::string_view name);
 
+// Whoever dials checks the host against the certificate: `wanted` if it names that, else its first name.
+std::string certified_host(const std::string& pem, const std::string& wanted);
+
 // Up to the size of a message. Errors: io, too_large.
 Result<std::string> read_whole_file(const std::string& path);
 
@@ -45,13 +48,14 @@ class LocalNetwork {
   Result<std::string> evaluate(const LocalNode& peer, const Call& call);
   Result<Committed> submit(const LocalNode& peer, const Call& call, const std::vector<std::string>& endorsers = {});
   Result<ConfigPtr> config(const LocalNode& peer, const std::string& channel_id);
+  Result<std::uint64_t> height(const LocalNode& node, const std::string& channel_id);  // at its peer, else its orderer
   Result<void> broadcast(const LocalNode& from, const ChannelConfig& config, const Envelope& envelope);
   Result<std::string> ask_at(const LocalNode& from, const std::string& address, const std::string& authorities,
                              const Call& call);
 
  private:
   struct Target {
-    std::string address, authorities;  // empty: the node's own peer
+    std::string address, authorities;  // empty: the node's own peer, else its orderer
   };
   Result<std::string> call(const LocalNode& from, const Target& to, const std::string& path,
                            const std::string& request);

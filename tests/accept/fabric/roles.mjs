@@ -22,14 +22,18 @@ export const run = () => acceptChannel('fabric, roles', { nodes: 3, orderers: 2,
     return assert.match(`${answer.status} ${await answer.text()}`, pattern) ?? true;
   });
   for (const i of [0, 1, kPeer]) await answers(i, /^200/);
+  const listed = () => chain.json('channel', 'list', '--dir', chain.dir).map(one => `${one.node} ${one.role} ${one.blocks}`);
+  assert.deepEqual(listed(), ['node0 orderer 1', 'node1 orderer 1', 'node2 peer 1']);
 
   for (const i of [0, 1]) chain.run('chain', 'stop', node(i));
   await answers(kPeer, /^503 .*reaches none of the channel's orderers/);
+  assert.throws(listed, ({ stdout }) => stdout.includes('node0 does not run'));
   chain.run('chain', 'start', node(1));
   await answers(kPeer, /^200/);
   await until('the problem is gone', kWithinMs, async () => !(await (await fetch(`${chain.console(kPeer)}/problems`)).text()).includes('no blocks come'));
   chain.start();
   await until('blocks come again', kWithinMs, () => chain.jsonLater('chaincode', 'deploy', 'sample', '--name', 'basic', '--dir', chain.dir));
+  await until('all list the new blocks', kWithinMs, () => listed().every(line => line.endsWith(' 3')));
 
   chain.run('chain', 'stop', node(kPeer));
   const expired = issue(null, { mspId: 'Org3MSP', lifeMs: 1000 });
