@@ -7,7 +7,6 @@
 
 #include "base/hex.hpp"
 #include "crypto/pem_file.hpp"
-#include "crypto/x509_text.hpp"
 #include "fabric/lifecycle/collections_file.hpp"
 #include "fabric/lifecycle/package.hpp"
 #include "fabric/lifecycle/records.hpp"

@@ -10,6 +10,7 @@
 #include <ranges>
 
 #include "base/text_encoding.hpp"
+#include "crypto/x509_text.hpp"
 #include "fabric/msp/msp_folder.hpp"
 #include "fabric/transport/deliver.hpp"
 #include "fabric/wire/envelopes.hpp"

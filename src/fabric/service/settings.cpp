@@ -26,7 +26,7 @@ struct Reading {
 
   std::string text(std::string_view section, std::string_view key) {
     std::string value = file.text_or(section, key, "");
-    if (value.empty()) refuse(section, key, "it is needed");
+    if (value.empty()) refuse(section, key, "is needed");
     return value;
   }
 
@@ -37,7 +37,7 @@ struct Reading {
 
   std::uint16_t port(std::string_view section, std::string_view key, std::uint64_t otherwise) {
     const std::uint64_t number = take(file.number_or(section, key, otherwise, 1, 65535));
-    if (number > 65535) refuse(section, key, fmt::format("it is needed, for {} is no port", number));
+    if (number > 65535) refuse(section, key, fmt::format("is needed, for {} is no port", number));
     return static_cast<std::uint16_t>(number);
   }
 
@@ -82,6 +82,9 @@ Result<Settings> parse_settings(std::string_view saved, const std::string& node_
     out.reached_at[in.address("addresses", name, name)] = in.address("addresses", name, in.text("addresses", name));
   out.peer = in.role("peer", 7051);
   if (out.peer) read_peer(in, out);
+  for (const char* section : {"chaincode", "variables"})
+    if (const auto keys = file->keys(section); !out.peer && !keys.empty())
+      return std::unexpected(file->error_at(section, keys.front(), "is for a peer, and the file has no [peer]"));
   out.orderer = in.role("orderer", 7050);
   if (out.orderer) {
     out.admin_port = in.port("orderer", "admin_port", out.orderer->port + 3);

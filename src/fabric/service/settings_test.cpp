@@ -51,6 +51,8 @@ TEST(FabricSettings, NameTheLineAndKeyOfAMistake) {
       {role_section("peer", "port = 70510\n"), "fabric.ini:6: [peer] port"},
       {role_section("peer", "address = nowhere\n"), "fabric.ini:6: [peer] address"},
       {"[orderer]\nport = 1\n", "[orderer] msp_id"},
+      {role_section("orderer", "[chaincode]\nbuild = false\n"), "[chaincode] build is for a peer"},
+      {role_section("orderer", "[variables]\nhost = a\n"), "[variables] host is for a peer"},
       {role_section("peer", "port = 65535\n"), "[chaincode] port"},
       {role_section("orderer", "port = 65534\n"), "[orderer] admin_port"}};
   for (const auto& [text, words] : mistakes) EXPECT_TRUE(problem_in(text).contains(words)) << words << problem_in(text);

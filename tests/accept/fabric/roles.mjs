@@ -12,7 +12,7 @@ const { issue } = await load('wire/certificates.mjs');
 const kWithinMs = 60_000, kPeer = 2;
 
 function prepare(chain) {
-  for (const i of [0, 1]) editSettings(chain, i, without('peer'));
+  for (const i of [0, 1]) for (const section of ['peer', 'chaincode']) editSettings(chain, i, without(section));
 }
 
 export const run = () => acceptChannel('fabric, roles', { nodes: 3, orderers: 2, prepare }, async chain => {
