@@ -220,8 +220,9 @@ void add_chaincode(cli::Commands& commands) {
   CLI::App& query = commands.add(chaincode, "query", "run a function at one peer, and change nothing",
                                  "hanse chaincode query basic GetAllAssets --dir /tmp/chain",
                                  [options](cli::Format) { return chaincode_call(*options, false); });
-  invoke.add_flag_callback("--init", [options, &invoke] { options->is_init = true, invoke.get_option(cli::kVerbatim)->required(false); },
-                  "call it as Init, for a chaincode that was deployed with --init-required; it needs no function");
+  invoke.add_flag_callback(
+      "--init", [options, &invoke] { options->is_init = true, invoke.get_option(cli::kVerbatim)->required(false); },
+      "call it as Init, for a chaincode that was deployed with --init-required; it needs no function");
   for (CLI::App* app : {&invoke, &query}) {
     app->add_option("NAME", options->plan.name, "of the chaincode")->required();
     app->add_option(cli::kVerbatim, options->args, "the function, and its arguments")->required();

@@ -127,7 +127,8 @@ void list_channels(LocalNetwork& network, const LocalNode& node, cli::Answer& an
       continue;
     }
     answer.text += fmt::format("{}  {}  {}  {} block(s)\n", name, organisation, id, *height);
-    all.push_back({{"node", name}, {"role", role}, {"organisation", organisation}, {"channel", id}, {"blocks", *height}});
+    all.push_back(
+        {{"node", name}, {"role", role}, {"organisation", organisation}, {"channel", id}, {"blocks", *height}});
   }
 }
 

@@ -134,7 +134,9 @@ Result<std::string> LocalNetwork::call(const LocalNode& from, const Target& to, 
   const auto msp = tls ? read_node_msp(role.msp_id, role.msp_folder, role.tls_cert_file) : pass(tls);
   const auto own = msp ? Msp::from(*msp) : pass(msp);
   if (!own) return pass(own);
-  const std::string own_address = settings.peer ? settings.peer_address : net::to_text({certified_host(tls->certificate.text, "localhost"), role.port});
+  const std::string own_address = settings.peer
+                                      ? settings.peer_address
+                                      : net::to_text({certified_host(tls->certificate.text, "localhost"), role.port});
   const Target target = to.address.empty() ? Target{own_address, own->tls_authorities()} : to;
   auto reached_at = settings.reached_at;
   reached_at[own_address] = net::to_text({net::reachable_host(settings.listen_host), role.port});
@@ -220,7 +222,9 @@ Result<std::uint64_t> LocalNetwork::height(const LocalNode& node, const std::str
     return info->height;
   }
   const auto own = read_signer(node.settings.orderer->msp_id, node.settings.orderer->msp_folder);
-  const auto answer = own ? call(node, {}, kOrdererDeliver, encode(seek_envelope(*own, channel_id, "", seek_newest_header()))) : pass(own);
+  const auto answer =
+      own ? call(node, {}, kOrdererDeliver, encode(seek_envelope(*own, channel_id, "", seek_newest_header())))
+          : pass(own);
   const auto response = answer ? decode<DeliverResponse>(*answer) : pass(answer);
   if (response && !response->block)
     return fail(Code::refused, "its orderer answers {}", name_of(response->status.value_or(Status())));

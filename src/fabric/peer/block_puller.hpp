@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Where a peer's blocks come from: the orderer in its own node, else the channel's orderers, else other peers. A source
-// that fails, sends a bad block, or keeps back blocks that other peers have, gives way to the next. Another node is first
-// asked for its newest header, by which it shows that it serves even when no block is due.
+// that fails, sends a bad block, or keeps back blocks that other peers have, gives way to the next. Another node is
+// first asked for its newest header, by which it shows that it serves even when no block is due.
 #pragma once
 #include "fabric/peer/neighbours.hpp"
 #include "fabric/validator/committer.hpp"

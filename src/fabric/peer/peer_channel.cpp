@@ -162,7 +162,8 @@ std::vector<port::Problem> PeerChannel::problems() const {
   for (const auto& [scope, count] : private_data_.missing_counts())
     all.push_back({ProblemKind::behind, Severity::warning,
                    fmt::format("{} or more private values are missing in the collection {} of {}, which no connected "
-                               "peer has given yet", count, scope.collection, scope.chaincode),
+                               "peer has given yet",
+                               count, scope.collection, scope.chaincode),
                    "start a peer of the collection that has them; if there is none, write or delete those keys"});
   for (const auto& [name, definition] : state_.definitions->chaincodes)
     if (definition.lacks_approval)

@@ -52,7 +52,8 @@ std::vector<CertificateLife> certificate_lives(const Settings& settings) {
     if (!role) continue;
     is_own[role->tls_cert_file] = true;
     std::error_code absent;
-    for (const std::string_view kind : {"signcerts", "cacerts", "intermediatecerts", "tlscacerts", "tlsintermediatecerts"})
+    for (const std::string_view kind :
+         {"signcerts", "cacerts", "intermediatecerts", "tlscacerts", "tlsintermediatecerts"})
       for (const auto& entry : fs::directory_iterator(fs::path(role->msp_folder) / kind, absent))
         is_own[entry.path()] |= kind == "signcerts";
   }

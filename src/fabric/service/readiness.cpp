@@ -65,7 +65,8 @@ std::map<std::string, std::string> Readiness::judge(const Roles& roles, const Ch
                                                     TimeMs steady_ms) {
   std::string of_node;
   for (const CertificateLife& one : certificates_)
-    if (const auto problem = expiry_problem(one, wall_ms()); problem && one.is_own && problem->severity >= Severity::error)
+    if (const auto problem = expiry_problem(one, wall_ms());
+        problem && one.is_own && problem->severity >= Severity::error)
       of_node += printable(problem->text) + '\n';
   std::erase_if(settled_at_ms_, [&](const auto& one) { return !problems.contains(one.first); });
   std::map<std::string, std::string> reasons;
