@@ -110,7 +110,7 @@ void list_channels(LocalNetwork& network, const LocalNode& node, cli::Answer& an
     const auto listed = network.ask(node, {"", "cscc", {"GetChannels"}});
     if (!listed) {
       answer.exit_code = cli::kFailed, answer.text += fmt::format("{}  {}\n", name, listed.error().text);
-      return all.push_back({{"node", name}, {"error", listed.error().text}});
+      return all.push_back({{"node", name}, {"role", role}, {"error", listed.error().text}});
     }
     for (const auto& [id] : decode<ChannelList>(*listed).value_or(ChannelList()).channels) served.insert(id);
   }
@@ -123,7 +123,7 @@ void list_channels(LocalNetwork& network, const LocalNode& node, cli::Answer& an
                             : network.height(node, id);
     if (!height) {
       answer.exit_code = cli::kFailed, answer.text += fmt::format("{}  {}  {}\n", name, id, height.error().text);
-      all.push_back({{"node", name}, {"channel", id}, {"error", height.error().text}});
+      all.push_back({{"node", name}, {"role", role}, {"channel", id}, {"error", height.error().text}});
       continue;
     }
     answer.text += fmt::format("{}  {}  {}  {} block(s)\n", name, organisation, id, *height);

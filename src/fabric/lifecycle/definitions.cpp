@@ -62,9 +62,9 @@ Result<std::shared_ptr<const Definitions>> Definitions::read(ViewPtr view, const
       all->has_expiry |= one.collection->block_to_live != 0;
     }
     if (!records.mismatches(own_msp_id, *committed).empty()) continue;
-    const auto approval = records.approved(own_msp_id, name, committed->sequence);
-    definition.package_id = package_id_of(approval.value_or(DefinitionArgs()));
-    definition.lacks_approval = !approval;
+    definition.package_id =
+        package_id_of(records.approved(own_msp_id, name, committed->sequence).value_or(DefinitionArgs()));
+    definition.lacks_approval = records.lacks_approval(own_msp_id, name, committed->sequence);
   }
   if (const auto read = simulation.finish(); !read) return pass(read);
   if (!reader.status()) return pass(reader.status());

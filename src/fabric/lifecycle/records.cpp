@@ -85,6 +85,12 @@ std::optional<DefinitionArgs> LifecycleRecords::approved(const std::string& msp_
   return approval;
 }
 
+bool LifecycleRecords::lacks_approval(const std::string& msp_id, const std::string& name, std::int64_t sequence) {
+  const Place approval{implicit_scope(msp_id), kNamespaces, private_name(name, sequence)};
+  return !simulation_.value(approval.metadata()) ||
+         !simulation_.value(Place{approval.scope, kSources, approval.name}.field("PackageID"));
+}
+
 std::vector<std::string> LifecycleRecords::names(const Scope& scope) {
   const std::string prefix = Place{scope, kNamespaces}.metadata().key;
   std::vector<std::string> all;

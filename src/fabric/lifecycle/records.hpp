@@ -25,6 +25,8 @@ class LifecycleRecords {
   std::optional<DefinitionArgs> committed(const std::string& name);
   void depend_on(const std::string& name);
   std::optional<DefinitionArgs> approved(const std::string& msp_id, const std::string& name, std::int64_t sequence);
+  // This peer has only the hash of the approval, or of the package that was named last.
+  bool lacks_approval(const std::string& msp_id, const std::string& name, std::int64_t sequence);
   std::vector<std::string> names(const Scope& scope);  // in a collection "name#sequence"
   // The fields in which that organisation's approval differs; none: it has approved.
   std::vector<std::string> mismatches(const std::string& msp_id, const DefinitionArgs& definition);

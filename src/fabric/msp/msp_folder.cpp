@@ -27,16 +27,8 @@ Result<void> check_folder(const std::string& folder) {
   return {};
 }
 
-std::set<fs::path> files_in(const fs::path& folder) {
-  std::set<fs::path> files;
-  std::error_code absent;
-  for (const auto& entry : fs::directory_iterator(folder, absent))
-    if (entry.is_regular_file(absent) && !is_litter(entry.path().filename())) files.insert(entry.path());
-  return files;
-}
-
 Result<void> read_all(const fs::path& folder, std::vector<std::string>& texts) {
-  for (const fs::path& file : files_in(folder)) {
+  for (const fs::path& file : msp_files_in(folder)) {
     auto text = read_pem_file(file);
     if (!text) return pass(text);
     texts.push_back(std::move(*text));
@@ -88,6 +80,14 @@ Result<void> read_units(const fs::path& folder, FabricMspConfig& config) try {
 
 }  // namespace
 
+std::set<fs::path> msp_files_in(const fs::path& folder) {
+  std::set<fs::path> files;
+  std::error_code absent;
+  for (const auto& entry : fs::directory_iterator(folder, absent))
+    if (entry.is_regular_file(absent) && !is_litter(entry.path().filename())) files.insert(entry.path());
+  return files;
+}
+
 Result<FabricMspConfig> read_msp_folder(const std::string& msp_id, const std::string& folder) {
   if (const auto there = check_folder(folder); !there) return pass(there);
   FabricMspConfig config{.name = msp_id, .crypto = CryptoConfig{"SHA2", "SHA256"}};
@@ -131,7 +131,7 @@ Result<Signer> read_signer(const std::string& msp_id, const std::string& folder)
   if (const auto read = read_all(fs::path(folder) / "signcerts", certificates); !read) return pass(read);
   if (certificates.empty()) return fail(Code::bad_config, "{} has no certificate in signcerts/", folder);
   Result<Signer> signer = fail(Code::bad_key, "there is no key");
-  for (const fs::path& file : files_in(fs::path(folder) / "keystore")) {
+  for (const fs::path& file : msp_files_in(fs::path(folder) / "keystore")) {
     const auto key = read_open_key_file(file);
     signer = key ? Signer::from(msp_id, certificates.front(), *key) : pass(key);
     if (signer) return signer;

@@ -69,10 +69,15 @@ void BlockPuller::ask(const SeekInfo& seek) {
 }
 
 void BlockPuller::on_response(const DeliverResponse& response) {
-  if (response.block && std::exchange(awaits_header_, false)) is_served_ = true, failure_count_ = 0;
-  else if (response.block && next_ < asked_up_to_) take(decode<Block>(*response.block), false);
-  else if (response.status != Status::success)
+  if (response.block && std::exchange(awaits_header_, false)) {
+    const std::uint64_t newest = decode<Block>(*response.block).value_or(Block()).header.number;
+    if (newest < next_ - 1) return give_up_source(fmt::format("it is behind, at block {}", newest));
+    is_served_ = true, failure_count_ = 0;
+  } else if (response.block && next_ < asked_up_to_) {
+    take(decode<Block>(*response.block), false);
+  } else if (response.status != Status::success) {
     give_up_source(fmt::format("it answers {}", name_of(response.status.value_or(Status()))));
+  }
 }
 
 void BlockPuller::give_up_source(const std::string& why) {

@@ -149,7 +149,25 @@ void PrivateData::fetch_for_block(std::vector<PrivateRef> refs) {
   });
 }
 
-// Each look goes on where the last one ended, so that data which nobody has does not hide what others have.
+// Each look goes on where the last one ended, so that data which nobody has does not hide what others have. The count
+// falls only when a round has seen all rows, in which those of one key are neighbours.
+void PrivateData::look_for_missing(const Scope& scope, RowReader& reader, std::vector<PrivateRef>& refs) {
+  const std::string prefix = row_key(RowTag::missing, scope);
+  Round& round = rounds_[scope];
+  std::size_t row_count = 0;
+  reader.scan(prefix + std::exchange(round.up_to, {}), end_of(prefix),
+              [&](std::string_view key, std::string_view value) {
+                if (row_count++ == kRefsAtOnce) return round.up_to = key.substr(prefix.size()), false;
+                const PrivateRef& ref = refs.emplace_back(reader.decoded<PrivateRef>(value));
+                if (scope.chaincode != kLifecycle && ref.key_hash != round.counted_key && is_needed(ref, reader))
+                  round.counted_key = ref.key_hash, ++round.key_count;
+                return true;
+              });
+  std::size_t& told = missing_counts_[scope];
+  told = round.up_to.empty() ? std::exchange(round, {}).key_count : std::max(told, round.key_count);
+  if (told == 0) missing_counts_.erase(scope);
+}
+
 void PrivateData::reconcile() {
   if (is_reconciling_) return;
   std::vector<Scope> scopes{implicit_scope(parts_.msp_id())};
@@ -160,18 +178,7 @@ void PrivateData::reconcile() {
   }
   RowReader reader(*state_.view);
   std::vector<PrivateRef> refs;
-  for (const Scope& scope : scopes) {
-    const std::string prefix = row_key(RowTag::missing, scope);
-    std::string& up_to = reconciled_up_to_[scope];
-    std::size_t count = 0;
-    reader.scan(prefix + std::exchange(up_to, {}), end_of(prefix), [&](std::string_view key, std::string_view value) {
-      if (count++ == kRefsAtOnce) return up_to = key.substr(prefix.size()), false;
-      return refs.push_back(reader.decoded<PrivateRef>(value)), true;
-    });
-  }
-  missing_counts_.clear();
-  for (const PrivateRef& ref : refs)
-    if (ref.scope.chaincode != kLifecycle && is_needed(ref, reader)) ++missing_counts_[ref.scope];
+  for (const Scope& scope : scopes) look_for_missing(scope, reader, refs);
   if (refs.empty()) return;
   is_reconciling_ = true;
   search(std::move(refs), [this](Committer::Reconciled found) {

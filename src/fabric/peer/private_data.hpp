@@ -34,7 +34,7 @@ class PrivateData {
   void spread(const std::vector<PrivateValue>& values, const Definitions& definitions, Done done);
   void fetch_for_block(std::vector<PrivateRef> refs);
   void reconcile();
-  // How many keys of chaincodes lacked their present value at the last look, up to a thousand a collection.
+  // How many keys of chaincodes are known to lack their present value.
   const std::map<Scope, std::size_t>& missing_counts() const { return missing_counts_; }
 
   // For another peer.
@@ -43,7 +43,12 @@ class PrivateData {
 
  private:
   struct Search;
+  struct Round {  // through the missing values of a collection
+    std::string up_to, counted_key;
+    std::size_t key_count = 0;
+  };
 
+  void look_for_missing(const Scope& scope, RowReader& reader, std::vector<PrivateRef>& refs);
   void store(std::vector<PrivateValue> values, Done done);
   void search(std::vector<PrivateRef> refs, std::function<void(Committer::Reconciled)> then);
   void ask(const std::shared_ptr<Search>& search, const Neighbour& neighbour);
@@ -53,7 +58,7 @@ class PrivateData {
   const ChannelState& state_;
   Neighbours& neighbours_;
   Committer& committer_;
-  std::map<Scope, std::string> reconciled_up_to_;
+  std::map<Scope, Round> rounds_;
   std::map<Scope, std::size_t> missing_counts_;
   std::size_t turn_ = 0;
   bool is_reconciling_ = false;

@@ -51,11 +51,10 @@ std::vector<CertificateLife> certificate_lives(const Settings& settings) {
   for (const auto& role : {settings.peer, settings.orderer}) {
     if (!role) continue;
     is_own[role->tls_cert_file] = true;
-    std::error_code absent;
-    for (const std::string_view kind :
-         {"signcerts", "cacerts", "intermediatecerts", "tlscacerts", "tlsintermediatecerts"})
-      for (const auto& entry : fs::directory_iterator(fs::path(role->msp_folder) / kind, absent))
-        is_own[entry.path()] |= kind == "signcerts";
+    const fs::path msp(role->msp_folder);
+    if (const auto own = msp_files_in(msp / "signcerts"); !own.empty()) is_own[*own.begin()] = true;
+    for (const char* kind : {"cacerts", "intermediatecerts", "tlscacerts", "tlsintermediatecerts"})
+      for (const fs::path& file : msp_files_in(msp / kind)) is_own.try_emplace(file, false);
   }
   std::vector<CertificateLife> lives;
   for (const auto& [file, own] : is_own)

@@ -53,7 +53,7 @@ std::string why_not_ready(const Roles& roles, const std::string& channel_id, std
     const std::uint64_t known = std::max(ordered ? *ordered : middle_height(channel), channel.received_height());
     if (known > channel.height() + kInStepBlocks)
       add("peer", fmt::format("catching up, {} of {} blocks", channel.height(), known));
-    if (!ordered && !channel.is_served()) add("peer", "it reaches none of the channel's orderers");
+    if (!ordered && !channel.is_served()) add("peer", "no orderer of the channel serves it");
   }
   return lines;
 }

@@ -2,9 +2,9 @@
 // Copyright the Hanse authors
 // A node that is only a peer, beside two that only order: what is listed, and when each is ready.
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { until } from '../chain.mjs';
+import { sleep, until } from '../chain.mjs';
 import { acceptChannel, editSettings, load, without } from './channel.mjs';
 
 const { issue } = await load('wire/certificates.mjs');
@@ -26,17 +26,32 @@ export const run = () => acceptChannel('fabric, roles', { nodes: 3, orderers: 2,
   assert.deepEqual(listed(), ['node0 orderer 1', 'node1 orderer 1', 'node2 peer 1']);
 
   for (const i of [0, 1]) chain.run('chain', 'stop', node(i));
-  await answers(kPeer, /^503 .*reaches none of the channel's orderers/);
+  await answers(kPeer, /^503 .*no orderer of the channel serves it/);
   assert.throws(listed, ({ stdout }) => stdout.includes('node0 does not run'));
   chain.run('chain', 'start', node(1));
   await answers(kPeer, /^200/);
   await until('the problem is gone', kWithinMs, async () => !(await (await fetch(`${chain.console(kPeer)}/problems`)).text()).includes('no blocks come'));
+  const early = join(chain.dir, '../early');
+  cpSync(join(node(0), 'fabric'), early, { recursive: true });
   chain.start();
   await until('blocks come again', kWithinMs, () => chain.jsonLater('chaincode', 'deploy', 'sample', '--name', 'basic', '--dir', chain.dir));
-  await until('all list the new blocks', kWithinMs, () => listed().every(line => line.endsWith(' 3')));
+  await until('all list the new blocks', kWithinMs, () => {
+    const counts = new Set(listed().map(line => Number(line.split(' ')[2])));
+    return counts.size === 1 && Math.min(...counts) >= 3;
+  });
+
+  chain.stop();
+  const expired = issue(null, { mspId: 'Org3MSP', lifeMs: 1000 }), msp = /^msp = (.*)/m.exec(readFileSync(join(node(kPeer), 'fabric.ini'), 'utf8'))[1];
+  writeFileSync(join(node(kPeer), msp, 'signcerts/unused.pem'), expired.certificate);
+  rmSync(join(node(0), 'fabric'), { recursive: true });
+  renameSync(early, join(node(0), 'fabric'));
+  for (const i of [0, kPeer]) chain.run('chain', 'start', node(i));
+  await sleep(4000);  // twice what a node takes to become ready
+  await answers(kPeer, /^503 .*no orderer of the channel serves it/);
+  chain.start();
+  await answers(kPeer, /^200/);
 
   chain.run('chain', 'stop', node(kPeer));
-  const expired = issue(null, { mspId: 'Org3MSP', lifeMs: 1000 });
   writeFileSync(join(node(kPeer), 'old.crt'), expired.certificate);
   writeFileSync(join(node(kPeer), 'old.key'), expired.key.export({ type: 'pkcs8', format: 'pem' }));
   editSettings(chain, kPeer, text => text.replace(/^tls_cert = .*/m, 'tls_cert = old.crt').replace(/^tls_key = .*/m, 'tls_key = old.key'));
