@@ -17,6 +17,7 @@
 #include "fabric/query/collation.hpp"
 #include "management/cli/chain_files.hpp"
 #include "management/cli/node_process.hpp"
+#include "management/cli/word_list.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -40,6 +41,11 @@ Result<DefinitionArgs> deploy(LocalNetwork& network, ChaincodePlan plan, std::st
 }
 
 Result<cli::Answer> chaincode_deploy(const ChaincodeOptions& options) {
+  if (std::error_code absent; options.source != kSampleType && fs::is_directory(options.source, absent))
+    return fail(Code::bad_request,
+                "{} is a folder: `peer lifecycle chaincode package` makes a package of it, and `hanse chaincode run` "
+                "runs it as it is",
+                options.source);
   auto package =
       options.source == kSampleType ? make_package(kSampleType, kSampleType, {}) : read_whole_file(options.source);
   const auto network = package ? LocalNetwork::open(options.folder) : pass(package);
@@ -110,7 +116,8 @@ Result<cli::Answer> chaincode_run(ChaincodeOptions options) {
       say(fmt::format("{} runs for {} peer(s) of {}; after an edit, Ctrl-C and run it again", options.plan.name,
                       processes.size(), options.plan.channel_id));
   }
-  return cli::Answer{};
+  return cli::Answer{
+      fmt::format("{} does not run until the next `hanse chaincode run` or `deploy`", options.plan.name)};
 }
 
 // The peer's words are Fabric's, which know nothing of this command.
@@ -225,7 +232,8 @@ void add_chaincode(cli::Commands& commands) {
       "call it as Init, for a chaincode that was deployed with --init-required; it needs no function");
   for (CLI::App* app : {&invoke, &query}) {
     app->add_option("NAME", options->plan.name, "of the chaincode")->required();
-    app->add_option(cli::kVerbatim, options->args, "the function, and its arguments")->required();
+    cli::add_word_list(*app, cli::kVerbatim, options->args, "the function, and its arguments");
+    app->get_option(cli::kVerbatim)->required();
     app->add_option("--org", options->organisation, "the MSP whose administrator calls; without it the first");
   }
   for (CLI::App* app : {&run, &deployment, &invoke, &query}) {

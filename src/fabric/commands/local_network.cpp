@@ -99,6 +99,7 @@ Result<std::unique_ptr<LocalNetwork>> LocalNetwork::open(const std::string& fold
   const auto folders = cli::node_folders(folder);
   if (!folders) return pass(folders);
   auto network = std::make_unique<LocalNetwork>();
+  network->folder_ = folder;
   for (const std::string& one : *folders) {
     if (!has_settings(one)) continue;
     auto settings = load_settings(one);
@@ -158,7 +159,7 @@ Result<std::string> LocalNetwork::call(const LocalNode& from, const Target& to, 
   if (answer || answer.error().code != Code::unreachable || !to.address.empty() || cli::running_process(from.folder))
     return answer;
   return fail(Code::unreachable, "{}; {} does not run here: hanse chain start {}", answer.error().text,
-              cli::folder_name(from.folder), from.folder);
+              cli::folder_name(from.folder), folder_);
 }
 
 Result<std::string> LocalNetwork::ask_at(const LocalNode& from, const std::string& address,
@@ -199,9 +200,11 @@ Result<Committed> LocalNetwork::submit(const LocalNode& peer, const Call& what,
   envelope.signature = admin->sign({envelope.payload});
   const std::string question = encode(CommitStatusRequest{id, what.channel_id, admin->identity().serialized});
   auto answer = call(peer, {}, kSubmit, encode(SubmitRequest{id, what.channel_id, envelope}));
-  if (answer) answer = call(peer, {}, kCommitStatus, encode(SignedRequest{question, admin->sign({question})}));
+  if (!answer) return pass(answer);
+  answer = call(peer, {}, kCommitStatus, encode(SignedRequest{question, admin->sign({question})}));
   const auto status = answer ? decode<CommitStatusResponse>(*answer) : pass(answer);
-  if (!status) return pass(status);
+  if (!status)
+    return within(fmt::format("the transaction {} was sent, and may still be committed", id), status.error());
   if (status->code != ValidationCode::valid)
     return fail(Code::refused, "the transaction {} in block {} is invalid: {}", id, status->block_number,
                 name_of(status->code));

@@ -61,6 +61,7 @@ class LocalNetwork {
                            const std::string& request);
 
   net::IoLoop loop_;
+  std::string folder_;
   std::vector<LocalNode> nodes_;
   std::map<const LocalNode*, Dialer> dialers_;
 };

@@ -60,6 +60,11 @@ function deployVersions(folder) {
   answers('is valid', 'invoke', '--init', 'guarded');
   answers('asset1', 'query', 'guarded', 'ReadAsset', 'asset1');
   answers('ARGUMENTS is required', 'invoke', 'guarded');
+  for (const [i, owner] of ['["Ann"]', '[1,2]', '[]'].entries()) {
+    answers('is valid', 'invoke', 'guarded', 'CreateAsset', `listed${i}`, 'blue', '5', owner, '10');
+    answers(`"Owner":${JSON.stringify(owner)}`, 'query', 'guarded', 'ReadAsset', `listed${i}`);
+  }
+  answers('peer lifecycle chaincode package', 'deploy', folder, '--name', 'guarded');
 }
 
 async function useShelf(network) {
