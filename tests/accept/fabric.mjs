@@ -5,4 +5,4 @@
 //   --stages facts,…
 import { option } from './chain.mjs';
 
-for (const stage of option('stages', 'facts,replay,developer,administrator,abuse,faults,operator,roles,stored,proofs,console').split(',')) await (await import(`./fabric/${stage}.mjs`)).run();
+for (const stage of option('stages', 'facts,replay,developer,administrator,abuse,faults,operator,roles,renewal,stored,proofs,console').split(',')) await (await import(`./fabric/${stage}.mjs`)).run();

@@ -112,6 +112,7 @@ Result<void> change_consenters(ConfigGroup& root, const ChannelConfig& config, c
   if (options.added_consenter.empty() && options.removed_consenter.empty()) return {};
   ConfigGroup& orderer = root.groups.at(kOrderer);
   auto all = consenters_in(orderer, config.consensus);
+  const std::vector<BftConsenter> before = all;
   const std::uint32_t next_id = std::ranges::max(all, {}, &BftConsenter::id).id + 1;
   const auto address_of = [](const BftConsenter& one) {
     return net::to_text({one.host, static_cast<std::uint16_t>(one.port)});
@@ -128,8 +129,13 @@ Result<void> change_consenters(ConfigGroup& root, const ChannelConfig& config, c
     const auto settings = load_settings(options.added_consenter);
     if (settings && !settings->orderer)
       return fail(Code::bad_config, "{} has no [orderer]", settings_file_in(options.added_consenter));
-    const auto added = settings ? consenter_of({options.added_consenter, *settings}, next_id) : pass(settings);
+    auto added = settings ? consenter_of({options.added_consenter, *settings}, next_id) : pass(settings);
     if (!added) return pass(added);
+    const std::string address = address_of(*added);
+    if (std::ranges::count(all, address, address_of) > 0)
+      return fail(Code::in_use, "{0} is a consenter's address already; to give it new keys, add --remove-consenter {0}",
+                  address);
+    if (const auto old = std::ranges::find(before, address, address_of); old != before.end()) added->id = old->id;
     const auto own = std::ranges::find(config.orderers, added->msp_id, &Organisation::msp_id);
     if (own == config.orderers.end())
       return fail(Code::not_found, "{} is no organisation of the channel's orderers", added->msp_id);
@@ -137,7 +143,7 @@ Result<void> change_consenters(ConfigGroup& root, const ChannelConfig& config, c
     Addresses endpoints =
         decode<Addresses>(group.values.contains("Endpoints") ? group.values.at("Endpoints").value : "")
             .value_or(Addresses());
-    endpoints.addresses.push_back(address_of(all.emplace_back(*added)));
+    all.push_back(*added), endpoints.addresses.push_back(address);
     set_value(group, "Endpoints", encode(endpoints));
   }
   set_consenters(orderer, config.consensus, all);

@@ -77,6 +77,7 @@ void OrderedChannel::close() {
 void OrderedChannel::fail_with(const Error& error) {
   if (std::exchange(failure_, error.text) != error.text)
     log_.error("the channel stops, and is tried again: {}", error.text);
+  is_disk_failing_ = error.code == Code::io;
   close();
   due_ms_ = parts_.runtime.steady_ms() + kOpenAgainMs;
 }
@@ -166,14 +167,17 @@ bool OrderedChannel::is_ordering() const {
 
 OrderingStatus OrderedChannel::status() const {
   const ConfigPtr known = joined_config_ ? joined_config_ : config();
-  if (!known) return {"other", "failed", failure_};
+  if (!known) return {"other", "failed", failure_, is_disk_failing_};
   const bool is_consenter = parts_.keys.votes_in(*known);
   const std::string relation = is_consenter ? "consenter" : "follower";
-  if (!store_) return {relation, "failed", failure_};
+  if (!store_) return {relation, "failed", failure_, is_disk_failing_};
   if (!is_consenter)
     return {relation, "inactive", "the configuration does not name this orderer's certificate as a consenter's"};
   if (joined_config_) return {relation, "onboarding", failure_};
   if (const std::string halted = consenter_->status().halt_reason; !halted.empty()) return {relation, "failed", halted};
+  if (!is_ordering() &&
+      std::ranges::count(known->consenters, parts_.keys.tls.identity().p256_key, &ConsenterEntry::tls_key) == 0)
+    return {relation, "inactive", "the configuration does not name this orderer's TLS certificate as a consenter's"};
   return {relation, "active",
           is_ordering() ? ""
                         : fmt::format("only {} of its {} consenters are connected, which is no quorum",

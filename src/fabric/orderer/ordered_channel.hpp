@@ -26,6 +26,7 @@ struct OrderingStatus {
   std::string relation,
       status;           // as osnadmin shows them: consenter or follower; active, onboarding, inactive or failed
   std::string problem;  // for people; empty: there is none
+  bool is_of_disk = false;
 };
 
 class OrderedChannel final : public BlockSource, public std::enable_shared_from_this<OrderedChannel> {
@@ -72,6 +73,7 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   std::map<NodeId, TimeMs> heard_ms_;
   std::vector<std::weak_ptr<net::GrpcStream>> incoming_;
   std::string failure_;
+  bool is_disk_failing_ = false;  // while the store is not open
   TimeMs due_ms_ = 0, had_quorum_ms_ = 0;
   std::size_t genesis_tries_ = 0;
 };

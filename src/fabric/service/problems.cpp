@@ -24,7 +24,11 @@ Problem problem_in(const OrderingStatus& status) {
             "start the others; check their listen_host, and their addresses in the channel's configuration"};
   if (status.status == "inactive")
     return {ProblemKind::not_member, Severity::error, status.problem,
-            "`hanse channel update --add-consenter`, or remove the channel with osnadmin"};
+            "`hanse channel update --add-consenter`, with --remove-consenter of its address if it has a new key; or "
+            "remove the channel with osnadmin"};
+  if (status.is_of_disk)
+    return {ProblemKind::disk_failing, Severity::error, status.problem,
+            "free some disk space, or look at the disk: the orderer tries again every 5 s"};
   return {status.status == "onboarding" ? ProblemKind::behind : ProblemKind::halted, Severity::error, status.problem,
           kSeeManual};
 }
@@ -39,10 +43,13 @@ void judge_votes(const OrderedChannel& channel, std::vector<Problem>& out) {
     if (std::ranges::count(core.peers, one.vote_key, &PeerHead::node) > 0)
       ++(std::ranges::count(core.silent, one.vote_key) > 0 || !channel.has_heard(one.vote_key) ? silent : voting);
   if (silent > 0 && voting < quorum_weight(config.consensus, config.consenters.size()))
-    out.push_back({ProblemKind::no_quorum, Severity::error,
-                   fmt::format("only {} of its {} consenters vote, which is no quorum; {} more connected, and silent",
-                               voting, config.consenters.size(), silent),
-                   "start those that are stopped or hang; if all run, put back the old store of a silent one"});
+    out.push_back(
+        {ProblemKind::no_quorum, Severity::error,
+         fmt::format("only {} of its {} consenters vote, which is no quorum; {} more connected, and silent", voting,
+                     config.consenters.size(), silent),
+         is_silent || !core.silent.empty()
+             ? "start those that are stopped or hang; if all run, put back the old store of a silent one"
+             : "start those that are stopped or hang; if all run, their logs say why they do not reach this one"});
   if (core.waits_ms >= kStalledAfterMs)
     out.push_back({ProblemKind::stalled, Severity::error,
                    fmt::format("transactions wait, and nothing was ordered for {} s", core.waits_ms / 1000),
