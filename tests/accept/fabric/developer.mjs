@@ -59,7 +59,7 @@ function deployVersions(folder) {
   answers('`hanse chaincode invoke --init` does that', 'query', 'guarded', 'ReadAsset', 'asset1');
   answers('is valid', 'invoke', '--init', 'guarded');
   answers('asset1', 'query', 'guarded', 'ReadAsset', 'asset1');
-  answers('ARGUMENTS is required', 'invoke', 'guarded');
+  answers('ARGUMENTS is missing', 'invoke', 'guarded');
   for (const [i, owner] of ['["Ann"]', '[1,2]', '[]'].entries()) {
     answers('is valid', 'invoke', 'guarded', 'CreateAsset', `listed${i}`, 'blue', '5', owner, '10');
     answers(`"Owner":${JSON.stringify(owner)}`, 'query', 'guarded', 'ReadAsset', `listed${i}`);

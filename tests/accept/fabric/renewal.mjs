@@ -3,6 +3,7 @@
 // One of four orderers gets a new TLS key, then a new signing key, as the manual says; and its disk refuses the store for a while.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
+import { X509Certificate } from 'node:crypto';
 import { mkdirSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { until } from '../chain.mjs';
@@ -11,11 +12,11 @@ import { acceptChannel } from './channel.mjs';
 const kWithinMs = 60_000;
 const onlyFile = (folder, ending) => join(folder, readdirSync(folder).find(name => name.endsWith(ending)));
 
-// The certificate keeps its name and extensions.
 function giveNewKey(certificate, key, authority) {
-  const openssl = (...args) => execFileSync('openssl', args, { stdio: 'pipe' });
-  openssl('genpkey', '-algorithm', 'EC', '-pkeyopt', 'ec_paramgen_curve:P-256', '-out', key);
-  openssl('x509', '-in', certificate, '-force_pubkey', key, '-CA', onlyFile(authority, '.pem'), '-CAkey', onlyFile(authority, '_sk'), '-out', certificate);
+  const subject = `/${new X509Certificate(readFileSync(certificate)).subject.replaceAll('\n', '/')}`;
+  execFileSync('openssl', ['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-noenc', '-keyout', key, '-out', certificate,
+    '-subj', subject, '-addext', 'basicConstraints=critical,CA:FALSE', '-addext', 'subjectAltName=DNS:localhost',
+    '-CA', onlyFile(authority, '.pem'), '-CAkey', onlyFile(authority, '_sk')], { stdio: 'pipe' });
 }
 
 export const run = () => acceptChannel('fabric, renewal', { nodes: 4 }, async (chain, { orderers }) => {
