@@ -174,7 +174,7 @@ Result<Answer> dev(DevOptions options, const DevExtension& extension, Format for
   const auto genesis = Genesis::load(configs->front().groups.front().genesis_file);
   if (!genesis) return pass(genesis);
   if (const auto same = check_kept(options, *accounts, *genesis); !same) return pass(same);
-  const auto locks = lock(*configs);
+  auto locks = lock(*configs);
   if (!locks) return pass(locks);
 
   // Alone and in memory it is a developer's own chain; else one like a real one.
@@ -191,6 +191,8 @@ Result<Answer> dev(DevOptions options, const DevExtension& extension, Format for
   if (!nodes) return pass(nodes);
   const auto more = extension.is_wanted() ? extension.finish(home) : Answer();
   if (!more) return more;
+  for (NodeLock& one : *locks)
+    if (const auto told = one.tell_serving(); !told) return pass(told);
   const Shown shown{options, *accounts, *configs, home, genesis->config.web3_chain_id, *more};
   if (!options.quiet) print(format == Format::json ? as_json(shown) + "\n" : as_text(shown));
   if (!options.no_open && configs->front().console.enabled) open_in_browser(console_url(configs->front()));

@@ -4,14 +4,18 @@
 
 #include <fcntl.h>
 #include <sys/resource.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <charconv>
 #include <csignal>
 #include <cstring>
 #include <fstream>
 #include <iterator>
+#include <map>
+#include <mutex>
 #include <thread>
 #include <utility>
 
@@ -37,8 +41,40 @@ struct flock serving_byte() {
   return lock;
 }
 
+// A process loses its locks on a file when it closes any descriptor of that file, so it must not open what it has
+// locked.
+class OwnLocks {
+ public:
+  void add(int descriptor) {
+    const std::scoped_lock guard(mutex_);
+    holders_[descriptor] = ::getpid();
+  }
+  void remove(int descriptor) {
+    const std::scoped_lock guard(mutex_);
+    holders_.erase(descriptor);
+  }
+  bool has(const std::string& path) {
+    struct stat asked{}, held{};
+    const std::scoped_lock guard(mutex_);
+    return ::stat(path.c_str(), &asked) == 0 && std::ranges::any_of(holders_, [&](const auto& one) {
+             return one.second == ::getpid() && ::fstat(one.first, &held) == 0 && held.st_dev == asked.st_dev &&
+                    held.st_ino == asked.st_ino;
+           });
+  }
+
+ private:
+  std::mutex mutex_;
+  std::map<int, pid_t> holders_;  // a child inherits the descriptors, but not the locks
+};
+
+OwnLocks& own_locks() {
+  static OwnLocks locks;
+  return locks;
+}
+
 // The lock that keeps another process from this one.
 std::optional<struct flock> held_against(const std::string& node_folder, struct flock lock) {
+  if (own_locks().has(pid_file(node_folder))) return std::nullopt;
   const int descriptor = ::open(pid_file(node_folder).c_str(), O_RDONLY | O_CLOEXEC);
   if (descriptor < 0) return std::nullopt;
   const bool asked = ::fcntl(descriptor, F_GETLK, &lock) == 0;
@@ -101,6 +137,7 @@ Result<NodeLock> NodeLock::take(const std::string& node_folder) {
     return fail(Code::in_use, "process {} runs {} already; stop it first (`hanse chain stop` or SIGTERM)", holder.value_or(0),
                 node_folder);
   }
+  own_locks().add(descriptor);
   const std::string text = std::to_string(::getpid()) + "\n";
   if (::ftruncate(descriptor, 0) != 0 || ::pwrite(descriptor, text.data(), text.size(), 0) != static_cast<ssize_t>(text.size()))
     return fail(Code::io, "{} cannot be written: {}", path, std::strerror(errno));
@@ -118,7 +155,9 @@ Result<void> NodeLock::tell_serving() {
 }
 
 NodeLock::~NodeLock() {
-  if (descriptor_ >= 0) ::close(descriptor_);
+  if (descriptor_ < 0) return;
+  own_locks().remove(descriptor_);
+  ::close(descriptor_);
 }
 
 std::optional<pid_t> running_process(const std::string& node_folder) {

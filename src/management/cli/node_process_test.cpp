@@ -92,6 +92,20 @@ TEST(NodeProcess, MayHaveAsManyFilesOpenAsItsHardLimitSays) {
   EXPECT_EQ(after.rlim_cur, before.rlim_max);
 }
 
+TEST(NodeLock, StaysWhenItsOwnProcessAsksWhoHasIt) {
+  const Folder folder;
+  auto lock = NodeLock::take(folder.path);
+  ASSERT_TRUE(lock.has_value());
+  ASSERT_TRUE(lock->tell_serving().has_value());
+  EXPECT_FALSE(running_process(folder.path + "/.").has_value());
+  EXPECT_FALSE(is_serving(folder.path));
+  const pid_t child = ::fork();
+  if (child == 0) ::_exit(running_process(folder.path) == ::getppid() && is_serving(folder.path) ? 0 : 1);
+  int status = 1;
+  ::waitpid(child, &status, 0);
+  EXPECT_EQ(status, 0);
+}
+
 TEST(NodeLock, AProcessThatEndsWhileItStartsNeverServes) {
   const TemporaryFolder folder("lock");
   const pid_t child = ::fork();
