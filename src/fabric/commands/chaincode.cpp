@@ -232,7 +232,8 @@ void add_chaincode(cli::Commands& commands) {
       "call it as Init, for a chaincode that was deployed with --init-required; it needs no function");
   for (CLI::App* app : {&invoke, &query}) {
     app->add_option("NAME", options->plan.name, "of the chaincode")->required();
-    cli::add_word_list(*app, cli::kVerbatim, options->args, "the function, and its arguments");
+    cli::add_word_list(*app, cli::kVerbatim, options->args,
+                       "the function, and its arguments; those that begin with - go after --");
     app->get_option(cli::kVerbatim)->required();
     app->add_option("--org", options->organisation, "the MSP whose administrator calls; without it the first");
   }

@@ -7,11 +7,13 @@
 
 #include "base/hex.hpp"
 #include "crypto/pem_file.hpp"
+#include "fabric/consenter/consenter.hpp"
 #include "fabric/lifecycle/collections_file.hpp"
 #include "fabric/lifecycle/package.hpp"
 #include "fabric/lifecycle/records.hpp"
 #include "fabric/msp/msp_folder.hpp"
 #include "fabric/policy/policy_text.hpp"
+#include "fabric/service/credentials.hpp"
 #include "fabric/wire/envelopes.hpp"
 #include "management/cli/node_process.hpp"
 
@@ -67,12 +69,22 @@ Result<bool> continue_sequence(LocalNetwork& network, const LocalNode& peer, con
   if (!answer && answer.error().code == Code::not_found) return false;
   const auto present = answer ? decode<QueriedDefinition<Approvals>>(*answer) : pass(answer);
   if (!present) return pass(present);
+  if (present->collections && !present->collections->configs.empty() && wanted.collections->configs.empty())
+    return fail(Code::bad_request,
+                "{} has private collections, which stay for good: name them again with --collections", wanted.name);
   const bool is_same = present->validation_parameter == wanted.validation_parameter &&
                        present->init_required == wanted.init_required && (named.empty() || named == present->version) &&
                        present->collections.value_or(CollectionConfigs()) == *wanted.collections;
   wanted.sequence = present->sequence + (is_same ? 0 : 1);
   if (named.empty()) wanted.version = is_same ? present->version : std::to_string(wanted.sequence);
   return is_same;
+}
+
+bool leaves_out_orderer(const std::string& block, const Settings& settings) {
+  if (!settings.orderer) return false;
+  const auto own = read_orderer_credentials(settings);
+  const auto config = ChannelConfig::from(decode<Block>(block).value_or(Block()));
+  return own && config && !OrdererKeys{own->signer, own->by_tls}.votes_in(**config);
 }
 
 }  // namespace
@@ -147,6 +159,8 @@ Result<std::vector<std::string>> join_nodes(const LocalNetwork& network, const s
     const auto joined = runs ? wait_for_joining(node.settings.files.join_folder() + name, node.folder) : Result<void>();
     if (all_joined) all_joined = joined;
     outcomes.emplace_back(runs ? "joined" : "joins at its next start");
+    if (leaves_out_orderer(block, node.settings))
+      outcomes.back() += "; its orderer joins only with a configuration block that names its key";
   }
   return all_joined ? Result<std::vector<std::string>>(outcomes) : pass(all_joined);
 }

@@ -23,6 +23,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr auto kAnswerWithin = std::chrono::seconds(60), kInstallWithin = std::chrono::seconds(900);
+constexpr auto kSlowAfter = std::chrono::seconds(5);
 
 std::pair<SignedProposal, std::string> proposal_of(const Signer& signer, const Call& call) {
   const SignatureHeader creator = signer.new_header();
@@ -128,7 +129,7 @@ Result<const LocalNode*> LocalNetwork::peer_of(const std::string& msp_id) const 
 }
 
 Result<std::string> LocalNetwork::call(const LocalNode& from, const Target& to, const std::string& path,
-                                       const std::string& request) {
+                                       const std::string& request, const std::string& if_slow) {
   const Settings& settings = from.settings;
   const RoleSettings& role = settings.peer ? *settings.peer : *settings.orderer;
   const auto tls = read_tls(role);
@@ -155,7 +156,10 @@ Result<std::string> LocalNetwork::call(const LocalNode& from, const Target& to, 
                                   is_away && !why.starts_with(target.address) ? target.address + ": " : "", why));
         });
   });
-  auto answer = answered.get_future().get();
+  auto future = answered.get_future();
+  if (!if_slow.empty() && future.wait_for(kSlowAfter) == std::future_status::timeout)
+    fmt::print(stderr, "{}\n", if_slow);
+  auto answer = future.get();
   if (answer || answer.error().code != Code::unreachable || !to.address.empty() || cli::running_process(from.folder))
     return answer;
   return fail(Code::unreachable, "{}; {} does not run here: hanse chain start {}", answer.error().text,
@@ -201,10 +205,11 @@ Result<Committed> LocalNetwork::submit(const LocalNode& peer, const Call& what,
   const std::string question = encode(CommitStatusRequest{id, what.channel_id, admin->identity().serialized});
   auto answer = call(peer, {}, kSubmit, encode(SubmitRequest{id, what.channel_id, envelope}));
   if (!answer) return pass(answer);
-  answer = call(peer, {}, kCommitStatus, encode(SignedRequest{question, admin->sign({question})}));
+  const std::string sent = fmt::format("the transaction {} was sent, and may be committed", id);
+  answer = call(peer, {}, kCommitStatus, encode(SignedRequest{question, admin->sign({question})}),
+                fmt::format("{}; {} does not have it yet", sent, cli::folder_name(peer.folder)));
   const auto status = answer ? decode<CommitStatusResponse>(*answer) : pass(answer);
-  if (!status)
-    return within(fmt::format("the transaction {} was sent, and may still be committed", id), status.error());
+  if (!status) return within(sent, status.error());
   if (status->code != ValidationCode::valid)
     return fail(Code::refused, "the transaction {} in block {} is invalid: {}", id, status->block_number,
                 name_of(status->code));

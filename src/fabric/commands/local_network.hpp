@@ -57,8 +57,8 @@ class LocalNetwork {
   struct Target {
     std::string address, authorities;  // empty: the node's own peer, else its orderer
   };
-  Result<std::string> call(const LocalNode& from, const Target& to, const std::string& path,
-                           const std::string& request);
+  Result<std::string> call(const LocalNode& from, const Target& to, const std::string& path, const std::string& request,
+                           const std::string& if_slow = "");
 
   net::IoLoop loop_;
   std::string folder_;

@@ -160,9 +160,16 @@ bool OrderedChannel::has_heard(const NodeId& consenter) const {
   return heard != heard_ms_.end() && parts_.runtime.steady_ms() - heard->second < kHangsAfterMs;
 }
 
+// Other consenters know it by that alone.
+bool OrderedChannel::has_named_tls_key() const {
+  const auto& consenters = config()->consenters;
+  return consenters.size() == 1 ||
+         std::ranges::count(consenters, parts_.keys.tls.identity().p256_key, &ConsenterEntry::tls_key) > 0;
+}
+
 bool OrderedChannel::is_ordering() const {
   return consenter_ && !joined_config_ && parts_.runtime.steady_ms() - had_quorum_ms_ < kNoQuorumPatienceMs &&
-         parts_.keys.votes_in(*config());
+         parts_.keys.votes_in(*config()) && has_named_tls_key();
 }
 
 OrderingStatus OrderedChannel::status() const {
@@ -175,8 +182,7 @@ OrderingStatus OrderedChannel::status() const {
     return {relation, "inactive", "the configuration does not name this orderer's certificate as a consenter's"};
   if (joined_config_) return {relation, "onboarding", failure_};
   if (const std::string halted = consenter_->status().halt_reason; !halted.empty()) return {relation, "failed", halted};
-  if (!is_ordering() &&
-      std::ranges::count(known->consenters, parts_.keys.tls.identity().p256_key, &ConsenterEntry::tls_key) == 0)
+  if (!has_named_tls_key())
     return {relation, "inactive", "the configuration does not name this orderer's TLS certificate as a consenter's"};
   return {relation, "active",
           is_ordering() ? ""

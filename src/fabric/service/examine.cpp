@@ -84,8 +84,9 @@ std::optional<port::Problem> expiry_problem(const CertificateLife& certificate, 
 port::Problem lost_store_problem(const node::ChannelFiles& files, const node::ChannelStore& store) {
   return {ProblemKind::disk_failing, Severity::error,
           fmt::format("channel {}, at its {}: {} is gone", store.id, store.role, files.folder_of(store)),
-          fmt::format("put it back or `hanse restore` it while the node is stopped, or `hanse channel join` with block "
-                      "0; if it is not wanted any more: rm {}",
+          fmt::format("put it back or `hanse restore` it while the node is stopped, or `hanse channel join` with {}; "
+                      "if it is not wanted any more: rm {}",
+                      store.role == node::kPeerRole ? "block 0" : "the block of `peer channel fetch config`",
                       files.mark_of(store))};
 }
 

@@ -83,6 +83,15 @@ Words in_order(const CLI::App& root, const Words& words) {
   return command;
 }
 
+// CLI11 takes ++ for the end of a command and drops it, unless it is an option's value or follows --.
+void check_no_terminator(const Words& words) {
+  const auto is_option = [](const std::string& word) { return word.starts_with("--") && !word.contains('='); };
+  for (std::size_t i = 1; i < words.size() && words[i] != "--"; ++i)
+    if (words[i] == "++" && !is_option(words[i - 1]))
+      throw CLI::ParseError("an argument ++ must come after --, and the options before that",
+                            CLI::ExitCodes::ExtrasError);
+}
+
 }  // namespace
 
 Commands::Commands() : app_(std::make_unique<CLI::App>("Hanse, a consortium ledger", "hanse")) {
@@ -116,6 +125,7 @@ int Commands::run(int argc, const char* const* argv) {
   Words words = in_order(*app_, typed);
   std::ranges::reverse(words);  // as CLI11 takes them
   try {
+    check_no_terminator(typed);
     app_->parse(std::move(words));
   } catch (const CLI::ParseError& problem) {
     if (problem.get_exit_code() == 0) return app_->exit(problem);  // prints help or version

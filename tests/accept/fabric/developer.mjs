@@ -64,6 +64,11 @@ function deployVersions(folder) {
     answers('is valid', 'invoke', 'guarded', 'CreateAsset', `listed${i}`, 'blue', '5', owner, '10');
     answers(`"Owner":${JSON.stringify(owner)}`, 'query', 'guarded', 'ReadAsset', `listed${i}`);
   }
+  answers('++ must come after --', 'query', 'guarded', 'AssetExists', 'asset1', '++');
+  const collections = join(folder, 'collections.json');
+  writeFileSync(collections, JSON.stringify([{ name: 'own', policy: "OR('Org1MSP.member')", requiredPeerCount: 0, maxPeerCount: 1 }]));
+  answers('at sequence 3', ...deploy, '--collections', collections);
+  answers('name them again with --collections', ...deploy);
   answers('peer lifecycle chaincode package', 'deploy', folder, '--name', 'guarded');
 }
 
@@ -94,6 +99,10 @@ export async function run() {
     ({ client, network } = connect(data, port + 1));
     await useSample(network);
     deployVersions(data);
+    const { nodes } = JSON.parse(spawnSync(hanse, ['doctor', data, '-o', 'json'], { encoding: 'utf8' }).stdout);
+    same(nodes.map(node => [node.runs, node.findings.filter(one => one.severity === 'error')]), [[true, []], [true, []]]);
+    const second = spawnSync(hanse, ['channel', 'new', 'second', '--dir', data], { encoding: 'utf8' });
+    assert(second.status === 0 && !/next start|chain start/.test(second.stdout), second.stdout + second.stderr);
 
     cpSync(join(fabricTests, 'chaincode/shelf'), source, { recursive: true });
     symlinkSync(join(fabricTests, 'node_modules'), join(source, 'node_modules'));
