@@ -1,13 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// One of four orderers gets a new TLS key, then a new signing key, as the manual says; and its disk refuses the store for a while.
+// One of four orderers gets a new TLS key, then a new signing key, as the manual says. Then its store does not open for a
+// while, and at last it is lost.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { X509Certificate } from 'node:crypto';
-import { mkdirSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { until } from '../chain.mjs';
-import { acceptChannel } from './channel.mjs';
+import { acceptChannel, load } from './channel.mjs';
+
+const { common, encode } = await load('wire/messages.mjs');
+const { Network } = await load('wire/network.mjs');
+const { envelope } = await load('wire/transactions.mjs');
 
 const kWithinMs = 60_000;
 const onlyFile = (folder, ending) => join(folder, readdirSync(folder).find(name => name.endsWith(ending)));
@@ -19,7 +24,7 @@ function giveNewKey(certificate, key, authority) {
     '-CA', onlyFile(authority, '.pem'), '-CAkey', onlyFile(authority, '_sk')], { stdio: 'pipe' });
 }
 
-export const run = () => acceptChannel('fabric, renewal', { nodes: 4 }, async (chain, { orderers }) => {
+export const run = () => acceptChannel('fabric, renewal', { nodes: 4 }, async (chain, descriptor) => {
   const node = join(chain.dir, 'node2'), authorities = join(chain.dir, 'organizations/ordererOrganizations/example.com');
   const path = key => join(node, new RegExp(`^\\[orderer\\]\\n(?:.*\\n)*?${key} = (.*)`, 'm').exec(readFileSync(join(node, 'fabric.ini'), 'utf8'))[1]);
   const page = (name, pattern) => until(`${name} has ${pattern}`, kWithinMs, async () => assert.match(await (await fetch(chain.console(2) + name)).text(), pattern) ?? true);
@@ -31,9 +36,11 @@ export const run = () => acceptChannel('fabric, renewal', { nodes: 4 }, async (c
   for (const [certificate, key, authority] of [[path('tls_cert'), path('tls_key'), 'tlsca'],
     [onlyFile(join(path('msp'), 'signcerts'), '.pem'), onlyFile(join(path('msp'), 'keystore'), '_sk'), 'ca']]) {
     restart(() => giveNewKey(certificate, key, join(authorities, authority)));
-    await page('/problems', /"not_member".*--remove-consenter/);
+    let first;
+    await until('it answers', kWithinMs, async () => (first = await (await fetch(`${chain.console(2)}/problems`)).text()));
+    assert.match(first, /"not_member".*--remove-consenter/);
     await assert.rejects(update('--add-consenter', node), /to give it new keys, add --remove-consenter/);
-    await update('--remove-consenter', orderers[2].address, '--add-consenter', node);
+    await update('--remove-consenter', descriptor.orderers[2].address, '--add-consenter', node);
     await isReady();
   }
 
@@ -43,6 +50,30 @@ export const run = () => acceptChannel('fabric, renewal', { nodes: 4 }, async (c
   rmSync(lock, { recursive: true });
   await isReady();
 
+  let size = 3;
+  const orders = () => until('a quorum orders', kWithinMs, () => update('--block-size', String(size++)));
   chain.run('chain', 'stop', join(chain.dir, 'node3'));
-  await until('a quorum with the new keys orders', kWithinMs, () => update('--block-size', '3'));
+  await orders();
+
+  restart(() => {
+    rmSync(join(node, 'fabric'), { recursive: true });
+    mkdirSync(join(node, 'fabric/join'), { recursive: true });
+    writeFileSync(join(node, 'fabric/join/text.block'), 'no block');
+  });
+  await page('/problems', /a channel was not joined/);
+  rmSync(join(node, 'fabric/join/text.refused'));
+  const joins = file => chain.run('channel', 'join', file, '--dir', node), latest = join(chain.dir, 'latest.block');
+  assert.match(joins(descriptor.block), /its orderer joins only with a configuration block that names its key/);
+  const network = new Network(descriptor);
+  try {
+    const { block } = await network.orderers[0].deliver(network.seek({ start: 'newest', stop: 'newest' })).first();
+    writeFileSync(latest, encode(common.Block, block));
+    joins(latest);
+    await until('it votes again, after some blocks', kWithinMs, async () => {
+      await network.orderers[0].broadcast(envelope({ signer: network.orgs[0].user, channel: network.channel, type: common.HeaderType.MESSAGE }, 'filler'));
+      return (await fetch(`${chain.console(2)}/readyz?channel=mychannel`)).ok;
+    });
+  } finally { network.close(); }
+  chain.run('chain', 'stop', join(chain.dir, 'node3'));
+  await orders();
 });
