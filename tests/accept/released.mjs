@@ -10,6 +10,7 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { request } from 'node:https';
 import { basename, join } from 'node:path';
 import { Corrections, ask, askOne, compare, load } from '../released/answers.mjs';
+import { deployments } from '../released/deployments.mjs';
 import { Development } from '../released/development.mjs';
 import { goOn } from '../released/go_on.mjs';
 import { neighbours } from '../released/neighbours.mjs';
@@ -77,6 +78,11 @@ async function checkStored(chain, folder) {
 async function stored() {
   const all = [...foldersIn(recorded), ...foldersIn(shared)];
   for (const folder of all) await inChain(`what ${folder} holds`, join(folder, 'chain.tar.xz'), chain => checkStored(chain, folder));
+  for (const [name, { check }] of Object.entries(deployments)) {
+    const archives = all.map(folder => join(folder, `${name}.tar.xz`)).filter(existsSync);
+    assert(archives.length > 0, `no release has recorded ${name}.tar.xz`);
+    for (const archive of archives) await inChain(`what ${archive} holds`, archive, chain => check(chain, corrections));
+  }
   for (const line of corrections.unused()) {
     console.log(`corrections.txt: no answer differs as "${line}" says`);
     if (existsSync(shared)) process.exitCode = 1;       // else it may be about a chain that is not here

@@ -30,7 +30,19 @@ async function ofWeb3(chain) {
         ...['0x0', '0x1'].map(slot => ['eth_getStorageAt', account, slot, block]));
   questions.push(['eth_protocolVersion'], ['eth_blockNumber'], ['eth_getRawTransactionByBlockHashAndIndex', (await ask('eth_getBlockByNumber', '0x2', false)).hash, '0x0']);
   questions.push(['eth_feeHistory', hex(head), 'latest', [5, 50, 95]], ['eth_getLogs', { fromBlock: '0x0', toBlock: 'latest' }]);
-  return [...questions, ...await ofBuiltIns(chain), ...await parameters(chain, head)];
+  return [...questions, ...await ofBuiltIns(chain), ...await explorerAndProofRequests(chain), ...await parameters(chain, head)];
+}
+
+// Traces, Otterscan's methods, proofs and usage, around the transaction that story.mjs stored a value with.
+async function explorerAndProofRequests(chain) {
+  const block = await rpc(chain.web3(0), 'eth_getBlockByNumber', '0x2', false), [hash] = block.transactions, me = accounts[0].address;
+  const subjects = [{ kind: 'block' }, { kind: 'receipt', hash }, { kind: 'account', address: probeOf(), slots: [] }];
+  return [['ots_getApiLevel'], ['ots_hasCode', probeOf(), 'latest'], ['ots_getContractCreator', probeOf()], ['ots_getBlockDetailsByHash', block.hash],
+    ['ots_getBlockTransactions', 2, 0, 10], ['ots_getTransactionBySenderAndNonce', me, 1], ['ots_searchTransactionsBefore', me, 0, 10], ['ots_searchTransactionsAfter', me, 0, 10],
+    ...['trace_transaction', 'ots_getTransactionError', 'ots_getInternalOperations', 'ots_traceTransaction'].map(method => [method, hash]),
+    ...['trace_block', 'erigon_getHeaderByNumber', 'ots_getBlockDetails'].map(method => [method, '0x2']),
+    ...subjects.flatMap(subject => [['hanse_getProof', subject], ['getProof', 'group0', subject]]),
+    ['eth_getProof', probeOf(), [ethers.ZeroHash], 'latest'], ['getGroupUsage', 'group0', '', 0, 20]];
 }
 
 // What built-in contracts keep: tables and their order, folders, balances, settings.

@@ -11,6 +11,7 @@ const here = import.meta.dirname, [commit, program] = execFileSync(join(here, 'b
 process.env.HANSE = program;              // read by chain.mjs
 const { Chain, rpc } = await import('../accept/chain.mjs');
 const { ask, askOne, common } = await import('./answers.mjs');
+const { deployments, recordDeployment } = await import('./deployments.mjs');
 const { Development, session } = await import('./development.mjs');
 const { keyForms, questionsOf } = await import('./questions.mjs');
 const { openStored, pack, startInStep } = await import('./stored_chain.mjs');
@@ -51,7 +52,7 @@ async function develop() {
 }
 
 mkdirSync(folder, { recursive: true });
-const chain = await Chain.make({ args: ['--group', 'group0', '--group', 'group1:sm'] });
+const chain = await Chain.make({ args: ['--group', 'group0', '--group', 'group1:sm', '--console', 'admin'] });
 try {
   configure(chain);
   keepAccounts(chain);
@@ -78,4 +79,5 @@ const lines = [...first.questions.map((question, i) => [question, common(first.a
 const text = lines.map(line => JSON.stringify(line)).join('\n') + '\n';
 writeFileSync(join(folder, 'answers.jsonl.xz'), execFileSync('xz', ['-9e', '-c'], { input: text, maxBuffer: 1 << 28 }));
 writeFileSync(join(folder, 'surface.txt'), first.surface.join('\n') + '\n');
+for (const [name, deployment] of Object.entries(deployments)) await recordDeployment(deployment, join(folder, `${name}.tar.xz`));
 console.log(`${folder}: ${lines.length} answers, ${first.surface.length} lines of surface`);
