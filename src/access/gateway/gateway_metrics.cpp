@@ -42,4 +42,13 @@ void GatewayMetrics::set_connected(const std::string& group_id, const NodeId& me
                   {{"group", group_id}, {"peer", to_hex(member).substr(0, kPeerDigits)}}).set(connected ? 1 : 0);
 }
 
+void GatewayMetrics::set_certificate(const std::string& group_id, const NodeId& member, const net::TlsPeer& peer,
+                                     bool is_in_use) {
+  Labels labels{{"group", group_id}, {"node_id", to_hex(member)}, {"issuer", peer.issuer}, {"serial", peer.serial}};
+  registry_
+      .gauge("hanse_gateway_peer_certificate", "1 while the session with this member uses this certificate.",
+             std::move(labels))
+      .set(is_in_use ? 1 : 0);
+}
+
 }  // namespace hanse::gateway

@@ -15,6 +15,7 @@ class GatewayMetrics {
 
   void publish(const GatewayStats& now);           // the sums since the start
   void set_connected(const std::string& group_id, const NodeId& member, bool connected);
+  void set_certificate(const std::string& group_id, const NodeId& member, const net::TlsPeer& peer, bool is_in_use);
 
  private:
   void add(const char* name, const char* help, Labels labels, std::uint64_t before, std::uint64_t now);

@@ -91,7 +91,10 @@ Roster::~Roster() {
   session_count_ = 0;
   metrics_.publish(stats());
   for (const auto& [id, peers] : groups_)
-    for (const auto& entry : peers.table) metrics_.set_connected(id, entry.first, false);
+    for (const auto& [node, session] : peers.table) {
+      metrics_.set_connected(id, node, false);
+      metrics_.set_certificate(id, node, session->peer(), false);
+    }
 }
 
 Result<void> Roster::read_targets() {

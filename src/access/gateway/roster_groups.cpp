@@ -61,6 +61,13 @@ void Roster::set_table(GroupPeers& peers, Table fresh) {
   const Table before = std::exchange(peers.table, std::move(fresh));
   for (const auto& [node, session] : peers.table) peers.names[node] = session->name();
   lock.unlock();
+  if (before != peers.table) {
+    const std::string& id = peers.group->group_id;
+    for (const auto& [node, session] : before)
+      if (const auto now = peers.table.find(node); now == peers.table.end() || now->second != session)
+        metrics_.set_certificate(id, node, session->peer(), false);
+    for (const auto& [node, session] : peers.table) metrics_.set_certificate(id, node, session->peer(), true);
+  }
   for (const auto& entry : before)
     if (!peers.table.contains(entry.first)) tell_peer(*peers.group, entry.first, false);
   for (const auto& entry : peers.table)

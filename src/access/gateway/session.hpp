@@ -97,6 +97,7 @@ class Session : public std::enable_shared_from_this<Session> {
   // Constant once the roster sees the session.
   bool is_dialed() const { return link_->role() == net::TlsRole::dialed; }
   const std::optional<std::size_t>& target() const { return target_; }   // the address it came of, if it was dialled
+  const net::TlsPeer& peer() const { return link_->peer(); }
   const Hash& certificate() const { return link_->peer().certificate_hash; }
   const std::string& suite() const { return link_->suite(); }
   const Hash& own_certificate() const { return link_->own_certificate(); }

@@ -274,6 +274,8 @@ TlsPeer TlsEngine::peer() const {
   const X509* certificate = session_->peer_certificate();
   if (!certificate) return {};  // only where clients need none
   TlsPeer peer{hash_of_certificate(certificate), {}, subject_of(certificate)};
+  peer.issuer = x509::common_name(X509_get_issuer_name(certificate));
+  peer.serial = x509::hex_of(X509_get0_serialNumber(certificate));
   unsigned char* key = nullptr;
   const int size = i2d_X509_PUBKEY(X509_get_X509_PUBKEY(certificate), &key);
   CHECK(size > 0);

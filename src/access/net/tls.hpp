@@ -100,6 +100,8 @@ struct TlsPeer {
   Hash certificate_hash;     // SHA-256 of the DER
   Bytes public_key;          // DER of its SubjectPublicKeyInfo
   std::string subject;       // "CN=node0,O=Agency", for logs
+  std::string issuer = {};   // common name
+  std::string serial = {};   // hex
 
   std::string name() const;  // "node0"
 };
