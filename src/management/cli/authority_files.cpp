@@ -10,6 +10,9 @@
 #include <map>
 
 #include "crypto/pem_file.hpp"
+#include "crypto/x509_keys.hpp"
+#include "management/cli/change_journal.hpp"
+#include "management/cli/identity_files.hpp"
 #include "management/cli/password.hpp"
 
 namespace hanse::cli {
@@ -45,12 +48,18 @@ void AuthorityOptions::add_to(CLI::App& app) {
       ->capture_default_str();
 }
 
+std::string authority_folder(const std::string& folder) {
+  std::error_code failed;
+  const fs::path path = fs::absolute(folder, failed).lexically_normal();
+  if (fs::exists(path / "config.ini", failed)) return (path / "../ca").lexically_normal();
+  return !fs::exists(path / "ca", failed) && fs::exists(path / "ca.key", failed) ? path : path / "ca";
+}
+
 Result<Authority> Authority::open(const AuthorityOptions& options, const std::string& folder_of_nodes) {
   Authority out;
-  std::error_code failed;
-  const fs::path nodes = fs::absolute(folder_of_nodes, failed).lexically_normal();
-  const fs::path root = fs::exists(nodes / "config.ini", failed) ? (nodes / "..").lexically_normal() : nodes;
-  out.folder_ = options.folder.empty() ? (root / "ca").string() : options.folder;
+  out.folder_ = options.folder.empty() ? authority_folder(folder_of_nodes) : options.folder;
+  for (const std::string& folder : {folder_of_nodes, out.folder_})
+    if (const auto recovered = recover_journaled_files(folder); !recovered) return pass(recovered);
   out.password_file_ = options.password_file;
   out.days_ = options.days;
   auto identity = out.read("ca");
@@ -59,13 +68,28 @@ Result<Authority> Authority::open(const AuthorityOptions& options, const std::st
   auto certificate = x509::parse_certificate(out.identity_.certificate);
   if (!certificate) return pass(certificate);
   out.certificate_ = std::move(*certificate);
+  if (const auto repaired = out.repair_key(); !repaired) return pass(repaired);
   return out;
+}
+
+// An interrupted `new-authority` of an older release leaves a new ca.key next to the old ca.crt, and the old key in
+// NAME.key. The new key has signed nothing that was kept.
+Result<void> Authority::repair_key() {
+  const auto matches = x509::check_authority_keys(identity_);
+  if (matches) return {};
+  const auto saved = read(name());
+  if (!saved || !x509::check_authority_keys({identity_.certificate, saved->key}))
+    return fail(matches.error().code, "{}: {}", file("ca.key"), matches.error().text);
+  identity_.key = saved->key;
+  return {};
 }
 
 Result<x509::Identity> Authority::read(const std::string& name) {
   auto certificate = read_pem_file(file(name + ".crt")), key = read_pem_file(file(name + ".key"));
   if (!certificate || !key)
-    return fail(Code::io, "{}; whoever holds the authority answers a request: hanse certificate request",
+    return fail(Code::io,
+                "{}. If the CA is kept elsewhere, revoke there and bring its crl.pem to `hanse certificate install`; "
+                "to renew, start with `hanse certificate request`",
                 (certificate ? key : certificate).error().text);
   if (key->find("ENCRYPTED") != key->npos) {
     if (password_.empty()) {
@@ -93,9 +117,9 @@ Result<std::string> Authority::answer(const std::string& request, const std::str
 }
 
 void Authority::keep(const std::string& certificate, CertificateChange& change) const {
-  const auto parsed = x509::parse_certificate(certificate);
-  if (parsed && !parsed->name.empty() && parsed->name.find('/') == std::string::npos)
-    change.write(file(fmt::format("issued/{}-{}.crt", parsed->name, parsed->serial)), certificate, kPublicMode);
+  std::error_code none;
+  if (const auto name = issued_file_name(certificate); name && !fs::exists(file(*name), none))
+    change.write(file(*name), certificate, kPublicMode);
 }
 
 bool Authority::has_revoked(const std::string& certificates) const {
@@ -106,10 +130,34 @@ bool Authority::has_revoked(const std::string& certificates) const {
          });
 }
 
+Result<void> Authority::check_key_not_revoked(const std::string& certificate) const {
+  std::error_code none;
+  for (const auto& entry : fs::directory_iterator(file("issued"), none)) {
+    const std::string issued = read_pem_file(entry.path()).value_or("");
+    if (x509::certify_same_key(issued, certificate) && has_revoked(issued))
+      return fail(
+          Code::refused,
+          "the request has the key of the revoked certificate {}. Ask for a request with a new key: a node creates one "
+          "once it has installed crl.pem, a client in an empty directory. Use --force if the key is not compromised",
+          entry.path().string());
+  }
+  return {};
+}
+
+std::string Authority::generations() const {
+  std::string all = identity_.certificate;
+  std::error_code none;
+  for (const auto& entry : fs::directory_iterator(folder_, none))
+    if (fs::path path = entry.path(); path.extension() == ".key" && path.stem() != "ca")
+      all += read_pem_file(path.replace_extension(".crt")).value_or("");
+  return all;
+}
+
 Result<std::vector<std::string>> Authority::issued_to(const std::string& name) const {
   std::vector<std::string> out;
   std::error_code none;
   for (const auto& entry : fs::directory_iterator(file("issued"), none)) {
+    if (entry.path().extension() == ".staged" || entry.path().extension() == ".new") continue;
     auto pem = read_pem_file(entry.path().string());
     if (!pem) return pass(pem);
     const auto certificate = x509::parse_certificate(*pem);
@@ -148,6 +196,11 @@ Result<std::string> Authority::revoke(const std::vector<std::string>& certificat
 }
 
 Result<x509::Identity> Authority::replace(Suite suite, CertificateChange& change) const {
+  if (const auto saved = read_pem_file(file(name() + ".crt"));
+      saved && !x509::certify_same_key(*saved, identity_.certificate))
+    return fail(Code::in_use, "{0}.crt and {0}.key belong to another CA of the same name: move them away first",
+                file(name()));
+  if (name() == "ca") return fail(Code::not_supported, "a CA named \"ca\" cannot be kept next to its successor");
   auto next = x509::create_authority(next_name(name()), x509::Validity::days(days_), suite);
   if (!next) return next;
   const auto as_saved = [this](const std::string& key) {

@@ -28,6 +28,9 @@ struct AuthorityOptions {
   void add_to(CLI::App& app);  // --authority, --password-file, --days
 };
 
+// Returns the directory of the CA for that of a chain, an organisation, a node or the CA itself.
+std::string authority_folder(const std::string& folder);
+
 class Authority {
  public:
   // Errors: io (names who can do it instead), bad_key, bad_certificate.
@@ -44,6 +47,10 @@ class Authority {
   void keep(const std::string& certificate, CertificateChange& change) const;
   Suite suite() const { return x509::suite_of(identity_.certificate); }
   bool has_revoked(const std::string& certificates) const;  // one of them
+  // Fails with Code::refused if a revoked certificate has the same key as this one.
+  Result<void> check_key_not_revoked(const std::string& certificate) const;
+  // Returns the certificates of this CA and of the CAs that it has replaced.
+  std::string generations() const;
   // All copies of a name that have not expired.
   Result<std::vector<std::string>> issued_to(const std::string& name) const;
   // Lists with these certificates on them, signed by whichever authority of the folder issued each. Without any the
@@ -53,6 +60,7 @@ class Authority {
   Result<x509::Identity> replace(Suite suite, CertificateChange& change) const;
 
  private:
+  Result<void> repair_key();
   Result<x509::Identity> read(const std::string& name);
 
   std::string folder_, password_file_;

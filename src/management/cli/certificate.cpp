@@ -9,8 +9,11 @@
 #include "access/net/tls.hpp"
 #include "codec/json_writer.hpp"
 #include "crypto/pem_file.hpp"
+#include "crypto/x509_keys.hpp"
 #include "management/cli/authority_files.hpp"
 #include "management/cli/certificate_trust.hpp"
+#include "management/cli/pki_change.hpp"
+#include "management/cli/quorum_check.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -18,7 +21,7 @@ namespace {
 struct Options {
   std::string folder, file, answer;
   AuthorityOptions authority;
-  bool new_key = false, sm = false;
+  bool new_key = false, sm = false, force = false;
 };
 
 struct Row {
@@ -105,17 +108,14 @@ std::string not_renewed(const std::string& before, const std::string& renewed) {
   return rest;
 }
 
-Result<Answer> renew(const Options& options) {
-  const auto nodes = nodes_in(options.folder);
-  if (!nodes) return pass(nodes);
-  if (nodes->front().failover.begins_as_standby)
+Result<void> plan_node_renewal(const Options& options, const Nodes& nodes, CertificateChange& change,
+                               CertificateReport& report) {
+  if (nodes.front().failover.begins_as_standby)
     return fail(Code::refused,
                 "a standby has the certificate of its node: hanse certificate renew SITE, then hanse site sync SITE");
   const auto authority = Authority::open(options.authority, options.folder);
   if (!authority) return pass(authority);
-  CertificateChange change;
-  CertificateReport report;
-  for (const node::NodeConfig& node : *nodes) {
+  for (const node::NodeConfig& node : nodes) {
     const std::string before = read_pem_file(node.gateway.cert_file).value_or("");
     const bool was_revoked = authority->has_revoked(before), is_new = options.new_key || was_revoked;
     const auto present = is_new ? Result<std::string>(x509::create_key()) : read_open_key_file(node.gateway.key_file);
@@ -132,9 +132,12 @@ Result<Answer> renew(const Options& options) {
                                       date_of(x509::parse_certificate(*certificate)->valid_until_s),
                                       was_revoked ? "; it was revoked, and has a new key" : ""));
   }
-  if (const auto applied = change.apply(*nodes); !applied) return pass(applied);
-  report.tell_of_own_certificates(*nodes);
-  return report.answer();
+  return {};
+}
+
+Result<Answer> renew(const Options& options) {
+  const PkiChange command{.folder = options.folder, .operation = "certificate renew", .scope = PkiScope::certificates};
+  return answer_from(run_pki_change(command, std::bind_front(plan_node_renewal, options)));
 }
 
 Result<node::NodeConfig> one_node(const std::string& folder) {
@@ -145,30 +148,35 @@ Result<node::NodeConfig> one_node(const std::string& folder) {
   return std::move(nodes->front());
 }
 
-Result<Answer> request(const Options& options) {
+Result<void> plan_node_request(const Options& options, const Nodes&, CertificateChange& change,
+                               CertificateReport& report) {
   const auto node = one_node(options.folder);
   if (!node) return pass(node);
   const auto present = read_open_key_file(node->gateway.key_file);
   if (!present) return pass(present);
   const std::vector<Row> rows = rows_of(*node).value_or(std::vector<Row>());
   const bool was_revoked = std::ranges::any_of(rows, &Row::revoked);
+  // After an earlier request the key no longer fits the revoked certificate, and that request must stay valid.
+  const bool needs_new_key =
+      was_revoked && x509::certifies_key(read_pem_file(node->gateway.cert_file).value_or(""), *present);
   const std::string kept =
-      was_revoked ? x509::create_key(x509::suite_of(read_pem_file(node->gateway.cert_file).value_or(""))) : *present;
+      needs_new_key ? x509::create_key(x509::suite_of(read_pem_file(node->gateway.cert_file).value_or(""))) : *present;
   const std::string key = x509::complete_key(kept, options.sm ? Suite::sm : Suite::standard);
   const auto text = request_of(*node, key);
   if (!text) return pass(text);
-  CertificateChange change;
   if (key != *present) write_key(*node, key, change);
-  if (const auto applied = change.apply({}); !applied) return pass(applied);
-  if (const auto written = write_small_file(options.file, *text, kPublicMode); !written) return pass(written);
-  return CertificateReport{
-      {fmt::format("{} asks for a certificate for {}; the {} stays in its folder", options.file, name_of(*node),
-                   was_revoked ? "key was revoked, and a new one" : "key")},
-      {},
-      {fmt::format("whoever holds the authority: hanse certificate issue DIR {} ANSWER; then: hanse certificate "
-                   "install {} ANSWER",
-                   options.file, options.folder)}}
-      .answer();
+  change.write(options.file, *text, kPublicMode);
+  report.done.push_back(fmt::format("{} asks for a certificate for {}; the {} stays in its folder", options.file,
+                                    name_of(*node), was_revoked ? "key was revoked, and a new one" : "key"));
+  report.next.push_back(fmt::format(
+      "whoever holds the authority: hanse certificate issue DIR {} ANSWER; then: hanse certificate install {} ANSWER",
+      options.file, options.folder));
+  return {};
+}
+
+Result<Answer> request(const Options& options) {
+  const PkiChange command{.folder = options.folder, .operation = "certificate request", .scope = PkiScope::files};
+  return answer_from(run_pki_change(command, std::bind_front(plan_node_request, options)));
 }
 
 Result<Answer> issue(const Options& options) {
@@ -179,6 +187,7 @@ Result<Answer> issue(const Options& options) {
   CertificateChange change;
   const auto certificate = authority->answer(*asked, "", x509::Usage::node, change);
   if (!certificate) return fail(certificate.error().code, "{}: {}", options.file, certificate.error().text);
+  if (const auto fresh = authority->check_key_not_revoked(*certificate); !fresh && !options.force) return pass(fresh);
   change.write(options.answer, *certificate, kPublicMode);
   if (const auto applied = change.apply({}); !applied) return pass(applied);
   const x509::Certificate issued = *x509::parse_certificate(*certificate);
@@ -191,31 +200,34 @@ Result<Answer> issue(const Options& options) {
   return report.answer();
 }
 
+Result<void> plan_install_lists(const std::string& file, const std::string& pem, const Nodes& nodes,
+                                CertificateChange& change, CertificateReport& report) {
+  if (const auto put = put_lists(nodes, pem, change); !put)
+    return fail(put.error().code, "{}: {}", file, put.error().text);
+  report.done.push_back(fmt::format("{}: what it revokes is refused", file));
+  return {};
+}
+
+Result<void> plan_install_certificate(const std::string& file, const std::string& pem, const Nodes& nodes,
+                                      CertificateChange& change, CertificateReport& report) {
+  const auto certificate = x509::parse_certificate(pem);
+  if (!certificate) return fail(certificate.error().code, "{}: {}", file, certificate.error().text);
+  change.write(nodes.front().gateway.cert_file, pem, kPublicMode);
+  report.done.push_back(fmt::format("{}: certified by {} until {}", nodes.front().name, certificate->issuer,
+                                    date_of(certificate->valid_until_s)));
+  return {};
+}
+
 // What another organisation answered or published: a certificate for this node's key, or revocation lists.
 Result<Answer> install(const Options& options) {
-  const auto nodes = nodes_in(options.folder);
-  if (!nodes) return pass(nodes);
   const auto pem = read_pem_file(options.file);
   if (!pem) return pass(pem);
-  CertificateChange change;
-  CertificateReport report;
-  const bool is_own = pem->find("BEGIN X509 CRL") == pem->npos;
-  if (!is_own) {
-    if (const auto put = put_lists(*nodes, *pem, change); !put)
-      return fail(put.error().code, "{}: {}", options.file, put.error().text);
-    report.done.push_back(fmt::format("{}: what it revokes is refused", options.file));
-  } else {
-    const auto node = one_node(options.folder);
-    if (!node) return pass(node);
-    const auto certificate = x509::parse_certificate(*pem);
-    if (!certificate) return fail(certificate.error().code, "{}: {}", options.file, certificate.error().text);
-    change.write(node->gateway.cert_file, *pem, kPublicMode);
-    report.done.push_back(fmt::format("{}: certified by {} until {}", node->name, certificate->issuer,
-                                      date_of(certificate->valid_until_s)));
-  }
-  if (const auto applied = change.apply(*nodes); !applied) return pass(applied);
-  is_own ? report.tell_of_own_certificates(*nodes) : report.tell(*nodes);
-  return report.answer();
+  PkiChange command{.folder = options.folder, .operation = "certificate install", .force = options.force};
+  if (pem->contains("BEGIN X509 CRL"))
+    return answer_from(run_pki_change(command, std::bind_front(plan_install_lists, options.file, *pem)));
+  if (const auto node = one_node(options.folder); !node) return pass(node);
+  command.scope = PkiScope::certificates;
+  return answer_from(run_pki_change(command, std::bind_front(plan_install_certificate, options.file, *pem)));
 }
 
 }  // namespace
@@ -245,11 +257,13 @@ void add_certificate(Commands& commands) {
                          "hanse certificate issue ./mychain node7.csr node7.crt", issue);
   issued.add_option("REQUEST", options->file, "what `hanse certificate request` wrote")->required();
   issued.add_option("FILE", options->answer, "the certificate that is written")->required();
+  issued.add_flag("--force", options->force, "certify the key even if it belongs to a revoked certificate");
   options->authority.add_to(issued);
   CLI::App& installed =
       add("install", "give a node the certificate that answers its request, or nodes others' revocation lists",
           "hanse certificate install ./node0 node0.crt", install);
   installed.add_option("FILE", options->file, "PEM: a certificate or revocation lists")->required();
+  installed.add_flag("--force", options->force, kForceHelp);
   add_certificate_trust(commands, noun);
 }
 

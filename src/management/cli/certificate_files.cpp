@@ -3,56 +3,59 @@
 #include "management/cli/certificate_files.hpp"
 
 #include <fmt/chrono.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 #include <algorithm>
-#include <cerrno>
-#include <csignal>
-#include <cstring>
 #include <filesystem>
 
 #include "access/net/tls.hpp"
 #include "codec/json_writer.hpp"
-#include "crypto/encryption/encrypted_pem.hpp"
 #include "crypto/pem_file.hpp"
 #include "management/cli/chain_files.hpp"
-#include "management/cli/node_process.hpp"
+#include "management/cli/node_pair.hpp"
+#include "management/cli/site_addresses.hpp"
+#include "management/cli/site_change.hpp"
 
 namespace hanse::cli {
 namespace {
 
 namespace fs = std::filesystem;
 
-// As the node reads them when it starts or is told to.
-Result<void> check(const node::NodeConfig& node) {
-  const auto between_nodes = gateway::read_tls(served_gateway(node));
-  if (!between_nodes) return pass(between_nodes);
-  if (!(*between_nodes)->is_own_authority_known())
-    return fail(Code::bad_certificate, "none of the authorities in {} issued {}: renew that one first",
-                node.gateway.ca_file, node.gateway.cert_file);
-  const auto for_clients = rpc::read_tls(served_rpc(node));
-  return for_clients ? Result<void>() : pass(for_clients);
+// Returns the staged version of the file if there is one. The result has no path if the file will not exist.
+Result<net::PemFile> read_next_version(const std::string& path, Result<std::string> (*read)(const std::string&)) {
+  std::error_code ignored;
+  const std::string staged = staged_path(path);
+  if (fs::is_empty(staged, ignored)) return net::PemFile();
+  auto text = read(fs::exists(staged, ignored) ? staged : path);
+  if (!text) return pass(text);
+  return net::PemFile{path, std::move(*text)};
 }
 
-// What root makes must be of use to the user that the node runs as.
-Result<void> give_to_owner_of_folder(const fs::path& path) {
-  struct stat owner{};
-  if (::geteuid() == 0 && ::stat(path.parent_path().c_str(), &owner) == 0 &&
-      ::lchown(path.c_str(), owner.st_uid, owner.st_gid) != 0)
-    return fail(Code::io, "{} cannot be given to the owner of its folder: {}", path.string(), std::strerror(errno));
-  return {};
-}
-
-Result<void> make_owned_folders(const fs::path& folder) {
-  fs::path path;
-  for (const fs::path& part : folder) {
-    std::error_code failed;
-    const bool is_new = fs::create_directory(path /= part, failed);
-    if (failed) return fail(Code::io, "{} cannot be made: {}", folder.string(), failed.message());
-    if (auto given = is_new ? give_to_owner_of_folder(path) : Result<void>(); !given) return given;
+// `port` is a GatewayConfig or an RpcConfig. The CAs in `other_bundle` share its file of revocation lists.
+Result<std::shared_ptr<const net::TlsContext>> read_staged_tls(const auto& port, const std::string& other_bundle,
+                                                               net::TlsPeers peers) {
+  net::TlsFiles files{.authorities = {port.ca_file}, .certificate = {port.cert_file}, .key = {port.key_file}};
+  if (!port.protocols.empty()) files.protocols = port.protocols;
+  std::error_code ignored;
+  if (const std::string lists = net::revocation_file(port.ca_file);
+      fs::exists(lists, ignored) || fs::exists(staged_path(lists), ignored)) {
+    files.revocation_lists.path = lists;
+    files.other_authorities.path = other_bundle;
   }
-  return {};
+  for (net::PemFile* file :
+       {&files.authorities, &files.certificate, &files.key, &files.revocation_lists, &files.other_authorities}) {
+    if (file->path.empty()) continue;
+    auto next = read_next_version(file->path, file == &files.key ? read_open_key_file : read_pem_file);
+    if (!next) return pass(next);
+    *file = std::move(*next);
+  }
+  return net::TlsContext::from(std::move(files), peers);
+}
+
+// The other RPC services get the files for clients from their node.
+std::vector<site::ServiceConfig> rpc_services_with_own_tls(const node::NodeConfig& node) {
+  std::vector<site::ServiceConfig> services = services_of(node, Role::rpc);
+  std::erase_if(services, [](const site::ServiceConfig& service) { return service.rpc.ca_file.empty(); });
+  return services;
 }
 
 }  // namespace
@@ -72,6 +75,8 @@ Result<Nodes> nodes_in(const std::string& folder) {
 std::vector<std::string> bundles_of(const node::NodeConfig& node) {
   std::vector<std::string> files{node.gateway.ca_file};
   if (const std::string of_clients = served_rpc(node).ca_file; of_clients != files[0]) files.push_back(of_clients);
+  for (const site::ServiceConfig& service : rpc_services_with_own_tls(node))
+    if (std::ranges::count(files, service.rpc.ca_file) == 0) files.push_back(service.rpc.ca_file);
   return files;
 }
 
@@ -83,22 +88,9 @@ void CertificateChange::write_as_is(const std::string& path, std::string text, u
   files_.push_back({path, std::move(text), mode, true});
 }
 
-Result<void> CertificateChange::put(const File& file) {
-  std::error_code failed;
-  if (file.text.empty()) {
-    fs::remove(file.path, failed);
-    return failed ? fail(Code::io, "{} cannot be removed: {}", file.path, failed.message()) : Result<void>();
-  }
-  const fs::path path = fs::absolute(file.path, failed);
-  if (auto made = make_owned_folders(path.parent_path()); !made) return made;
-  const auto stored = file.is_as_stored ? Result<std::string>(file.text) : encryption::as_stored(file.path, file.text);
-  if (auto written = stored ? write_small_file(file.path, *stored, file.mode) : pass(stored); !written) return written;
-  return give_to_owner_of_folder(path);
-}
-
 Result<CertificateChange> CertificateChange::inverse() const {
   CertificateChange before;
-  for (const File& file : files_) {
+  for (const FileWrite& file : files_) {
     std::error_code ignored;
     const auto text = fs::exists(file.path, ignored) ? read_small_file(file.path) : Result<std::string>("");
     if (!text) return pass(text);
@@ -109,27 +101,40 @@ Result<CertificateChange> CertificateChange::inverse() const {
 }
 
 Result<void> CertificateChange::apply(const Nodes& nodes) const {
-  const auto before = inverse();
-  if (!before) return pass(before);
-  Result<void> good;
-  for (const File& file : files_)
-    if (good) good = put(file);
-  for (const node::NodeConfig& node : nodes)
-    if (good) good = check(node);
-  if (good) return good;
-  for (const File& file : before->files_)
-    if (const auto back = put(file); !back) return fail(Code::io, "{}; and {}", good.error().text, back.error().text);
-  return good;
+  const auto plan = plan_staging(files_, "/");
+  if (!plan) return pass(plan);
+  auto done = stage_files(files_);
+  if (done) done = validate_staged_tls(nodes);
+  if (done) done = install_staged(*plan, "/");
+  if (!done) discard_staged(*plan, "/");
+  return done;
+}
+
+Result<std::shared_ptr<const net::TlsContext>> read_staged_p2p_tls(const node::NodeConfig& node) {
+  return read_staged_tls(node.gateway, served_rpc(node).ca_file, net::TlsPeers::nodes);
+}
+
+Result<void> validate_staged_tls(const Nodes& nodes) {
+  for (const node::NodeConfig& node : nodes) {
+    const auto for_nodes = read_staged_p2p_tls(node);
+    if (!for_nodes) return pass(for_nodes);
+    if (!(*for_nodes)->is_own_authority_known())
+      return fail(Code::bad_certificate, "none of the authorities in {} issued {}: renew that one first",
+                  node.gateway.ca_file, node.gateway.cert_file);
+    if (!node.rpc.native_port && !node.site.rpc_port) continue;
+    const auto for_clients = read_staged_tls(served_rpc(node), node.gateway.ca_file, net::TlsPeers::clients);
+    if (!for_clients) return pass(for_clients);
+  }
+  return {};
 }
 
 void CertificateReport::tell(const Nodes& nodes) {
-  for (const node::NodeConfig& node : nodes)
-    if (node.failover.port && !node.failover.begins_as_standby)
-      next.push_back(
-          fmt::format("the standby of {} has the old files until: hanse site sync {}", node.name, node.folder));
-  for (const node::NodeConfig& node : nodes)
-    if (const auto pid = running_process(node.folder); pid && ::kill(*pid, SIGHUP) == 0) told.push_back(node.name);
-    else if (pid) next.push_back(fmt::format("{} runs as another user: sudo kill -HUP {}", node.name, *pid));
+  for (const node::NodeConfig& node : nodes) {
+    sync_standby(node.folder, *this);
+    reload_process({node.name, node.folder}, *this);
+    for (const site::ServiceConfig& service : rpc_services_with_own_tls(node))
+      reload_process(process_at(service.folder, Role::rpc), *this);
+  }
 }
 
 // Clients show their keys for the certificate with which their node started.
@@ -158,6 +163,14 @@ Answer CertificateReport::answer() const {
   if (!told.empty()) answer.text += fmt::format("told to read it: {}\n", fmt::join(told, ", "));
   for (const std::string& line : next) answer.text += "next: " + line + '\n';
   return answer;
+}
+
+void CertificateReport::append_to(Answer& other) const {
+  const Answer own = answer();
+  if (!own.text.empty() && !other.text.ends_with('\n')) other.text += '\n';
+  other.text += own.text;
+  other.json.back() = ',';
+  other.json += own.json.substr(1);
 }
 
 std::string date_of(std::int64_t time_s) { return fmt::format("{:%F}", fmt::gmtime(static_cast<std::time_t>(time_s))); }

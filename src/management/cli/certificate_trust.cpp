@@ -13,6 +13,9 @@
 #include "crypto/pem_file.hpp"
 #include "management/cli/authority_files.hpp"
 #include "management/cli/client_files.hpp"
+#include "management/cli/pki_change.hpp"
+#include "management/cli/quorum_check.hpp"
+#include "management/cli/trust_bundle.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -23,7 +26,7 @@ struct Options {
   std::string folder, file;
   std::vector<std::string> who;
   AuthorityOptions authority;
-  bool sm = false;
+  bool sm = false, force = false;
 };
 
 // Bundles of authorities as they will be.
@@ -125,16 +128,31 @@ Result<void> tidy_lists(const node::NodeConfig& node, const Bundles& bundles, Ce
   return {};
 }
 
-Result<Answer> trust(const Options& options) {
-  const auto nodes = nodes_in(options.folder);
-  if (!nodes) return pass(nodes);
+// A node may accept clients only from its own organisation. That organisation's next CA belongs in those bundles too.
+std::vector<std::string> client_bundles_for_successor(const Nodes& nodes, const x509::Certificate& authority) {
+  const std::string organisation = organisation_of(authority.name);
+  const auto is_predecessor = [&](const x509::Certificate& one) { return organisation_of(one.name) == organisation; };
+  std::vector<std::string> files;
+  for (const node::NodeConfig& node : nodes) {
+    const auto own = x509::load_certificate(node.gateway.cert_file);
+    if (!own || organisation_of(own->issuer) != organisation) continue;
+    for (const std::string& file : bundles_of(node)) {
+      const auto present = x509::load_certificates(file);
+      if (file != node.gateway.ca_file && present && std::ranges::any_of(*present, is_predecessor))
+        files.push_back(file);
+    }
+  }
+  return files;
+}
+
+Result<void> plan_trust(const Options& options, const Nodes& nodes, CertificateChange& change,
+                        CertificateReport& report) {
   const auto pem = read_pem_file(options.file);
   if (!pem) return pass(pem);
   const auto authorities = x509::split_certificates(*pem);
   if (!authorities) return fail(authorities.error().code, "{}: {}", options.file, authorities.error().text);
   std::vector<std::string> files = client_bundles(options.folder);
-  for (const node::NodeConfig& node : *nodes) files.push_back(node.gateway.ca_file);
-  CertificateReport report;
+  for (const node::NodeConfig& node : nodes) files.push_back(node.gateway.ca_file);
   Bundles bundles;
   for (const std::string& one : *authorities) {
     for (const std::string& file : files)
@@ -142,13 +160,23 @@ Result<Answer> trust(const Options& options) {
     const x509::Certificate parsed = *x509::parse_certificate(one);
     report.done.push_back(fmt::format("trusted: {} ({:.16}…), until {}", parsed.name, to_hex(parsed.fingerprint),
                                       date_of(parsed.valid_until_s)));
+    for (const std::string& file : client_bundles_for_successor(nodes, parsed)) {
+      if (const auto added = add_authority(file, one, bundles); !added) return pass(added);
+      report.done.push_back(
+          fmt::format("{} has the name of your own organisation, so {} accepts its clients", parsed.name, file));
+    }
   }
-  CertificateChange change;
   bundles.write(change);
-  if (const auto applied = change.apply(*nodes); !applied) return pass(applied);
-  report.tell(*nodes);
-  report.next.push_back("compare the digits in brackets with whoever keeps that authority");
-  return report.answer();
+  report.next.push_back(
+      "compare the digits in brackets with whoever keeps that authority, and install its crl.pem if it has one");
+  return {};
+}
+
+Result<Answer> trust(const Options& options) {
+  const PkiChange command{.folder = options.folder,
+                          .operation = "certificate trust",
+                          .needs_nodes = client_bundles(options.folder).empty()};
+  return answer_from(run_pki_change(command, std::bind_front(plan_trust, options)));
 }
 
 // The fingerprints of those that are called so, and of their twins: an SM2 authority stands behind the standard one.
@@ -169,39 +197,46 @@ Result<std::set<Hash>> authorities_called(const std::string& name, const Nodes& 
   return found;
 }
 
-Result<Answer> distrust(const Options& options) {
-  const auto nodes = nodes_in(options.folder);
-  if (!nodes) return pass(nodes);
-  CertificateChange change;
-  const auto meant = authorities_called(options.file, *nodes, options.folder);
+Result<void> plan_distrust(const Options& options, const Nodes& nodes, CertificateChange& change,
+                           CertificateReport& report) {
+  const auto meant = authorities_called(options.file, nodes, options.folder);
   if (!meant) return pass(meant);
   const auto is_meant = [&](const x509::Certificate& one) { return meant->contains(one.fingerprint); };
-  const auto found = take_out_authorities(*nodes, options.folder, is_meant, change);
+  const auto found = take_out_authorities(nodes, options.folder, is_meant, change);
   if (!found) return pass(found);
   if (!*found)
     return fail(Code::not_found, "no authority is called {}; `hanse certificate show {}` lists them", options.file,
                 options.folder);
-  if (const auto applied = change.apply(*nodes); !applied) return pass(applied);
-  CertificateReport report{
-      {fmt::format("{} is not trusted any more: sessions under its certificates end", options.file)}, {}, {}};
-  report.tell(*nodes);
+  if (nodes.empty())
+    report.next.push_back(
+        fmt::format("only the files of clients have changed. At each of your nodes: hanse certificate distrust DIR {}",
+                    options.file));
+  else
+    report.done.push_back(fmt::format("{} is not trusted any more: sessions under its certificates end", options.file));
   report.next.push_back(fmt::format("at other organisations: hanse certificate distrust DIR {}", options.file));
-  return report.answer();
+  return {};
+}
+
+Result<Answer> distrust(const Options& options) {
+  const PkiChange command{.folder = options.folder,
+                          .operation = "certificate distrust " + options.file,
+                          .needs_nodes = client_bundles(options.folder).empty(),
+                          .runs_once = true,
+                          .force = options.force};
+  return answer_from(run_pki_change(command, std::bind_front(plan_distrust, options)));
 }
 
 // It is trusted wherever the one before it is.
-Result<Answer> new_authority(const Options& options) {
-  const auto nodes = nodes_in(options.folder);
-  if (!nodes) return pass(nodes);
+Result<void> plan_new_authority(const Options& options, const Nodes& nodes, CertificateChange& change,
+                                CertificateReport& report) {
   const auto authority = Authority::open(options.authority, options.folder);
   if (!authority) return pass(authority);
-  CertificateChange change;
   const auto next = authority->replace(options.sm ? Suite::sm : authority->suite(), change);
   if (!next) return pass(next);
   const std::vector<x509::Certificate> before = *x509::parse_certificates(authority->certificate());
   const std::vector<std::string> parts = *x509::split_certificates(next->certificate);
   Bundles bundles;
-  for (const std::string& file : all_bundles(*nodes, options.folder)) {
+  for (const std::string& file : all_bundles(nodes, options.folder)) {
     const auto part = std::ranges::find_if(before, [&](const auto& one) { return belongs_in(file, one.suite); });
     const auto trusted = part == before.end() ? Result<bool>(false) : trusts(bundles, file, *part);
     if (!trusted) return pass(trusted);
@@ -209,20 +244,26 @@ Result<Answer> new_authority(const Options& options) {
       if (const auto added = *trusted ? add_authority(file, one, bundles) : Result<void>(); !added) return pass(added);
   }
   bundles.write(change);
-  if (const auto applied = change.apply(*nodes); !applied) return pass(applied);
-  CertificateReport report{{fmt::format("{} issues certificates in place of {}; the nodes here trust both",
-                                        x509::parse_certificate(next->certificate)->name, authority->name())},
-                           {},
-                           {}};
-  report.tell(*nodes);
-  report.next = {
-      fmt::format("at other organisations: hanse certificate trust DIR {}; give clients elsewhere the new sdk/ca.crt",
-                  authority->file("ca.crt")),
-      fmt::format("when all trust it: hanse certificate renew {0}, and hanse client renew {0} NAME for each client",
-                  options.folder),
-      fmt::format("when nobody shows a certificate of the old one: hanse certificate distrust {} {}", options.folder,
-                  authority->name())};
-  return report.answer();
+  report.done.push_back(fmt::format("{} issues certificates in place of {}{}",
+                                    x509::parse_certificate(next->certificate)->name, authority->name(),
+                                    nodes.empty() ? "" : "; the nodes here trust both"));
+  const std::string renewal = nodes.empty() ? "hanse certificate request, issue and install for each node"
+                                            : "hanse certificate renew " + options.folder;
+  report.next.push_back(
+      fmt::format("at your nodes on other machines and at other organisations: hanse certificate trust DIR {}; give "
+                  "clients elsewhere the new sdk/ca.crt",
+                  authority->file("ca.crt")));
+  report.next.push_back(
+      fmt::format("when all trust it: {}, and hanse client renew {} NAME for each client", renewal, options.folder));
+  report.next.push_back(fmt::format("when nobody shows a certificate of the old one: hanse certificate distrust {} {}",
+                                    options.folder, authority->name()));
+  return {};
+}
+
+Result<Answer> new_authority(const Options& options) {
+  const PkiChange command{
+      .folder = options.folder, .operation = "certificate new-authority", .needs_nodes = false, .runs_once = true};
+  return answer_from(run_pki_change(command, std::bind_front(plan_new_authority, options)));
 }
 
 // By which its certificate calls it: node0 of bank-a is bank-a-node0.
@@ -264,21 +305,23 @@ Result<std::vector<std::string>> certificates_of(const std::string& who, const N
       if (!pem) return pass(pem);
       found->push_back(std::move(*pem));
     }
-  if (found->empty())
-    return fail(Code::not_found, "{} is neither a file nor a node or client that the authority {} has certified", who,
-                authority.name());
+  if (found->empty() && number_in_name(who, Role::node))  // a node that has moved to its machine
+    found = authority.issued_to(fmt::format("{}-{}", organisation_of(authority.name()), who));
+  if (found && found->empty())
+    return fail(
+        Code::not_found,
+        "{} is neither a file nor a node or client that the authority {} has a record of; name its certificate file",
+        who, authority.name());
   return found;
 }
 
-Result<Answer> revoke(const Options& options) {
-  const auto nodes = nodes_in(options.folder);
-  if (!nodes) return pass(nodes);
+Result<void> plan_revoke(const Options& options, const Nodes& nodes, CertificateChange& change,
+                         CertificateReport& report) {
   auto authority = Authority::open(options.authority, options.folder);
   if (!authority) return pass(authority);
   std::vector<std::string> certificates;
-  CertificateReport report;
   for (const std::string& who : options.who) {
-    const auto found = certificates_of(full_name(who, *nodes), *nodes, options.folder, *authority);
+    const auto found = certificates_of(full_name(who, nodes), nodes, options.folder, *authority);
     if (!found) return pass(found);
     certificates.insert(certificates.end(), found->begin(), found->end());
     report.done.push_back(fmt::format("revoked: {}", who));
@@ -287,15 +330,23 @@ Result<Answer> revoke(const Options& options) {
   if (!lists) return pass(lists);
   if (options.who.empty()) report.done.push_back(fmt::format("{} signed its revocation list anew", authority->name()));
   const std::string file = authority->file("crl.pem");
-  CertificateChange change;
+  for (const std::string& certificate : certificates) authority->keep(certificate, change);
   change.write(file, *lists, kPublicMode);
-  if (const auto put = put_lists(*nodes, *lists, change); !put) return pass(put);
-  if (const auto applied = change.apply(*nodes); !applied) return pass(applied);
-  report.tell(*nodes);
-  report.next.push_back(fmt::format("at other organisations: hanse certificate install DIR {}", file));
+  if (const auto put = nodes.empty() ? Result<void>() : put_lists(nodes, *lists, change); !put) return pass(put);
+  if (nodes.empty()) report.next.emplace_back("there is no node here, so NO NODE ENFORCES THIS LIST YET");
+  report.next.push_back(fmt::format(
+      "at your nodes on other machines and at other organisations: hanse certificate install DIR {}", file));
   if (!options.who.empty())
     report.next.push_back("a revoked node stays a member of its groups until `hanse node remove`");
-  return report.answer();
+  return {};
+}
+
+Result<Answer> revoke(const Options& options) {
+  const PkiChange command{.folder = options.folder,
+                          .operation = fmt::format("certificate revoke {}", fmt::join(options.who, " ")),
+                          .needs_nodes = false,
+                          .force = options.force};
+  return answer_from(run_pki_change(command, std::bind_front(plan_revoke, options)));
 }
 
 }  // namespace
@@ -317,6 +368,18 @@ Result<void> put_lists(const Nodes& nodes, const std::string& lists, Certificate
   }
   return taken ? Result<void>()
                : fail(Code::bad_certificate, "no authority that the nodes trust signed a revocation list there");
+}
+
+Result<std::string> collect_revocation_lists(const Nodes& nodes, const std::string& authorities,
+                                             const std::string& more) {
+  Result<std::string> all = more;
+  for (const node::NodeConfig& node : nodes)
+    for (const std::string& bundle : bundles_of(node)) {
+      const auto lists = lists_in(net::revocation_file(bundle));
+      all = lists ? x509::merge_revocation_lists(*all, *lists) : lists;
+      if (!all) return all;
+    }
+  return x509::keep_lists_of(authorities, *all);
 }
 
 Result<bool> take_out_authorities(const Nodes& nodes, const std::string& folder, const IsMeant& is_meant,
@@ -346,12 +409,15 @@ void add_certificate_trust(Commands& commands, CLI::App& certificate) {
   CLI::App& revoked = add("revoke", "refuse nodes and clients from now on, though their certificates have not expired",
                           "hanse certificate revoke ./mychain node2\n  hanse certificate revoke ./mychain", revoke);
   revoked.add_option("WHO", options->who, "names of nodes or clients, or files; nobody: only sign the list anew");
+  revoked.add_flag("--force", options->force, kForceHelp);
   options->authority.add_to(revoked);
   add("trust", "let in whom another authority certifies, too", "hanse certificate trust ./mychain bank-b-ca.crt", trust)
       .add_option("FILE", options->file, "the certificate of that authority")
       ->required();
-  add("distrust", "take an authority out: whom it certified is refused",
-      "hanse certificate distrust ./mychain chain0-ca", distrust)
+  CLI::App& distrusted = add("distrust", "take an authority out: whom it certified is refused",
+                             "hanse certificate distrust ./mychain chain0-ca", distrust);
+  distrusted.add_flag("--force", options->force, kForceHelp);
+  distrusted
       .add_option("NAME", options->file, "as `hanse certificate show` names it, or the first digits of its fingerprint")
       ->required();
   CLI::App& replaced = add("new-authority", "begin to replace the authority in `ca`: a new one beside it",

@@ -19,6 +19,11 @@ namespace hanse::cli {
 // also where none did.
 Result<void> put_lists(const Nodes& nodes, const std::string& lists, CertificateChange& change);
 
+// Merges `more` with all revocation lists that the nodes have, and returns those that one of `authorities` signed.
+// Errors: io, bad_certificate.
+Result<std::string> collect_revocation_lists(const Nodes& nodes, const std::string& authorities,
+                                             const std::string& more = {});
+
 // Takes the authorities that `is_meant` picks from whom the nodes trust, and the clients whose files lie in the folder,
 // with their revocation lists: a node reads no list of whom it does not trust. Answers whether there was one. Errors:
 // bad_config (nobody would be left).

@@ -11,6 +11,7 @@
 #include "management/cli/chain_entry.hpp"
 #include "management/cli/chain_options.hpp"
 #include "management/cli/command.hpp"
+#include "management/cli/quorum_check.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -19,7 +20,7 @@ struct AssembleOptions {
   std::string folder;
   std::vector<std::string> requests;
   ChainPlan plan;
-  bool open = false;
+  bool open = false, force = false;
 };
 
 // The chain that the own nodes are for.
@@ -77,7 +78,8 @@ Result<Answer> chain_assemble(const AssembleOptions& options) {
   const auto assembly = assemble(std::move(plan), std::move(*requests));
   if (!assembly) return pass(assembly);
   if (const auto good = check_own_nodes(*nodes, assembly->chain); !good) return pass(good);
-  if (const auto entered = enter_chain(options.folder, assembly->chain); !entered) return pass(entered);
+  const auto entered = enter_chain(options.folder, assembly->chain, options.force);
+  if (!entered) return pass(entered);
 
   Answer answer{
       fmt::format("{}: chain {} of {} nodes\n", options.folder, nodes->front().config.chain_id, assembly->nodes.size()),
@@ -91,26 +93,32 @@ Result<Answer> chain_assemble(const AssembleOptions& options) {
     json.begin_object().key("organisation").text(node.organisation).key("node").text(node.node);
     json.key("address").text(node.address).end_object();
   }
+  if (assembly->chain.groups.front().config.features.has(Feature::execution_v2))
+    answer.text += "if an organisation runs a release without the option --execution, add --execution v1 here\n";
   answer.text += fmt::format(
       "compare by telephone: every organisation must read out the same digits\n{}next, when all have: hanse chain "
       "start {}",
       groups_text(assembly->chain), options.folder);
   answer.json = json.end_array().end_object().take();
+  entered->append_to(answer);
   return answer;
 }
 
 struct InvitationOptions {
   std::string folder, file;
+  std::vector<std::string> groups;
+  bool force = false;
 };
 
 Result<Answer> chain_invite(const InvitationOptions& options) {
-  const auto chain = invite(options.folder);
+  const auto chain = invite(options.folder, options.groups);
   if (!chain) return pass(chain);
   if (auto written = write_small_file(options.file, to_text(*chain), kPublicMode); !written) return pass(written);
   JsonWriter json;
   json.begin_object().key("file").text(options.file);
   write_groups(json, *chain);
-  return Answer{fmt::format("{}: what a newcomer needs to know, without any secret. Compare by telephone with it:\n{}",
+  return Answer{fmt::format("{}: contains no keys, but discloses the members and settings of these groups (--group "
+                            "chooses others). Compare by telephone with the newcomer:\n{}",
                             options.file, groups_text(*chain)),
                 json.end_object().take()};
 }
@@ -120,15 +128,18 @@ Result<Answer> chain_join(const InvitationOptions& options) {
   if (!saved) return pass(saved);
   const auto chain = read_invitation(*saved, options.file);
   if (!chain) return pass(chain);
-  if (const auto entered = enter_chain(options.folder, *chain); !entered) return pass(entered);
+  const auto entered = enter_chain(options.folder, *chain, options.force);
+  if (!entered) return pass(entered);
   JsonWriter json;
   json.begin_object().key("folder").text(options.folder);
   write_groups(json, *chain);
-  return Answer{
+  Answer answer{
       fmt::format("{}: its nodes know the chain. Compare by telephone with several members:\n{}"
                   "next, when the members trust this organisation and have admitted its node: hanse chain start {}",
                   options.folder, groups_text(*chain), options.folder),
       json.end_object().take()};
+  entered->append_to(answer);
+  return answer;
 }
 
 }  // namespace
@@ -143,17 +154,24 @@ void add_chain_assemble(Commands& commands, CLI::App& chain) {
   app.add_option("DIR", options->folder, "the folder of one's own organisation")->required();
   app.add_option("REQUESTS", options->requests, "of all nodes, also one's own, in any order")->required();
   add_genesis_options(app, options->plan, options->open);
+  app.add_flag("--force", options->force, kForceHelp);
+  const auto other = std::make_shared<InvitationOptions>();
   const auto add = [&](const char* verb, const char* description, const char* example, const char* file,
-                       Result<Answer> (*run)(const InvitationOptions&)) {
-    auto other = std::make_shared<InvitationOptions>();
+                       Result<Answer> (*run)(const InvitationOptions&)) -> CLI::App& {
     CLI::App& made = commands.add(chain, verb, description, example, [other, run](Format) { return run(*other); });
     made.add_option("DIR", other->folder, "the folder of one's own organisation, or of a chain")->required();
     made.add_option("FILE", other->file, file)->required();
+    return made;
   };
   add("invite", "write what an organisation that joins later has to know of the chain",
-      "hanse chain invite /tmp/bank-a chain0.invitation", "to write", chain_invite);
+      "hanse chain invite /tmp/bank-a chain0.invitation", "to write", chain_invite)
+      .add_option(
+          "--group", other->groups,
+          "a group that the newcomer is to join; repeatable. Default: the groups that the chain was created with")
+      ->allow_extra_args(false);
   add("join", "let one's nodes know a chain that runs already", "hanse chain join /tmp/bank-e chain0.invitation",
-      "what a member wrote with `hanse chain invite`", chain_join);
+      "what a member wrote with `hanse chain invite`", chain_join)
+      .add_flag("--force", other->force, kForceHelp);
 }
 
 }  // namespace hanse::cli

@@ -4,6 +4,7 @@
 // (conf/ca.crt), whom they dial ([p2p] peers).
 #pragma once
 
+#include "management/cli/certificate_files.hpp"
 #include "management/cli/invitation.hpp"
 #include "management/cli/local_node.hpp"
 #include "management/cli/node_request.hpp"
@@ -12,16 +13,18 @@ namespace hanse::cli {
 
 // For all nodes in the folder, or none. A node that has blocks keeps its genesis. Errors: bad_config, wrong_genesis,
 // io.
-Result<void> enter_chain(const std::string& folder, const Invitation& chain);
-// What a member of the folder's chain can tell others. Errors: bad_config (no address to give), io.
-Result<Invitation> invite(const std::string& folder);
+Result<CertificateReport> enter_chain(const std::string& folder, const Invitation& chain, bool force = false);
+// Returns an invitation to `groups`, or by default to the groups with which the chain was created. Errors: bad_config
+// (no address to give), group_not_found, io.
+Result<Invitation> invite(const std::string& folder, const std::vector<std::string>& groups = {});
 
 // Whom the nodes in the folder let in and dial beside those whom they know. Those that run read their authorities again
 // at once. Errors: io, bad_certificate.
-Result<void> trust(const std::vector<LocalNode>& nodes, const NodeRequest& newcomer);
+Result<CertificateReport> trust(const std::string& folder, const NodeRequest& newcomer);
 // Of an organisation all authorities, or the one of that name; `addresses` are dialled no more. Clients whose files lie
-// in the folder trust it no more either. Errors: refused (it is the own organisation), not_found, io, bad_certificate.
-Result<void> distrust(const std::string& folder, const std::string& organisation,
-                      const std::vector<std::string>& addresses);
+// in the folder trust it no more either. Errors: refused (it is the own organisation, or a group would lose its
+// quorum), not_found, io, bad_certificate.
+Result<CertificateReport> distrust(const std::string& folder, const std::string& organisation,
+                                   const std::vector<std::string>& addresses, bool force = false);
 
 }  // namespace hanse::cli

@@ -109,7 +109,7 @@ TEST(ChainEntry, ANewcomerIsTrustedAndDistrusted) {
     return split_certificates(read_small_file(banks.folder("bank-a") + "/node0/conf/ca.crt").value());
   };
   for (int times = 0; times < 2; ++times) {
-    ASSERT_TRUE(trust(banks.nodes("bank-a"), newcomer));
+    ASSERT_TRUE(trust(banks.folder("bank-a"), newcomer));
     EXPECT_EQ(trusted().size(), 3u);
     EXPECT_EQ(banks.nodes("bank-a").front().config.gateway.peers.size(), 2u);
   }

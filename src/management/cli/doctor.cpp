@@ -9,12 +9,15 @@
 #include "codec/json_writer.hpp"
 #include "management/cli/chain_files.hpp"
 #include "management/cli/command.hpp"
+#include "management/cli/doctor_changes.hpp"
 #include "management/cli/governance.hpp"
 #include "management/cli/name_list.hpp"
 #include "management/cli/node_client.hpp"
+#include "management/cli/node_pair.hpp"
 #include "management/cli/node_process.hpp"
 #include "management/cli/site_addresses.hpp"
 #include "node/folder/folder_access.hpp"
+#include "node/folder/group_status.hpp"
 #include "node/process/channels.hpp"
 #include "protocol/genesis.hpp"
 
@@ -26,19 +29,19 @@ namespace fs = std::filesystem;
 // The members of one group that stand side by side must have begun alike; how each file is saved is its own affair.
 void compare_genesis(const std::vector<node::NodeConfig>& nodes, std::vector<Examined>& out) {
   for (std::size_t i = 1; i < nodes.size(); ++i)
-    for (const node::GroupFolder& group : nodes[i].groups)
-      for (const node::GroupFolder& first : nodes[0].groups) {
-        if (first.id != group.id) continue;
-        const auto ours = Genesis::load(group.genesis_file), theirs = Genesis::load(first.genesis_file);
-        const std::string difference = ours && theirs ? genesis_difference(ours->to_text(), theirs->to_text()) : "";
-        if (!difference.empty())
-          out[i].findings.push_back(
-              {true, "genesis",
-               fmt::format("{} differs from {}: {}", group.genesis_file, first.genesis_file, difference),
-               "copy the genesis that the others have; where the group has run with its own, see docs/GROUPS.md, "
-               "\"When "
-               "something is wrong\""});
-      }
+    for (const node::GroupFolder& group : nodes[i].groups) {
+      const auto owner =
+          std::ranges::find_if(nodes, [&](const auto& one) { return find_group(one, group.id) != nullptr; });
+      const node::GroupFolder& first = *find_group(*owner, group.id);
+      const auto ours = Genesis::load(group.genesis_file), theirs = Genesis::load(first.genesis_file);
+      const std::string difference = ours && theirs ? genesis_difference(ours->to_text(), theirs->to_text()) : "";
+      if (!difference.empty())
+        out[i].findings.push_back(
+            {true, "genesis", fmt::format("{} differs from {}: {}", group.genesis_file, first.genesis_file, difference),
+             "copy the genesis that the others have; where the group has run with its own, see docs/GROUPS.md, "
+             "\"When "
+             "something is wrong\""});
+    }
 }
 
 // Sealers may have made a committee after the genesis, which only a running node can tell.
@@ -97,10 +100,12 @@ Findings examine(const Patient& node) {
   look_at_disk(node, out);
   look_at_limits(node, out);
   look_at_certificates(node, now, out);
+  look_at_pending_trust(node.config, out);
   look_at_keys(node, out);
   look_at_data(node, out);
   look_at_channels(node, out);
   look_at_ports(node, out);
+  look_at_origins(node.config.rpc, out);
   look_at_peers(node, out);
   look_at_version(node, out);
   return out;
@@ -108,6 +113,9 @@ Findings examine(const Patient& node) {
 
 Result<std::vector<Examined>> examine_folder(const std::string& folder) {
   const auto folders = node_folders(folder);
+  const Findings interrupted = find_interrupted_changes(folder);
+  if (!folders && !interrupted.empty())
+    return std::vector<Examined>{{.name = folder_name(folder), .findings = interrupted}};
   if (!folders) return pass(folders);
   std::vector<Examined> out;
   std::vector<Patient> patients;
@@ -135,12 +143,14 @@ Result<std::vector<Examined>> examine_folder(const std::string& folder) {
       const auto now = std::chrono::floor<std::chrono::milliseconds>(std::chrono::system_clock::now());
       patient.channels = node::examine_channels(patient.config.folder, now.time_since_epoch().count());
       examined.findings = examine(patient);
-      examined.notes = open_groups(patient.config, examined.runs);
+      examined.notes =
+          open_groups(patient.config, is_node_running({process_at(patient.config.folder, Role::node), patient.config}));
     }));
   }
   for (auto& one : examinations) one.get();
   compare_genesis(configs, out);
   look_at_sites(*folders, out);
+  out.front().findings.insert(out.front().findings.begin(), interrupted.begin(), interrupted.end());
   return out;
 }
 
@@ -152,7 +162,7 @@ Answer report(const std::vector<Examined>& nodes) {
   for (const Examined& node : nodes) {
     write_node(json, node);
     for (const Finding& one : node.findings) {
-      answer.exit_code = kFailed;
+      if (!one.is_advisory) answer.exit_code = kFailed;
       const std::string names = who_has(one, &Examined::findings, nodes, node);
       if (names.empty()) continue;
       add_advice(answer.text,

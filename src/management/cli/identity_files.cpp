@@ -3,6 +3,8 @@
 #include "management/cli/identity_files.hpp"
 
 #include "crypto/pem_file.hpp"
+#include "management/cli/certificate_files.hpp"
+#include "management/cli/change_journal.hpp"
 #include "management/cli/client_files.hpp"
 #include "management/cli/password.hpp"
 
@@ -16,12 +18,14 @@ Result<x509::Identity> write_authority(FolderWriter& writer, std::string_view na
   writer.file("ca/ca.key", authority->key, kSecretMode);
   const auto sdk = x509::issue(*authority, "sdk", x509::Usage::client, validity);
   if (!sdk) return sdk;
+  if (const auto copy = issued_file_name(sdk->certificate)) writer.file("ca/" + *copy, sdk->certificate, kPublicMode);
   for (const ClientFile& file : client_files(authority->certificate, sdk->certificate, sdk->key))
     writer.file("sdk/" + file.name, file.text, file.mode);
   return authority;
 }
 
 Result<x509::Identity> load_authority(const std::string& folder) {
+  if (const auto recovered = recover_journaled_files(folder); !recovered) return pass(recovered);
   auto certificate = read_pem_file(folder + "/ca/ca.crt"), key = read_pem_file(folder + "/ca/ca.key");
   if (!certificate || !key)
     return fail(Code::io, "{}; who holds the chain's authority issues the certificate of a new node",
@@ -42,8 +46,25 @@ Result<void> write_node_identity(FolderWriter& writer, const std::string& node, 
   const std::string at = node.empty() ? "conf/" : node + "/conf/";
   writer.file(at + "ca.crt", trusted, kPublicMode);
   writer.file(at + "tls.crt", own->certificate, kPublicMode);
+  if (const auto copy = issued_file_name(own->certificate); copy && !node.empty())
+    writer.file("ca/" + *copy, own->certificate, kPublicMode);
   writer.file(at + "tls.key", own->key, kSecretMode);
   return {};
+}
+
+std::optional<std::string> issued_file_name(std::string_view certificate) {
+  const auto parsed = x509::parse_certificate(certificate);
+  if (!parsed || parsed->name.empty() || parsed->name.contains('/')) return std::nullopt;
+  return fmt::format("issued/{}-{}.crt", parsed->name, parsed->serial);
+}
+
+Result<void> record_node_certificate(const std::string& folder, const std::string& node_folder) {
+  const auto certificate = read_pem_file(node_folder + "/conf/tls.crt");
+  if (!certificate) return pass(certificate);
+  CertificateChange change;
+  if (const auto name = issued_file_name(*certificate))
+    change.write(folder + "/ca/" + *name, *certificate, kPublicMode);
+  return change.apply({});
 }
 
 }  // namespace hanse::cli

@@ -8,7 +8,7 @@
 #include "base/config_file.hpp"
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
-#include "crypto/x509.hpp"
+#include "crypto/x509_revocation.hpp"
 #include "management/cli/node_request.hpp"
 #include "management/cli/trust_bundle.hpp"
 
@@ -65,7 +65,7 @@ std::string to_text(const Invitation& invitation) {
       if (own[i] == '[' && (i == 0 || own[i - 1] == '\n')) text += genesis.config.group_id + " ";
     }
   }
-  return text + "\n" + invitation.authorities;
+  return text + "\n" + invitation.authorities + invitation.revocation_lists;
 }
 
 Result<Invitation> read_invitation(std::string_view saved, const std::string& name) {
@@ -81,6 +81,11 @@ Result<Invitation> read_invitation(std::string_view saved, const std::string& na
   }
   if (invitation.authorities.empty())
     return fail(Code::bad_config, "{} is no whole invitation: it ends with certificates", name);
+  if (const std::size_t at = text->find("-----BEGIN X509 CRL"); at != text->npos) {
+    auto lists = x509::keep_lists_of(invitation.authorities, std::string_view(*text).substr(at));
+    if (!lists) return fail(Code::bad_certificate, "{}: {}", name, lists.error().text);
+    invitation.revocation_lists = std::move(*lists);
+  }
   for (const auto& [id, own] : split_by_group(std::string_view(*text).substr(0, text->find("-----BEGIN ")))) {
     if (id.empty()) {
       auto file = ConfigFile::parse(own, name);

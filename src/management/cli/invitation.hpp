@@ -17,6 +17,7 @@ struct Invitation {
   std::vector<Genesis> groups;     // by id, of one chain
   std::string authorities;         // PEM, one after the other
   std::vector<std::string> peers;  // host:port
+  std::string revocation_lists = {};  // PEM, signed by these CAs
 };
 
 std::string to_text(const Invitation& invitation);

@@ -14,6 +14,7 @@
 #include "crypto/device_requests.hpp"
 #include "crypto/key_file.hpp"
 #include "crypto/pkcs11_token.hpp"
+#include "management/cli/change_journal.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -70,7 +71,21 @@ Result<Answer> key_link(const KeyOptions& options) {
   return reference ? link_key(std::move(*reference), options.file) : pass(reference);
 }
 
-Result<Answer> key_new(const KeyOptions& options) {
+// The journal records that the token had no such key, so a repeated command may adopt the key that it finds.
+Result<void> create_token_key(const DeviceUri& uri, const KeyPair* imported, const std::string& operation,
+                              ChangeJournal& journal) {
+  const auto present = pkcs11_public_key(uri);
+  if (!present && present.error().code != Code::not_found && present.error().code != Code::bad_key)
+    return pass(present);
+  if (present && journal.pending().value_or(JournalRecord()).operation == operation) return {};
+  if (!present)
+    if (auto begun = journal.commit(operation); !begun) return begun;
+  auto made = pkcs11_make_signing_key(uri, imported);
+  if (!made) journal.finish();
+  return made;
+}
+
+Result<Answer> create_and_link_key(const KeyOptions& options, const std::string& operation, ChangeJournal& journal) {
   auto reference = reference_for(options);
   if (!reference) return pass(reference);
   if (reference->suite == Suite::sm)
@@ -85,11 +100,12 @@ Result<Answer> key_new(const KeyOptions& options) {
     if (key->suite == Suite::sm) return fail(Code::bad_key, "{} is a key of SM2, which PKCS#11 lacks", options.from);
     imported = std::move(*key);
   }
-  const auto made = pkcs11_make_signing_key(reference->uri, imported ? &*imported : nullptr);
+  const auto made = create_token_key(reference->uri, imported ? &*imported : nullptr, operation, journal);
   if (!made && made.error().code == Code::in_use)
     return fail(Code::in_use, "{}: `hanse key link` writes a file for it", made.error().text);
   if (!made) return pass(made);
   auto answer = link_key(std::move(*reference), options.file);
+  journal.finish();
   if (!answer)
     return fail(answer.error().code,
                 "the token has the key, and `hanse key link` writes the file once this is mended: {}",
@@ -101,6 +117,21 @@ Result<Answer> key_new(const KeyOptions& options) {
 Result<Answer> key_show(const KeyOptions& options) {
   const auto key = load_key_file(options.file);
   return key ? Result<Answer>(key_answer(*key, options.file)) : pass(key);
+}
+
+Result<Answer> key_new(const KeyOptions& options) {
+  if (const auto parsed = parse_key_uri(options.uri); !parsed) return pass(parsed);
+  std::error_code ignored;
+  const std::filesystem::path file = std::filesystem::absolute(options.file, ignored);
+  auto journal = ChangeJournal::open(file.parent_path(), file.filename());
+  if (!journal)
+    return fail(journal.error().code, "{} cannot be written into: {}", file.parent_path().string(),
+                journal.error().text);
+  const std::string operation = fmt::format("key new {} {}", options.uri, options.from);
+  if (journal->pending().value_or(JournalRecord()).operation != operation || !std::filesystem::exists(file, ignored))
+    return create_and_link_key(options, operation, *journal);
+  journal->finish();
+  return key_show(options);
 }
 
 // With as many at once as the device has sessions, so that none waits long enough to be refused.

@@ -10,6 +10,7 @@
 #include "access/net/tls.hpp"
 #include "crypto/key_file.hpp"
 #include "crypto/pem_file.hpp"
+#include "management/cli/certificate_trust.hpp"
 #include "management/cli/chain_config.hpp"
 #include "management/cli/encryption.hpp"
 #include "management/cli/identity_files.hpp"
@@ -45,31 +46,47 @@ Result<void> choose_ports(const Configs& nodes, node::NodeConfig& own) {
   return {};
 }
 
-// Everybody whom node0 knows, and the chain's own nodes.
+// Everybody whom one of the nodes knows, and the chain's own nodes.
 std::vector<std::string> peers_for(const Configs& nodes) {
-  std::vector<std::string> peers = nodes.front().gateway.peers;
-  for (const node::NodeConfig& node : nodes)
+  std::vector<std::string> peers;
+  for (const node::NodeConfig& node : nodes) {
+    peers.insert(peers.end(), node.gateway.peers.begin(), node.gateway.peers.end());
     for (const net::HostPort& listener : p2p_listeners(node)) peers.push_back(dial_address(listener));
+  }
   std::ranges::sort(peers);
   peers.erase(std::ranges::unique(peers).begin(), peers.end());
   return peers;
 }
 
 // "bank-a-node3" beside "bank-a-node0": others read it in their logs.
-std::string name_beside(const std::string& first, const std::string& own) {
-  const std::string end = node_name(0);
-  return first.ends_with(end) ? first.substr(0, first.size() - end.size()) + own : own;
+std::string name_beside(const node::NodeConfig& model, const std::string& own) {
+  const std::string end = folder_name(model.folder);
+  return model.name.ends_with(end) ? model.name.substr(0, model.name.size() - end.size()) + own : own;
 }
 
-Result<node::NodeConfig> config_for(const Configs& nodes, const std::string& folder) {
-  node::NodeConfig own = nodes.front();
+// The configuration of the first node that runs one of the wanted groups, without its other groups.
+Result<node::NodeConfig> choose_model(const Configs& nodes, const std::string& only_group) {
+  for (node::NodeConfig model : nodes) {
+    std::erase_if(model.groups, [&](const node::GroupFolder& group) {
+      return group.status != node::GroupStatus::running || (!only_group.empty() && group.id != only_group);
+    });
+    std::erase_if(model.rpc.web3_groups, [&](const std::string& id) {
+      return std::ranges::count(model.groups, id, &node::GroupFolder::id) == 0;
+    });
+    if (!model.groups.empty()) return model;
+  }
+  return fail(Code::group_not_found, "the chain has no group {} that runs", only_group);
+}
+
+Result<node::NodeConfig> config_for(const Configs& nodes, const node::NodeConfig& model, const std::string& folder) {
+  node::NodeConfig own = model;
   own.folder = folder;
   own.site = {};
   own.failover = {};
   own.executors = {};
   own.tikv = {};
   if (own.storage == node::StorageEngine::tikv) own.storage = node::StorageEngine::rocksdb;
-  own.name = name_beside(own.name, fs::path(folder).filename().string());
+  own.name = name_beside(model, fs::path(folder).filename().string());
   for (node::GroupFolder& group : own.groups)
     group.genesis_file = fmt::format("{}/groups/{}/genesis", folder, group.id);
   own.gateway.peers = peers_for(nodes);
@@ -96,8 +113,8 @@ Result<void> write_group(FolderWriter& writer, const node::GroupFolder& of_node0
   return {};
 }
 
-Result<void> write_all(FolderWriter& writer, const std::string& chain_folder, const node::NodeConfig& node0,
-                       const node::NodeConfig& own) {
+Result<void> write_all(FolderWriter& writer, const std::string& chain_folder, const Configs& nodes,
+                       const node::NodeConfig& node0, const node::NodeConfig& own) {
   if (auto written = write_keys_file_like(writer, node0.folder); !written) return written;
   const auto authority = load_authority(chain_folder);
   if (!authority) return pass(authority);
@@ -106,51 +123,49 @@ Result<void> write_all(FolderWriter& writer, const std::string& chain_folder, co
   const auto written =
       write_node_identity(writer, "", *authority, own.name, *trusted, x509::Validity::days(kCertificateDays));
   if (!written) return written;
-  if (const std::string lists = net::revocation_file(node0.gateway.ca_file); fs::exists(lists)) {
-    const auto revoked = read_pem_file(lists);
-    if (!revoked) return pass(revoked);
-    writer.file("conf/crl.pem", *revoked, kPublicMode);
-  }
-  if (!own.rpc.ca_file.empty()) {
-    const auto of_clients = read_pem_file(node0.rpc.ca_file);
-    if (!of_clients) return pass(of_clients);
-    writer.file(kClientAuthority, *of_clients, kPublicMode);
-  }
+  const auto of_clients = own.rpc.ca_file.empty() ? Result<std::string>("") : read_pem_file(node0.rpc.ca_file);
+  if (!of_clients) return pass(of_clients);
+  if (!of_clients->empty()) writer.file(kClientAuthority, *of_clients, kPublicMode);
+  const auto revoked = collect_revocation_lists(nodes, *trusted + '\n' + *of_clients,
+                                                read_pem_file(chain_folder + "/ca/crl.pem").value_or(""));
+  if (!revoked) return pass(revoked);
+  if (!revoked->empty()) writer.file("conf/crl.pem", *revoked, kPublicMode);
   for (const node::GroupFolder& group : node0.groups)
     if (auto good = write_group(writer, group); !good) return good;
   writer.file("config.ini", to_text(own), kPublicMode);
-  return {};
+  return writer.error() ? Result<void>() : record_node_certificate(chain_folder, writer.root());
 }
 
 }  // namespace
 
-Result<std::string> write_new_node(const std::string& chain_folder, SitePlan plan, node::Joining joining) {
+Result<std::string> next_node_folder(const std::string& chain_folder) {
   const auto folders = chain_nodes(chain_folder);
   if (!folders) return pass(folders);
   if (folders->size() >= kNodeCountMax) return fail(Code::bad_config, "{} holds {} nodes already", chain_folder, folders->size());
-  Configs nodes;
-  for (const std::string& folder : *folders) {
-    auto config = node::load_node_config(folder);
-    if (!config) return pass(config);
-    std::erase_if(config->groups, [](const auto& group) { return group.status != node::GroupStatus::running; });
-    nodes.push_back(std::move(*config));
-  }
+  return (fs::path(folders->front()).parent_path() / node_name(index_of(folders->back()) + 1)).string();
+}
+
+Result<std::string> write_new_node(const std::string& chain_folder, SitePlan plan, node::Joining joining,
+                                   const std::string& only_group) {
+  auto folder = next_node_folder(chain_folder);
+  if (!folder) return folder;
+  const auto nodes = nodes_in(chain_folder);
+  if (!nodes) return pass(nodes);
+  const auto model = choose_model(*nodes, only_group);
+  if (!model) return pass(model);
   if (!plan.form)
-    plan.form = nodes.front().site.executor_port    ? Form::max
-                : nodes.front().site.has_services() ? Form::pro
-                                                    : Form::air;
-  if (plan.first_port == 0) plan.first_port = default_site_port(nodes.front());
+    plan.form = model->site.executor_port ? Form::max : model->site.has_services() ? Form::pro : Form::air;
+  if (plan.first_port == 0) plan.first_port = default_site_port(*model);
   if (const auto good = check_form(plan); !good) return pass(good);
-  const fs::path folder = fs::path(folders->front()).parent_path() / node_name(index_of(folders->back()) + 1);
-  auto own = config_for(nodes, folder.string());
+  auto own = config_for(*nodes, *model, *folder);
   if (!own) return pass(own);
   own->joining = joining;
-  const auto written = write_folder(folder.string(), true, [&](FolderWriter& writer) {
-    auto air = write_all(writer, chain_folder, nodes.front(), *own);
+  const auto written = write_folder(*folder, true, [&](FolderWriter& writer) {
+    auto air = write_all(writer, chain_folder, *nodes, *model, *own);
     if (!air || writer.error() || !plan.has_services()) return air;
     return make_site(writer.root().string(), plan, PortAllocator::Busy::skip);
   });
-  return written ? Result<std::string>(folder.string()) : pass(written);
+  return written ? folder : pass(written);
 }
 
 }  // namespace hanse::cli

@@ -10,9 +10,13 @@
 
 namespace hanse::cli {
 
-// Answers the node's folder, which appears whole or not at all. Errors: bad_config (no room for another), io (the chain's
-// authority is not here: who holds it issues the certificate).
+// Returns the directory that write_new_node() will create. Errors: io.
+Result<std::string> next_node_folder(const std::string& chain_folder);
+
+// With `only_group`, the node gets no other group's files, and is modelled on the first node that runs that group.
+// Answers the node's folder, which appears whole or not at all. Errors: bad_config (no room for another), io (the
+// chain's authority is not here: who holds it issues the certificate).
 Result<std::string> write_new_node(const std::string& chain_folder, SitePlan plan = {},
-                                   node::Joining joining = node::Joining::replay);
+                                   node::Joining joining = node::Joining::replay, const std::string& only_group = {});
 
 }  // namespace hanse::cli

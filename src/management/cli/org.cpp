@@ -14,6 +14,7 @@
 #include "management/cli/chain_options.hpp"
 #include "management/cli/command.hpp"
 #include "management/cli/organisation.hpp"
+#include "management/cli/quorum_check.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -47,6 +48,7 @@ Result<Answer> org_new(const NewOptions& options) {
 struct RequestOptions {
   std::string folder, host;
   std::vector<std::string> key_files;
+  std::size_t first_index = 0;
   GroupOptions groups;
   ChainPlan plan;
 };
@@ -65,8 +67,9 @@ Result<Answer> node_request(const RequestOptions& options) {
     keys.push_back(std::move(*key));
   }
   const auto now = std::chrono::system_clock::now().time_since_epoch();
-  const auto made = request_node(*organisation, std::move(plan), options.host,
-                                 std::chrono::duration_cast<std::chrono::milliseconds>(now).count(), keys);
+  const auto made =
+      request_node(*organisation, std::move(plan), options.host,
+                   std::chrono::duration_cast<std::chrono::milliseconds>(now).count(), keys, options.first_index);
   if (!made) return pass(made);
   const auto requests = load_requests({made->request_file});
   if (!requests) return pass(requests);
@@ -93,6 +96,7 @@ Result<Answer> node_request(const RequestOptions& options) {
 
 struct TrustOptions {
   std::string folder, who;
+  bool force = false;
 };
 
 void write_nodes(JsonWriter& json, const std::vector<LocalNode>& nodes) {
@@ -110,7 +114,8 @@ Result<Answer> org_trust(const TrustOptions& options) {
   if (newcomer.chain_id != nodes->front().config.chain_id)
     return fail(Code::bad_config, "{} is for chain {}, and this is {}", options.who, newcomer.chain_id,
                 nodes->front().config.chain_id);
-  if (const auto trusted = trust(*nodes, newcomer); !trusted) return pass(trusted);
+  const auto trusted = trust(options.folder, newcomer);
+  if (!trusted) return pass(trusted);
   Answer answer{
       fmt::format(
           "{} is trusted: its nodes may connect, and take part in the groups that admit them. To admit this one:\n",
@@ -125,6 +130,7 @@ Result<Answer> org_trust(const TrustOptions& options) {
   json.begin_object().key("organisation").text(newcomer.organisation).key("trusted").boolean(true);
   write_nodes(json, *nodes);
   answer.json = json.end_object().take();
+  trusted->append_to(answer);
   return answer;
 }
 
@@ -150,13 +156,15 @@ Result<Answer> org_distrust(const TrustOptions& options) {
     if (!requests) return pass(requests);
     organisation = requests->front().request.organisation;
   }
-  if (const auto done = distrust(options.folder, organisation, addresses_of(organisation, options)); !done)
-    return pass(done);
+  const auto done = distrust(options.folder, organisation, addresses_of(organisation, options), options.force);
+  if (!done) return pass(done);
   JsonWriter json;
   json.begin_object().key("organisation").text(organisation).key("trusted").boolean(false);
   write_nodes(json, *nodes);
-  return Answer{fmt::format("{} is not trusted any more: its nodes and clients are not let in", organisation),
+  Answer answer{fmt::format("{} is not trusted any more: its nodes and clients are not let in", organisation),
                 json.end_object().take()};
+  done->append_to(answer);
+  return answer;
 }
 
 }  // namespace
@@ -171,17 +179,19 @@ void add_org(Commands& commands) {
   app.add_option("DIR", fresh->folder, "a folder that is absent or empty")->required();
   app.add_option("--name", fresh->name, "by which the others know it")->required();
   app.add_flag("--sm", fresh->sm, "also an account for groups with SM2 and SM3");
+  const auto options = std::make_shared<TrustOptions>();
   const auto add = [&](const char* verb, const char* description, const char* example, const char* who,
-                       Result<Answer> (*run)(const TrustOptions&)) {
-    auto options = std::make_shared<TrustOptions>();
+                       Result<Answer> (*run)(const TrustOptions&)) -> CLI::App& {
     CLI::App& made = commands.add(org, verb, description, example, [options, run](Format) { return run(*options); });
     made.add_option("DIR", options->folder, "the folder of one's own organisation, or of a chain")->required();
     made.add_option("ORGANISATION", options->who, who)->required();
+    return made;
   };
   add("trust", "let the nodes of another organisation connect to one's own, also while these run",
       "hanse org trust /tmp/bank-a bank-e-node0.request", "the request of one of its nodes", org_trust);
   add("distrust", "let them connect no more, and end their sessions", "hanse org distrust /tmp/bank-a bank-e",
-      "its name, or the request of one of its nodes", org_distrust);
+      "its name, or the request of one of its nodes", org_distrust)
+      .add_flag("--force", options->force, kForceHelp);
 }
 
 void add_node_request(Commands& commands, CLI::App& node) {
@@ -194,6 +204,9 @@ void add_node_request(Commands& commands, CLI::App& node) {
   app.add_option("--key", options->key_files,
                  "the node's key, as `hanse key new` writes it, once for each suite; without it new ones")
       ->allow_extra_args(false);
+  app.add_option("--index", options->first_index,
+                 "the lowest number that the node may get; use it when earlier nodes have moved to their machines")
+      ->check(CLI::Range(std::size_t{0}, kNodeCountMax - 1));
   add_group_options(app, options->groups, options->plan);
   add_port_options(app, options->plan);
 }

@@ -8,7 +8,9 @@
 #include "access/net/address.hpp"
 #include "crypto/key_file.hpp"
 #include "crypto/pem_file.hpp"
+#include "management/cli/certificate_files.hpp"
 #include "management/cli/chain_config.hpp"
+#include "management/cli/change_journal.hpp"
 #include "management/cli/identity_files.hpp"
 #include "management/cli/node_request.hpp"
 #include "management/cli/trust_bundle.hpp"
@@ -50,9 +52,8 @@ Result<KeyPair> node_key_for(const GroupPlan& group, std::span<const KeyPair> gi
 }
 
 // So that a node is made for a chain that is yet to begin: one that runs gets further nodes by `hanse node add`.
-Result<std::size_t> next_index(const std::string& folder) {
+Result<std::size_t> next_index(const std::string& folder, std::size_t index) {
   std::error_code failed;
-  std::size_t index = 0;
   for (; fs::exists(fs::path(folder) / node_name(index), failed); ++index)
     for (const auto& group : fs::directory_iterator(fs::path(folder) / node_name(index) / "groups", failed))
       if (fs::exists(group.path() / "genesis", failed))
@@ -66,6 +67,8 @@ node::NodeConfig config_of(const Organisation& organisation, const ChainPlan& pl
   node::NodeConfig config = planned_config(plan, folder, index);
   config.name = fmt::format("{}-{}", organisation.name, node_name(index));
   config.gateway.listen_host = listen_host(host);
+  if (auto& names = config.rpc.allowed.hosts; names && host != "localhost" && net::is_host_pattern(host))
+    names->push_back(host);
   config.gateway.peers = {};                             // known when the chain is assembled
   config.rpc.ca_file = folder + "/" + kClientAuthority;  // programs of other organisations ask their own nodes
   return config;
@@ -84,7 +87,26 @@ Result<void> write_node(FolderWriter& writer, const Organisation& organisation, 
     writer.link(at + "governor.pem", "../../../" + governor_file(request.groups[i].suite));
   }
   writer.file("config.ini", to_text(config), kPublicMode);
-  return {};
+  return writer.error() ? Result<void>() : record_node_certificate(organisation.folder, writer.root());
+}
+
+RequestedNode paths_of_node(const Organisation& organisation, const std::string& node) {
+  const fs::path root = fs::absolute(organisation.folder).lexically_normal();
+  return {root / node, root / fmt::format("{}-{}.request", organisation.name, node)};
+}
+
+// The journal's state is the node's name and its signed request. The request file is written last, so that it never
+// names keys that do not exist. Returns nothing if the node's directory was not created.
+Result<std::optional<RequestedNode>> finish_node_request(const Organisation& organisation, ChangeJournal& journal) {
+  const std::vector<std::string> state = journal.pending().value_or(JournalRecord()).state;
+  if (state.size() != 2) return std::nullopt;
+  const RequestedNode paths = paths_of_node(organisation, state[0]);
+  if (std::error_code ignored; !fs::exists(paths.folder, ignored)) return std::nullopt;
+  CertificateChange change;
+  change.write(paths.request_file, state[1], kPublicMode);
+  if (const auto written = change.apply({}); !written) return pass(written);
+  journal.finish();
+  return paths;
 }
 
 }  // namespace
@@ -115,12 +137,19 @@ Result<Organisation> load_organisation(const std::string& folder) {
 }
 
 Result<RequestedNode> request_node(const Organisation& organisation, ChainPlan plan, const std::string& host,
-                                   TimeMs now_ms, std::span<const KeyPair> node_keys) {
+                                   TimeMs now_ms, std::span<const KeyPair> node_keys, std::size_t first_index) {
   if (std::ranges::count(host, ':') == 1)
     return fail(Code::bad_config, "\"{}\" is more than a host: --p2p-port names the port", host);
   if (net::reachable_host(host) != host)
     return fail(Code::bad_config, "nobody reaches a node at {}: name the machine's own address", host);
-  const auto index = next_index(organisation.folder);
+  auto journal = ChangeJournal::open(organisation.folder, "node-request");
+  if (!journal) return pass(journal);
+  const std::string operation = "node request --host " + host;
+  const bool is_repeated = journal->pending().value_or(JournalRecord()).operation == operation;
+  const auto resumed = finish_node_request(organisation, *journal);
+  if (!resumed) return pass(resumed);
+  if (const auto& node = *resumed; node && is_repeated) return *node;
+  const auto index = next_index(organisation.folder, first_index);
   if (!index) return pass(index);
   plan.node_count = *index + 1;
   if (const auto good = check_plan(plan); !good) return pass(good);
@@ -150,15 +179,15 @@ Result<RequestedNode> request_node(const Organisation& organisation, ChainPlan p
       return pass(genesis);
   const auto text = sign_request(request, keys);
   if (!text) return pass(text);
-  const fs::path root = fs::absolute(organisation.folder).lexically_normal();
-  const std::string folder = (root / request.node).string();
+  if (const auto begun = journal->commit(operation, {request.node, *text}); !begun) return pass(begun);
+  const RequestedNode paths = paths_of_node(organisation, request.node);
+  const std::string& folder = paths.folder;
   const node::NodeConfig config = config_of(organisation, plan, folder, *index, host);
   const auto written = write_folder(
       folder, true, [&](FolderWriter& writer) { return write_node(writer, organisation, config, request, keys); });
   if (!written) return pass(written);
-  const std::string file = (root / fmt::format("{}-{}.request", organisation.name, request.node)).string();
-  if (const auto saved = write_small_file(file, *text, kPublicMode); !saved) return pass(saved);
-  return RequestedNode{folder, file};
+  const auto finished = finish_node_request(organisation, *journal);
+  return finished ? Result<RequestedNode>(paths) : pass(finished);
 }
 
 }  // namespace hanse::cli

@@ -33,6 +33,7 @@ struct RequestedNode {
 // where the others reach it. An account that the organisation lacks for the suite of a group is made. Errors:
 // bad_config, io.
 Result<RequestedNode> request_node(const Organisation& organisation, ChainPlan plan, const std::string& host,
-                                   TimeMs now_ms, std::span<const KeyPair> node_keys = {});  // by suite; none: new ones
+                                   TimeMs now_ms, std::span<const KeyPair> node_keys = {},  // by suite; none: new ones
+                                   std::size_t first_index = 0);
 
 }  // namespace hanse::cli
