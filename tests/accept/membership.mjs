@@ -57,5 +57,5 @@ await accept('membership', { room: 1 }, async chain => {
   if (isRaft) chain.run('node', 'demote', chain.dir, `node${stay[2]}`);   // two of three are still a majority
   let refusal = '';
   try { chain.run('node', 'demote', chain.dir, `node${stay[1]}`); } catch (error) { refusal = error.stderr; }
-  assert(refusal.includes('would stand still'), `demoted, or: ${refusal}`);
+  assert(refusal.includes('would lose its quorum'), `demoted, or: ${refusal}`);
 });

@@ -20,6 +20,7 @@
 #include "management/cli/committee_show.hpp"
 #include "management/cli/local_group.hpp"
 #include "management/cli/member_change.hpp"
+#include "management/cli/quorum_check.hpp"
 #include "management/cli/signed_act.hpp"
 
 namespace hanse::cli {
@@ -31,16 +32,21 @@ struct Options {
   std::vector<std::string> governors, files;
   BlockNumber blocks = 10'000;  // of a suspension
   BlockNumber wait = 10'000;    // for signatures
-  bool is_sure = false;
+  bool is_sure = false, force = false;
 };
+
+Sealers sealers_during_suspension(const LocalGroup& group, const SealersAct& act) {
+  Sealers sealers = group.members.sealers;
+  std::erase_if(sealers, [&](const Sealer& one) { return one.node == act.node; });
+  return sealers;
+}
 
 // What the act does, and to what.
 Result<std::string> explain(const LocalGroup& group, const SealersAct& act) {
   std::string text = fmt::format("act {} of group {} in chain {}, until block {}:\n  {}\n", act.number, act.group_id,
                                  act.chain_id, act.last_block, words_of(act));
   if (act.suspends()) {
-    Sealers after = group.members.sealers;
-    std::erase_if(after, [&](const Sealer& one) { return one.node == act.node; });
+    const Sealers after = sealers_during_suspension(group, act);
     return text + fmt::format("  {}\n", change_text(group.members.sealers, after, group.members.voting));
   }
   const auto governed = is_governed(*group.client);
@@ -74,15 +80,30 @@ std::string weights_text(const Standing& standing) {
   return fmt::format("the signatures weigh {}, it takes {}", standing.weight, standing.quorum);
 }
 
+// Any account can send an act. Where gas has a price, the account of a sealer's node key does so for free.
+Result<KeyPair> act_sender(const Options& options, const LocalGroup& group) {
+  const Suite suite = group.client->suite();
+  if (!options.from.empty()) return find_account(options.accounts, options.from, suite);
+  const auto price = ask_setting(*group.client, "tx_gas_price");
+  if (!price) return pass(price);
+  if (U256::from_quantity(*price).value_or(U256()).is_zero()) return KeyPair::generate(suite);
+  const auto keys = keys_of_sealers(group);
+  if (!keys) return pass(keys);
+  if (keys->empty()) return fail(Code::bad_request, "gas has a price: choose an account that has coins with --from");
+  return keys->front();
+}
+
 // `otherwise`: what to do where the signatures are too few.
 Result<Answer> send(const Options& options, const LocalGroup& group, const SignedAct& act, std::string_view otherwise) {
   const auto standing = check_act(*group.client, act);
   if (!standing) return pass(standing);
   if (!standing->is_signed()) return fail(Code::refused, "{}; {}", weights_text(*standing), otherwise);
+  if (act.act.suspends() && !options.force)
+    if (auto safe = check_quorum(group.id, sealers_during_suspension(group, act.act), group.members); !safe)
+      return pass(safe);
   const auto text = explain(group, act.act);
   if (!text) return pass(text);
-  const auto account = options.from.empty() ? KeyPair::generate(group.client->suite())
-                                            : find_account(options.accounts, options.from, group.client->suite());
+  const auto account = act_sender(options, group);
   if (!account) return pass(account);
   const auto sent = carry_out(*group.client, *account, act);
   if (!sent) return pass(sent);
@@ -258,12 +279,14 @@ void add_committee(Commands& commands, CLI::App& node) {
   sending.app.add_option("FILES", sending.options->files, "the act, or copies of it that were signed apart")
       ->required();
   sending.sends();
+  sending.app.add_flag("--force", sending.options->force, kForceHelp);
   const Added suspending =
       add(node, "suspend", "take a sealer's vote for a time, without the committee; the others' node keys sign",
           "hanse node suspend /tmp/chain node3 --blocks 1000", node_suspend);
   suspending.app.add_option("NODE", suspending.options->node, "node3, or the id of a node that runs elsewhere")
       ->required();
   suspending.begins();
+  suspending.app.add_flag("--force", suspending.options->force, kForceHelp);
   suspending.app.add_option("--blocks", suspending.options->blocks, "for how many blocks")
       ->check(CLI::Range(BlockNumber{1}, precompiled::kActBlocksMax))
       ->capture_default_str();

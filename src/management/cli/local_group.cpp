@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "management/cli/node_pair.hpp"
 #include "management/cli/signed_act.hpp"
 #include "node/folder/group_status.hpp"
 
@@ -20,7 +21,7 @@ Result<LocalGroup> find_local_group(const std::string& folder, const std::string
   auto nodes = load_nodes(folder);
   if (!nodes) return pass(nodes);
   const auto running = std::ranges::find_if(*nodes, [&](const LocalNode& node) {
-    return node.pid != 0 && (id.empty() || runs_group(node.config, id)) && native_url(node.config);
+    return is_node_running(node) && (id.empty() || runs_group(node.config, id)) && native_url(node.config);
   });
   const auto url = running == nodes->end() ? std::nullopt : native_url(running->config);
   if (!url)
@@ -34,6 +35,7 @@ Result<LocalGroup> find_local_group(const std::string& folder, const std::string
   const auto status = ask_status(*url, group.id);
   if (!status) return pass(status);
   group.nodes = std::move(*nodes);
+  group.url = *url;
   group.client = std::move(*client);
   group.members = std::move(*members);
   group.head = status->block_number;
@@ -45,7 +47,7 @@ Result<std::vector<KeyPair>> keys_of_sealers(const LocalGroup& group) {
   for (const LocalNode& node : group.nodes) {
     const node::GroupFolder* part = group.part_of(node);
     const auto url = native_url(node.config);
-    if (part == nullptr || node.pid == 0 || !url) continue;
+    if (part == nullptr || !is_node_running(node) || !url) continue;
     const auto client = connect_native(*url, group.id);
     if (!client) return pass(client);
     if (const auto count = ask_act_count(**client); !count)

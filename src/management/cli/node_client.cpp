@@ -10,6 +10,7 @@
 #include "base/hex.hpp"
 #include "computing/precompiled/members.hpp"
 #include "crypto/key_file.hpp"
+#include "management/cli/node_pair.hpp"
 #include "management/cli/node_problems.hpp"
 #include "management/cli/node_process.hpp"
 #include "management/cli/site_addresses.hpp"
@@ -68,6 +69,14 @@ Result<void> add_block(sdk::JsonRpcClient& rpc, const std::string& group_id, Nod
   return {};
 }
 
+// Returns an object. FISCO BCOS sends it as a string that contains JSON.
+Result<Json> ask_consensus_status(sdk::JsonRpcClient& rpc, const std::string& group_id) {
+  const auto status = ask(rpc, "getConsensusStatus", Json::array({group_id, ""}));
+  if (!status) return pass(status);
+  const Json fields = status->is_string() ? Json::parse(status->get<std::string>(), nullptr, false) : *status;
+  return fields.is_object() ? fields : Json::object();
+}
+
 Result<void> add_sealers(const Result<Json>& list, Sealers& sealers) {
   if (!list) return pass(list);
   for (const Json& one : *list)
@@ -119,7 +128,12 @@ std::string role_in_group(sdk::JsonRpcClient& rpc, const std::string& group_id, 
 }  // namespace
 
 std::optional<std::string> native_url(const node::NodeConfig& config) {
-  if (config.rpc.native_port) return url_of(config.rpc, config.rpc.native_port);
+  if (config.rpc.native_port && !config.failover.port) return url_of(config.rpc, config.rpc.native_port);
+  if (config.failover.port) {  // a member of a pair opens its own port only while it leads
+    const LocalNode active = active_member({process_at(config.folder, Role::node), config});
+    if (active.config.rpc.native_port && active.pid != 0 && !stands_by(active))
+      return url_of(active.config.rpc, active.config.rpc.native_port);
+  }
   std::optional<std::string> last;
   for (const site::ServiceConfig& service : services_of(config, Role::rpc)) {
     if (!service.rpc.native_port || !running_process(service.folder)) continue;
@@ -148,10 +162,9 @@ Result<NodeStatus> ask_status(const std::string& native_url, const std::string& 
   NodeStatus status;
   status.block_number = number->is_number_integer() ? number->get<BlockNumber>() : 0;
   if (const auto added = add_block(rpc, group_id, status); !added) return pass(added);
-  const auto consensus = ask(rpc, "getConsensusStatus", Json::array({group_id, ""}));
+  const auto consensus = ask_consensus_status(rpc, group_id);
   if (!consensus) return pass(consensus);
-  // FISCO BCOS answers this one as text that holds JSON.
-  const Json fields = consensus->is_string() ? Json::parse(consensus->get<std::string>(), nullptr, false) : *consensus;
+  const Json& fields = *consensus;
   status.view = member<View>(fields, "view");
   status.leader = member<std::uint64_t>(fields, "leaderIndex");
   status.peers = member<std::uint64_t>(fields, "connectedNodeList");
@@ -175,7 +188,7 @@ Result<NodeStatus> ask_own_status(const node::NodeConfig& config, const std::str
   if (group == config.groups.end()) return fail(Code::group_not_found, "it has no part in group {}", group_id);
   const auto key = load_key_file(group->key_file);
   if (!key) return pass(key);
-  const auto page = ask_metrics(config.rpc);
+  const auto page = ask_metrics(active_member({process_at(config.folder, Role::node), config}).config.rpc);
   if (!page) return pass(page);
   const auto members = ask_members(native_url, group_id);
   if (!members) return pass(members);
@@ -194,6 +207,10 @@ Result<GroupMembers> ask_members(const std::string& native_url, const std::strin
   const auto peers = ask(rpc, "getGroupPeers", Json::array({group_id}));
   if (!peers) return pass(peers);
   for (const Json& one : *peers) members->answering.insert(node_in(one));
+  const auto consensus = ask_consensus_status(rpc, group_id);
+  if (!consensus) return pass(consensus);
+  for (const Json& one : consensus->value("nonVotingNodeList", Json::array()))
+    if (std::ranges::count(members->sealers, node_in(one), &Sealer::node) > 0) members->answering.erase(node_in(one));
   return members;
 }
 

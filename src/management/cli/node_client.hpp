@@ -30,7 +30,7 @@ struct NodeStatus {
 struct GroupMembers {
   std::vector<Sealer> sealers;  // the working ones, then the candidates
   std::vector<NodeId> observers;
-  std::set<NodeId> answering;            // the node that was asked, and those that it is connected to
+  std::set<NodeId> answering;  // the queried node and its peers, without sealers that cannot vote
   Voting voting;
 };
 

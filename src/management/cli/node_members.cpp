@@ -12,14 +12,18 @@
 #include "management/cli/account_store.hpp"
 #include "management/cli/chain_files.hpp"
 #include "management/cli/chain_options.hpp"
+#include "management/cli/change_journal.hpp"
 #include "management/cli/command.hpp"
 #include "management/cli/local_node.hpp"
 #include "management/cli/member_change.hpp"
 #include "management/cli/member_order.hpp"
 #include "management/cli/new_node.hpp"
 #include "management/cli/node_client.hpp"
+#include "management/cli/node_pair.hpp"
 #include "management/cli/process_control.hpp"
+#include "management/cli/quorum_check.hpp"
 #include "node/folder/group_status.hpp"
+#include "node/folder/open_store.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -73,29 +77,51 @@ Result<std::string> url_of_another(const std::vector<LocalNode>& nodes, const Su
                                    const std::string& group) {
   std::optional<std::string> found;
   for (const LocalNode& node : nodes) {
-    auto url = node.pid != 0 && runs_group(node.config, group) ? native_url(node.config) : std::nullopt;
+    auto url = runs_group(node.config, group) && is_node_running(node) ? native_url(node.config) : std::nullopt;
     if (!url) continue;
     found = std::move(url);
     if (!subject.local || site_of(subject.local->folder) != site_of(node.folder)) break;
   }
-  if (!found) return fail(Code::unreachable, "no node of this chain runs here; start it with `hanse chain start`");
+  if (!found)
+    return fail(Code::unreachable, "no node of this chain runs group {} here; start it with `hanse chain start`",
+                group);
   return *found;
 }
 
-// The one that is named, or all that the subject runs; for a node elsewhere, all that the first node runs.
+// Returns the group that --group names. Without the option it returns the groups that a local node runs, or all groups
+// for a node that runs elsewhere. A node that leaves also leaves the groups that it has stopped.
 std::vector<std::string> groups_concerned(const Options& options, const std::vector<LocalNode>& nodes,
-                                          const Subject& subject) {
-  if (std::ranges::any_of(nodes, [&](const LocalNode& node) { return runs_group(node.config, options.group); }))
-    return {options.group};
+                                          const Subject& subject, Step step) {
+  const auto is_concerned = [&](const std::string& id) {
+    if (!options.group.empty()) return id == options.group;
+    if (!subject.local) return true;
+    return step == Step::leave ? find_group(subject.local->config, id) != nullptr
+                               : runs_group(subject.local->config, id);
+  };
   std::vector<std::string> ids;
-  for (const node::GroupFolder& group : (subject.local ? *subject.local : nodes.front()).config.groups)
-    if (options.group.empty() && group.status == node::GroupStatus::running) ids.push_back(group.id);
+  for (const LocalNode& node : nodes)
+    for (const node::GroupFolder& group : node.config.groups)
+      if (runs_group(node.config, group.id) && is_concerned(group.id) && std::ranges::count(ids, group.id) == 0)
+        ids.push_back(group.id);
   return ids;
 }
 
-Result<std::vector<Place>> places_of(const Options& options, const std::vector<LocalNode>& nodes, const Subject& subject) {
+bool is_member_at(const Place& place) { return member_ids(place.members).contains(place.id); }
+
+// Another organisation's node must not be admitted to a private group by accident. A member is changed in its own
+// groups only, and a newcomer in the first group and in those with the same members.
+void drop_private_groups(std::vector<Place>& places) {
+  const bool is_newcomer = std::ranges::none_of(places, is_member_at);
+  const std::set<NodeId> everyone = member_ids(places.front().members);
+  std::erase_if(places, [&](const Place& place) {
+    return is_newcomer ? member_ids(place.members) != everyone : !is_member_at(place);
+  });
+}
+
+Result<std::vector<Place>> places_of(const Options& options, const std::vector<LocalNode>& nodes,
+                                     const Subject& subject, Step step = Step::observe) {
   std::vector<Place> places;
-  for (const std::string& group : groups_concerned(options, nodes, subject)) {
+  for (const std::string& group : groups_concerned(options, nodes, subject, step)) {
     const auto url = url_of_another(nodes, subject, group);
     if (!url) return pass(url);
     const auto id = id_in(subject, group);
@@ -105,6 +131,7 @@ Result<std::vector<Place>> places_of(const Options& options, const std::vector<L
     places.push_back({group, *id, *url, std::move(*members)});
   }
   if (places.empty()) return fail(Code::group_not_found, "the chain has no group {} that runs", options.group);
+  if (!subject.local) drop_private_groups(places);
   return places;
 }
 
@@ -116,11 +143,8 @@ Sealers sealers_after(const Place& place, Step step, Weight weight) {
 }
 
 Result<void> check_goes_on(const Options& options, const Place& place, const Sealers& next) {
-  const auto why = next == place.members.sealers || options.force
-                       ? std::nullopt
-                       : standstill(next, place.members.answering, place.members.voting);
-  if (!why) return {};
-  return fail(Code::refused, "group {} would stand still: {}. Nothing was changed; --force does it nevertheless", place.group, *why);
+  if (next == place.members.sealers || options.force) return {};
+  return check_quorum(place.group, next, place.members);
 }
 
 // Until it has the block that the others had a moment ago, as long as it comes nearer.
@@ -188,12 +212,16 @@ std::string_view name_of(Step step) {
 }
 
 Result<Changed> change(const Options& options, const std::vector<LocalNode>& nodes, const Subject& subject, Step step) {
-  const auto places = places_of(options, nodes, subject);
+  const auto places = places_of(options, nodes, subject, step);
   if (!places) return pass(places);
   for (const Place& place : *places)             // all of them before the first is changed
     if (const auto good = check_goes_on(options, place, sealers_after(place, step, options.weight)); !good) return pass(good);
   Report report(subject, name_of(step));
   for (const Place& place : *places) {
+    if (step == Step::leave && subject.local && !is_member_at(place)) {  // an interrupted run removed it
+      report.add(place, place.members.sealers, std::nullopt);
+      continue;
+    }
     if (step == Step::seal && subject.local && !options.force)
       if (const auto there = wait_in_step(subject.local->config, place, subject.name); !there) return pass(there);
     const MemberOrder order{place.url, place.group, place.id, step, options.weight};
@@ -209,9 +237,14 @@ Result<Answer> change_named(const Options& options, Step step) {
   if (!nodes) return pass(nodes);
   const auto subject = find_subject(*nodes, options.node);
   if (!subject) return pass(subject);
+  const bool stops_node = step == Step::leave && subject->local && options.group.empty();
+  if (stops_node && !options.force)
+    if (const auto safe = check_channel_quorums_after_stop(*subject->local); !safe) return pass(safe);
   auto changed = change(options, *nodes, *subject, step);
   if (!changed) return pass(changed);
-  if (!changed->is_decided || step != Step::leave || !subject->local || !options.group.empty()) return changed->answer;
+  if (!changed->is_decided || !stops_node) return changed->answer;
+  if (has_remote_member(subject->local->config))
+    changed->answer.text += "The node's standby is on another machine. Stop it there with `hanse chain stop`.\n";
   // Clients would read old blocks from it. Its services stay if other nodes stand behind them.
   Processes leaving = processes_of_site(subject->local->folder);
   if (std::ranges::count(leaving, Role::node, &LocalProcess::role) > 1)
@@ -220,20 +253,65 @@ Result<Answer> change_named(const Options& options, Step step) {
   return stopped ? Result<Answer>(changed->answer) : pass(stopped);
 }
 
+// Returns the directory of the node that an interrupted `node add` created, or nothing.
+std::optional<std::string> half_added_node(const Options& options, const ChangeJournal& journal) {
+  const std::vector<std::string> state = journal.pending().value_or(JournalRecord()).state;
+  for (const std::string& folder : chain_nodes(options.folder).value_or(std::vector<std::string>()))
+    if (state == std::vector{folder_name(folder)}) return folder;
+  return std::nullopt;
+}
+
+Result<std::string> create_node(const Options& options, ChangeJournal& journal) {
+  auto folder = next_node_folder(options.folder);
+  if (!folder) return folder;
+  if (const auto begun = journal.commit("node add", {folder_name(*folder)}); !begun) return pass(begun);
+  const auto joining = options.by_snapshot ? node::Joining::snapshot : node::Joining::replay;
+  folder = write_new_node(options.folder, options.site, joining, options.group);
+  if (!folder) journal.finish();
+  else if (const auto synced = node::sync_folder(options.folder); !synced) return pass(synced);
+  return folder;
+}
+
+// A resumed command must not demote a node that seals already.
+Result<Changed> admit_node(const Options& options, const std::vector<LocalNode>& nodes, const Subject& subject) {
+  const auto places = places_of(options, nodes, subject);
+  if (!places) return pass(places);
+  const auto seals = [](const Place& place) {
+    return std::ranges::count(place.members.sealers, place.id, &Sealer::node) > 0;
+  };
+  if (std::ranges::none_of(*places, seals)) return change(options, nodes, subject, Step::observe);
+  Report report(subject, name_of(Step::seal));
+  for (const Place& place : *places)
+    if (seals(place)) report.add(place, place.members.sealers, std::nullopt);
+  return report.changed(options.folder);
+}
+
+// A node that a group has admitted keeps its keys, and the command can be resumed.
+void discard_unless_admitted(const Options& options, const std::vector<LocalNode>& nodes, const LocalNode& added,
+                             ChangeJournal& journal) {
+  for (const Place& place : places_of(options, nodes, {added.name, added, {}}).value_or(std::vector<Place>()))
+    if (std::ranges::count(place.members.observers, place.id) > 0) return;
+  std::error_code ignored;
+  std::filesystem::rename(added.folder, added.folder + ".unfinished", ignored);
+  std::filesystem::remove_all(added.folder + ".unfinished", ignored);
+  journal.finish();
+}
+
 // Registered before it starts, so that the others let it in at once.
-Result<Answer> add_node(const Options& options) {
+Result<Answer> add_or_resume_node(const Options& options, ChangeJournal& journal) {
   auto nodes = load_nodes(options.folder);
   if (!nodes) return pass(nodes);
-  const auto folder = write_new_node(options.folder, options.site,
-                                     options.by_snapshot ? node::Joining::snapshot : node::Joining::replay);
+  const auto resumed = half_added_node(options, journal);
+  if (resumed) fmt::print(stderr, "resuming the interrupted `node add` of {}\n", *resumed);
+  const auto folder = resumed ? Result<std::string>(*resumed) : create_node(options, journal);
   if (!folder) return pass(folder);
   auto node = load_node(*folder);
   if (!node) return pass(node);
+  std::erase_if(*nodes, [&](const LocalNode& one) { return one.name == node->name; });
   Subject subject{node->name, *node, {}};
-  auto changed = change(options, *nodes, subject, Step::observe);
+  auto changed = admit_node(options, *nodes, subject);
   if (!changed) {
-    std::error_code ignored;
-    std::filesystem::remove_all(*folder, ignored);
+    if (!resumed && changed.error().code != Code::timeout) discard_unless_admitted(options, *nodes, *node, journal);
     return pass(changed);
   }
   if (!changed->is_decided) {
@@ -251,6 +329,14 @@ Result<Answer> add_node(const Options& options) {
   if (!options.seals) return changed->answer;
   const auto sealing = change(options, *nodes, subject, Step::seal);
   return sealing ? Result<Answer>(sealing->answer) : pass(sealing);
+}
+
+Result<Answer> add_node(const Options& options) {
+  auto journal = ChangeJournal::open(options.folder, "node-add");
+  if (!journal) return pass(journal);
+  auto answer = add_or_resume_node(options, *journal);
+  if (answer) journal->finish();
+  return answer;
 }
 
 }  // namespace
@@ -272,7 +358,7 @@ void add_node_members(Commands& commands, CLI::App& node) {
   const auto add_named = [&](const std::string& verb, const std::string& description, Result<Answer> (*run)(const Options&)) {
     auto [app, options] = add(verb, description, fmt::format("hanse node {} /tmp/chain node4", verb), run);
     app.add_option("NODE", options->node, "node4, or the id of a node that runs elsewhere")->required();
-    app.add_flag("--force", options->force, "also where the group would stand still");
+    app.add_flag("--force", options->force, kForceHelp);
     return std::pair<CLI::App&, std::shared_ptr<Options>>(app, options);
   };
   {

@@ -7,10 +7,11 @@
 
 #include "base/hex.hpp"
 #include "management/cli/account_store.hpp"
-#include "management/cli/node_client.hpp"
+#include "management/cli/execution_check.hpp"
+#include "management/cli/local_group.hpp"
 #include "management/cli/proposal_changes.hpp"
 #include "management/cli/proposal_report.hpp"
-#include "node/folder/group_status.hpp"
+#include "management/cli/quorum_check.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -26,7 +27,7 @@ struct Options {
   std::uint64_t id = 0;
   std::uint32_t needed = 1;
   BlockNumber voting_blocks = precompiled::kVotingBlocks;
-  bool disagrees = false, all = false;
+  bool disagrees = false, all = false, force = false;
 };
 
 struct Place {
@@ -39,20 +40,9 @@ struct Place {
 };
 
 Result<Place> find_place(const Options& options) {
-  auto nodes = load_nodes(options.folder);
-  if (!nodes) return pass(nodes);
-  const auto running = std::ranges::find_if(*nodes, [&](const LocalNode& node) {
-    return node.pid != 0 && (options.group.empty() || runs_group(node.config, options.group)) &&
-           native_url(node.config);
-  });
-  const auto url = running == nodes->end() ? std::nullopt : native_url(running->config);
-  if (!url)
-    return fail(Code::unreachable, "no node of {} runs {}here with a native RPC port or an RPC service", options.folder,
-                options.group.empty() ? "" : "group " + options.group + " ");
-  GovernedGroup group{.url = *url, .id = options.group.empty() ? running->config.groups.front().id : options.group};
-  auto client = connect_native(*url, group.id);
-  if (!client) return pass(client);
-  group.client = std::move(*client);
+  auto local = find_local_group(options.folder, options.group);
+  if (!local) return pass(local);
+  GovernedGroup group{.url = local->url, .id = local->id, .client = std::move(local->client)};
   const auto governed = is_governed(*group.client);
   if (!governed) return pass(governed);
   if (!*governed)
@@ -61,7 +51,7 @@ Result<Place> find_place(const Options& options) {
   auto committee = ask_committee(*group.client);
   if (!committee) return pass(committee);
   group.committee = std::move(*committee);
-  return Place{std::move(*nodes), std::move(group)};
+  return Place{std::move(local->nodes), std::move(group)};
 }
 
 Result<Answer> proposal_new(const Options& options) {
@@ -72,7 +62,8 @@ Result<Answer> proposal_new(const Options& options) {
   const auto place = find_place(options);
   if (!place) return pass(place);
   const bool is_newer = changes->size() > 1 || changes->front().type == ProposalType::threshold ||
-                        changes->front().type == ProposalType::account_status;
+                        changes->front().type == ProposalType::account_status ||
+                        changes->front().type == ProposalType::mint;
   if (is_newer && place->group.committee.rules == 0)
     return fail(
         Code::not_supported,
@@ -82,9 +73,23 @@ Result<Answer> proposal_new(const Options& options) {
   const auto keys = place->keys(options);
   if (!keys) return pass(keys);
   // One vote: a person who proposes decides for himself, not for the others whose keys may lie here.
-  const auto made = propose(*place->group.client, place->group.committee, std::span(*keys).first(1),
-                            {std::move(*changes), options.voting_blocks});
-  return made ? describe(place->group, *made, Shown::effect) : pass(made);
+  const auto proposer = std::span(*keys).first(1);
+  if (!options.force) {
+    if (auto ready = check_members_upgraded(place->group.url, place->group.id, *changes); !ready) return pass(ready);
+    const auto open = find_open(*place->group.client, place->group.committee, *changes);
+    if (!open) return pass(open);
+    const precompiled::CommitteeProposal fresh{.change = changes->front(),
+                                               .more = {changes->begin() + 1, changes->end()}};
+    if (auto safe = check_deciding_vote(place->group, *open ? (*open)->proposal : fresh, proposer); !safe)
+      return pass(safe);
+  }
+  const auto warning = check_execution_rules(*place->group.client, *changes);
+  if (!warning) return pass(warning);
+  const auto made = propose(*place->group.client, place->group.committee, proposer, {*changes, options.voting_blocks});
+  if (!made) return pass(made);
+  auto answer = describe(place->group, *made, Shown::effect);
+  if (answer) answer->text += describe_other_memberships(place->nodes, place->group.id, *changes) + *warning;
+  return answer;
 }
 
 Result<Answer> proposal_vote(const Options& options) {
@@ -96,8 +101,14 @@ Result<Answer> proposal_vote(const Options& options) {
   if (!before) return pass(before);
   if (before->proposal.status != ProposalStatus::open)
     return fail(Code::refused, "proposal {} is {}", options.id, text_of(before->proposal.status));
+  if (!options.force && !options.disagrees)
+    if (auto safe = check_deciding_vote(place->group, before->proposal, *keys); !safe) return pass(safe);
+  const auto warning = check_execution_rules(*place->group.client, before->proposal.changes());
+  if (!warning) return pass(warning);
   const auto after = vote(*place->group.client, place->group.committee, *keys, {options.id, !options.disagrees});
-  return after ? describe(place->group, *after, Shown::state) : pass(after);
+  auto answer = after ? describe(place->group, *after, Shown::state) : pass(after);
+  if (answer) answer->text += *warning;
+  return answer;
 }
 
 Result<Answer> proposal_withdraw(const Options& options) {
@@ -227,10 +238,12 @@ void add_proposal(Commands& commands) {
   fresh.add_option("--blocks", options->voting_blocks, "for how many blocks one can vote")
       ->check(CLI::Range(BlockNumber{0}, precompiled::kVotingBlocksMax))
       ->capture_default_str();
-  add("vote",
+  CLI::App& voting = add(
+      "vote",
       "agree to a proposal, with each governance key in DIR that has not voted; the vote that decides carries it out",
-      "hanse proposal vote /tmp/chain 3", proposal_vote, true, true)
-      .add_flag("--against", options->disagrees, "vote against it");
+      "hanse proposal vote /tmp/chain 3", proposal_vote, true, true);
+  voting.add_flag("--against", options->disagrees, "vote against it");
+  for (CLI::App* app : {&fresh, &voting}) app->add_flag("--force", options->force, kForceHelp);
   add("list", "the last proposals", "hanse proposal list /tmp/chain", proposal_list, false, false)
       .add_flag("--all", options->all, "all of them");
   add("show", "what a proposal would do or did, who voted when, and who has not", "hanse proposal show /tmp/chain 3",

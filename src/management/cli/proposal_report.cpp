@@ -4,34 +4,46 @@
 
 #include <fmt/chrono.h>
 
+#include <charconv>
 #include <nlohmann/json.hpp>
 
 #include "base/hex.hpp"
 #include "management/cli/member_change.hpp"
 #include "management/cli/name_list.hpp"
 #include "management/cli/node_client.hpp"
+#include "management/cli/proposal_effect.hpp"
+#include "management/cli/quorum_check.hpp"
+#include "protocol/rotation.hpp"
 
 namespace hanse::cli {
 namespace {
 
-// What becomes of the group's members; empty: nothing.
-Result<std::string> effect_on_members(const GovernedGroup& group, const std::vector<ProposedChange>& changes) {
-  const auto is_about_node = [](const ProposedChange& change) {
-    return change.type == ProposalType::node_weight || change.type == ProposalType::node_removal;
-  };
-  if (std::ranges::none_of(changes, is_about_node)) return std::string();
+struct MemberForecast {
+  GroupMembers before;
+  std::optional<GroupMembers> after;  // empty if the sealers do not change
+};
+
+Result<MemberForecast> forecast_members(const GovernedGroup& group, const std::vector<ProposedChange>& changes) {
   const auto members = ask_members(group.url, group.id);
   if (!members) return pass(members);
-  Sealers next = members->sealers;
-  for (const ProposedChange& change : changes) {
-    const auto node = fixed_from_hex<NodeId::kSize>(change.name);
-    if (!is_about_node(change) || !node) continue;
-    std::erase_if(next, [&](const Sealer& sealer) { return sealer.node == *node; });
-    if (change.type == ProposalType::node_weight && change.weight != 0) next.push_back({*node, change.weight});
-  }
-  std::string text = fmt::format("  {}\n", change_text(members->sealers, next, members->voting));
-  if (const auto why = standstill(next, members->answering, members->voting))
-    text += fmt::format("  it would stand still at the moment: {}\n", *why);
+  const auto setting = ask_setting(*group.client, kSeatsKey);
+  if (!setting) return pass(setting);
+  std::size_t seats = Rotation().seats;
+  std::from_chars(setting->data(), setting->data() + setting->size(), seats);
+  return MemberForecast{*members, members_after(*members, seats, changes)};
+}
+
+// Describes what the changes do to the group's fault tolerance. Returns an empty string if they do nothing.
+Result<std::string> effect_on_members(const GovernedGroup& group, const std::vector<ProposedChange>& changes) {
+  const auto forecast = forecast_members(group, changes);
+  if (!forecast) return pass(forecast);
+  if (!forecast->after) return std::string();
+  const GroupMembers &before = forecast->before, &after = *forecast->after;
+  std::string text;
+  if (after.sealers != before.sealers)
+    text = fmt::format("  {}\n", change_text(before.sealers, after.sealers, before.voting));
+  if (const auto why = standstill(after.sealers, after.answering, after.voting))
+    text += fmt::format("  if it passed at this moment, the group would lose its quorum: {}\n", *why);
   return text;
 }
 
@@ -137,6 +149,35 @@ void write_proposal(JsonWriter& json, const NumberedProposal& one, const Committ
   if (is_decided) json.key("decided").number(proposal.decided);
   write_votes(json, one);
   json.end_object();
+}
+
+Result<void> check_deciding_vote(const GovernedGroup& group, const precompiled::CommitteeProposal& proposal,
+                                 std::span<const KeyPair> keys) {
+  std::vector<Address> voters;
+  for (const KeyPair& key : keys) voters.push_back(address_of(key.suite, key.public_key));
+  if (!would_pass(proposal, group.committee, voters)) return {};
+  const auto forecast = forecast_members(group, proposal.changes());
+  if (!forecast) return pass(forecast);
+  return forecast->after ? check_quorum(group.id, forecast->after->sealers, *forecast->after) : Result<void>();
+}
+
+std::string describe_other_memberships(std::span<const LocalNode> nodes, const std::string& group,
+                                       const std::vector<ProposedChange>& changes) {
+  if (std::ranges::count(changes, ProposalType::node_removal, &ProposedChange::type) == 0) return "";
+  const auto groups = query_running_groups(nodes);
+  if (!groups) return "\nThe other groups could not be checked: " + groups.error().text;
+  std::string text;
+  for (const RunningGroup& other : *groups)
+    for (const ProposedChange& change : changes) {
+      if (other.id == group || change.type != ProposalType::node_removal) continue;
+      const auto node = fixed_from_hex<NodeId::kSize>(change.name);
+      if (node && member_ids(other.members).contains(*node))
+        text += fmt::format(
+            "\nThis applies to group {0} only. Node {1:.16} is also a member of group {2}: repeat the "
+            "proposal with --group {2} to remove it there.",
+            group, change.name, other.id);
+    }
+  return text;
 }
 
 Result<Answer> describe(const GovernedGroup& group, const NumberedProposal& one, Shown shown) {

@@ -17,6 +17,13 @@ struct GovernedGroup {
 
 enum class Shown : std::uint8_t { state, effect, history };  // each with what stands before it
 
+// Fails with Code::refused if the votes of `keys` would pass the proposal and leave the group without a quorum.
+Result<void> check_deciding_vote(const GovernedGroup& group, const precompiled::CommitteeProposal& proposal,
+                                 std::span<const KeyPair> keys);
+// Returns a line for each other group that a node remains in after `changes` remove it from `group`.
+std::string describe_other_memberships(std::span<const LocalNode> nodes, const std::string& group,
+                                       const std::vector<ProposedChange>& changes);
+
 Result<Answer> describe(const GovernedGroup& group, const NumberedProposal& one, Shown shown);
 void write_proposal(JsonWriter& json, const NumberedProposal& one, const Committee& committee);
 

@@ -46,6 +46,9 @@ std::string consensus_text(const Info& info, const Status& status) {
   json.key("hash").bare_hex(status.block_hash).key("timeout").boolean(false).key("changeCycle").number(std::int64_t{0});
   json.key("view").number(std::uint64_t{status.view}).key("connectedNodeList").number(std::uint64_t{status.peers.size()});
   if (info.config.rotation) write_rotation(json, *info.config.rotation);
+  json.key("nonVotingNodeList").begin_array();
+  for (const NodeId& node : status.non_voting) json.bare_hex(node);
+  json.end_array();
   json.key("consensusNodeList").begin_array();
   for (std::size_t i = 0; i < info.config.sealers.size(); ++i) {
     const Sealer& sealer = info.config.sealers[i];
@@ -62,12 +65,26 @@ std::string latest_known(const Status& status) {
   return peer == status.peers.end() ? "" : to_hex(peer->header);
 }
 
+// For each connected peer that reports them, the features that its version can run.
+void write_peer_features(JsonWriter& json, const Status& status) {
+  json.key("peerFeatures").begin_array();
+  for (const PeerHead& peer : status.peers) {
+    if (peer.supported_features == 0) continue;
+    json.begin_object().key("nodeID").bare_hex(peer.node).key("features").begin_array();
+    for (const NamedFeature& one : kFeatures)
+      if (Features{peer.supported_features}.has(one.feature)) json.text(one.name);
+    json.end_array().end_object();
+  }
+  json.end_array();
+}
+
 // Who is no member hears of no block: it is behind, however far.
 std::string sync_text(const Hash& genesis, const Info& info, const Status& status) {
   const bool is_a_member = is_member(info.config, info.self);
   JsonWriter json(512 + status.peers.size() * 512);
-  json.begin_object()
-      .key("isSyncing")
+  json.begin_object();
+  write_peer_features(json, status);
+  json.key("isSyncing")
       .boolean(status.syncing || !is_a_member)
       .key("genesisHash")
       .bare_hex(genesis)
