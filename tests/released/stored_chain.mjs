@@ -41,7 +41,9 @@ export async function openStored(archive) {
 
   const filesNamed = name => readdirSync(home, { recursive: true }).filter(path => path.endsWith(`/${name}`)).map(path => join(home, path));
   await movePorts(chain, filesNamed('config.ini'));
-  for (const file of filesNamed('encryption.ini')) writeFileSync(file, readFileSync(file, 'utf8').replace(/\/\S*\/password$/m, join(home, 'password')));
+  // A backup's copy is covered by its checksums, and a restore reads the node's.
+  for (const file of filesNamed('encryption.ini').filter(path => !existsSync(join(path, '../SHA256SUMS'))))
+    writeFileSync(file, readFileSync(file, 'utf8').replace(/\/\S*\/password$/m, join(home, 'password')));
   return chain;
 }
 

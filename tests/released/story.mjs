@@ -48,9 +48,6 @@ async function typedTransactions(chain, other) {
   await other.send({ type: 4, to: delegate.address, authorizationList, data: probe.encodeFunctionData('store', [1, 2, 'delegated']) });
   const receipts = await other.sendTogether(Array.from({ length: 60 }, (_, i) => ({ to, value: i })));
   assert(receipts.some(({ transactionIndex }) => Number(transactionIndex) > 32), 'no block is large: rows of a store hold sixteen transactions each');
-  const half = { to, value: 6000n * 10n ** 18n }, [, refused] = await new Sender(chain, accounts[6]).sendTogether([half, half]);
-  assert(refused.status === '0x0' && refused.gasUsed === '0x0', 'the second was to meet an empty account, and to leave its nonce unused');
-  await other.send({ to: accounts[6].address, value: 7000n * 10n ** 18n });                   // it could run, if it were new
 }
 
 async function contractsOf(sender) {

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Clients that keep sending to random nodes and remember every transaction that was acknowledged.
+import { execFile } from 'node:child_process';
+import { randomBytes, randomInt, randomUUID } from 'node:crypto';
+import { promisify } from 'node:util';
+import { assert, ethers, hanse, sleep } from '../chain.mjs';
+import { signNative } from '../history/native.mjs';
+
+class Load {
+  acknowledged = [];
+  lastError = 'none';
+  #running;
+  #paused = true;
+
+  resume() {
+    if (!this.#paused) return this;
+    this.#paused = false;
+    this.#running = this.#run();
+    return this;
+  }
+  // Resolves once no request is in flight.
+  pause() {
+    this.#paused = true;
+    return this.#running;
+  }
+  async #run() {
+    while (!this.#paused) {
+      try {
+        this.acknowledged.push(await this.send(this.nodes[randomInt(this.nodes.length)]));
+      } catch (error) {
+        this.lastError = error.message;
+      }
+      await sleep(this.intervalMs);
+    }
+  }
+}
+
+export class GroupLoad extends Load {
+  intervalMs = 80;
+  #key = new ethers.SigningKey(randomBytes(32));
+
+  constructor(group) {
+    super();
+    Object.assign(this, { group, name: `group ${group.id}` });
+  }
+  get nodes() { return this.group.nodes; }
+  async send(node) {
+    const blockLimit = await node.call('getBlockNumber', this.group) + 500;
+    const { hash, encoded } = signNative(this.#key, { blockLimit, group: this.group.id, nonce: randomUUID(), to: `0x${'ab'.repeat(20)}`, input: '0x' });
+    const { blockNumber } = await node.call('sendTransaction', this.group, encoded, false);
+    assert(blockNumber > 0, `${hash} is in no block`);
+    return { hash, blockNumber };
+  }
+  async verify(node, transactions) {
+    for (const { hash, blockNumber } of transactions) {
+      const receipt = await node.call('getTransactionReceipt', this.group, hash, false);
+      assert(receipt?.blockNumber === blockNumber, `${hash} was acknowledged in block ${blockNumber}, and is in ${receipt?.blockNumber ?? 'none'}`);
+    }
+  }
+}
+
+export class ChannelLoad extends Load {
+  intervalMs = 250;
+  name = 'channel mychannel';
+
+  constructor(nodes) {
+    super();
+    this.nodes = nodes;
+  }
+  #chaincode(node, verb, ...args) { return promisify(execFile)(hanse, ['chaincode', verb, 'basic', ...args, '--dir', node.dir], { timeout: 10_000 }); }
+  async send(node) {
+    const asset = randomUUID();
+    await this.#chaincode(node, 'invoke', 'CreateAsset', asset, 'red', '1', 'Riga', '1');
+    return asset;
+  }
+  async verify(node, assets) {
+    const { stdout } = await this.#chaincode(node, 'query', 'GetAllAssets');
+    for (const asset of assets) assert(stdout.includes(asset), `the asset ${asset} is missing`);
+  }
+}

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// A node and the processes of its site, as an operator sees them: directories, pid files and the metrics port.
+import { existsSync, readFileSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { rpc, until } from '../chain.mjs';
+
+export class Process {
+  constructor(dir) { this.dir = dir; }
+  get configFile() { return join(this.dir, 'config.ini'); }
+  setting(key) { return readFileSync(this.configFile, 'utf8').match(new RegExp(`^${key} = (.+)$`, 'm'))?.[1]; }
+  // Undefined unless the process runs. The command line guards against a pid that another program has reused.
+  get pid() {
+    try {
+      const pid = Number(readFileSync(join(this.dir, 'node.pid'), 'utf8'));
+      return readFileSync(`/proc/${pid}/cmdline`, 'utf8').includes(this.dir) ? pid : undefined;
+    } catch {
+      return undefined;
+    }
+  }
+  async stop(signal = 'SIGTERM') {
+    const { pid } = this;
+    if (!pid) return;
+    process.kill(pid, signal);
+    const hasExited = () => !existsSync(`/proc/${pid}`) || /State:\sZ[^]*Threads:\s1\n/.test(readFileSync(`/proc/${pid}/status`, 'utf8'));
+    await until(`${this.dir} exits`, 60_000, hasExited);
+  }
+  async page(path) {
+    const reply = await fetch(`http://127.0.0.1:${this.setting('console_port')}/${path}`, { signal: AbortSignal.timeout(5000) });
+    return { ok: reply.ok, text: await reply.text() };
+  }
+  // Whether the process runs its groups with the node key, as a primary or without a standby.
+  async leads() {
+    const { text } = await this.page('metrics').catch(() => ({ text: '' }));
+    return /^hanse_block_number/m.test(text) && !/^hanse_failover_primary\S* 0$/m.test(text);
+  }
+  deleteStore(group) { rmSync(join(this.dir, 'groups', group.id, 'data'), { recursive: true }); }
+  // Deletes the store and declares it lost, as docs/OPERATIONS.md, "A disk was lost", says.
+  loseStore(group) {
+    this.deleteStore(group);
+    renameSync(join(this.dir, 'groups', group.id, 'data.initialised'), join(this.dir, 'groups', group.id, 'data.lost'));
+  }
+}
+
+export class Node extends Process {
+  // `owner` is { name, dir, caDir }: the organisation or chain whose directory contains the node.
+  constructor(owner, name) {
+    super(join(owner.dir, name));
+    Object.assign(this, { owner, name });
+  }
+  services(role) {
+    return readdirSync(this.dir).filter(name => new RegExp(`^(${role})\\d+$`).test(name)).map(name => new Process(join(this.dir, name)));
+  }
+  get standby() { return this.services('standby')[0]; }
+  get processes() { return [this, ...this.services('standby|rpc|gateway|executor')]; }
+  get isSite() { return this.services('rpc').length > 0; }
+  get hasChannel() { return existsSync(join(this.dir, 'fabric.ini')); }
+  get isEncrypted() { return existsSync(join(this.dir, 'encryption.ini')); }
+  get usesRocksDb() { return this.setting('engine') !== 'tikv'; }
+  get nativePorts() { return (this.isSite ? this.services('rpc') : [this]).map(one => Number(one.setting('native_port'))); }
+  call(method, group, ...params) { return rpc(`http://127.0.0.1:${this.nativePorts[0]}`, method, group.id, '', ...params); }
+}

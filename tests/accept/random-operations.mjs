@@ -1,0 +1,78 @@
+#!/usr/bin/env node
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Random documented procedures under load, on networks with a random mix of features. Commands and processes are killed at random
+// points, and operations/invariants.mjs is checked after each procedure. A seed fixes the choices, but not the timing.
+//   --seed 1        the seed of the first network; the following ones count up
+//   --minutes 60    start new networks for this long
+//   --networks N    stop after this many networks
+//   --steps 12      procedures per network
+//   --only a,b      choose among these procedures only
+//   --keep          keep the directory of a network that fails, with the whole transcript
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { assert, now, option } from './chain.mjs';
+import { requireStrace } from './interrupt.mjs';
+import { buildNetwork, describeNetwork } from './operations/build.mjs';
+import { certificateProcedures } from './operations/certificates.mjs';
+import { checkInvariants, checkNothingIsLost, watchLeaders } from './operations/invariants.mjs';
+import { memberProcedures } from './operations/members.mjs';
+import { Network } from './operations/network.mjs';
+import { Random } from './operations/random.mjs';
+import { siteProcedures } from './operations/sites.mjs';
+import { storageProcedures } from './operations/storage.mjs';
+
+// A procedure has targets(network), which lists what it can be applied to, and run(network, target). It starts from a healthy
+// network and leaves every process running.
+const procedures = { ...siteProcedures, ...certificateProcedures, ...memberProcedures, ...storageProcedures };
+const names = option('only', Object.keys(procedures).join(',')).split(',');
+for (const name of names) assert(procedures[name], `there is no procedure ${name}; choose from ${Object.keys(procedures).join(', ')}`);
+const totals = { networks: 0, failures: 0, procedures: 0, 'killed commands': 0, 'acknowledged transactions': 0 };
+
+async function runProcedures(network, signal) {
+  await buildNetwork(network);
+  console.log(`seed ${network.random.seed}: ${describeNetwork(network)}`);
+  await checkInvariants(network);
+  for (let step = 0; step < option('steps', 12) && !signal.aborted; step++) {
+    const name = network.random.pick(names.filter(one => procedures[one].targets(network).length > 0));
+    if (!name) break;
+    const target = network.random.pick(procedures[name].targets(network));
+    network.log(`# ${name} ${target === network ? '' : target.dir ?? target.id}`);
+    console.log(`  ${network.transcript.at(-1)}`);
+    await procedures[name].run(network, target);
+    await checkInvariants(network);
+    totals.procedures++;
+  }
+  await Promise.all(network.loads.map(load => load.pause()));
+  await checkNothingIsLost(network.loads, true);
+}
+
+async function testNetwork(seed) {
+  const network = new Network(new Random(seed)), finished = new AbortController();
+  const cleanUp = () => network.destroy(false);
+  process.on('exit', cleanUp);
+  const tasks = [watchLeaders(network, finished.signal), runProcedures(network, finished.signal)];
+  const results = await Promise.allSettled(tasks.map(task => task.finally(() => finished.abort())));
+  const error = results.find(result => result.reason)?.reason, keep = error && process.argv.includes('--keep');
+  if (error) {
+    totals.failures++;
+    console.log(`${network.transcript.slice(-6).join('\n')}\nseed ${seed}: FAILED: ${error.message}`);
+  }
+  if (keep) {
+    writeFileSync(join(network.dir, 'transcript'), `${network.transcript.join('\n')}\n${error.stack}\n`);
+    console.log(`its files are in ${network.dir}`);
+  }
+  await Promise.all(network.loads.map(load => load.pause()));
+  process.off('exit', cleanUp);
+  network.destroy(keep);
+  totals.networks++;
+  totals['killed commands'] += network.killedCommands;
+  for (const load of network.loads) totals['acknowledged transactions'] += load.acknowledged.length;
+}
+
+requireStrace();
+for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(130));
+const deadline = now() + option('minutes', 60) * 60_000;
+while (now() < deadline && totals.networks < option('networks', Infinity)) await testNetwork(option('seed', 1) + totals.networks);
+console.log(Object.entries(totals).map(([name, count]) => `${name}: ${count}`).join(', '));
+if (totals.failures > 0 || totals.procedures === 0) process.exitCode = 1;
