@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <atomic>
 #include <condition_variable>
 #include <deque>
 #include <future>
@@ -19,8 +20,12 @@ using Clock = std::chrono::steady_clock;
 using Lock = std::unique_lock<std::mutex>;
 using std::chrono::milliseconds;
 
-constexpr milliseconds kLookEvery{100}, kProbeWhenWell{2'000}, kProbeInTrouble{500};
+constexpr milliseconds kLookEvery{100}, kProbeWhenSuspect{2'000}, kProbeInTrouble{500};
 constexpr std::size_t kStuckMax = 32;  // threads beyond the sessions; with the pauses between them they last 18 hours
+
+// When any key of this process last failed. A vendor's library is initialised again only once all keys have closed
+// their dead sessions, so keys that are seldom probed must notice the failures of others.
+std::atomic<Clock::time_point> last_failure_at{Clock::time_point()};
 
 // No message of the ledger has this hash.
 Hash probe_digest() { return sha256(as_bytes("hanse asks whether the device still signs")); }
@@ -96,7 +101,7 @@ struct DeviceKey::Impl : std::enable_shared_from_this<Impl> {
   std::thread watchdog;
   Status status;
   std::uint64_t generation = 0;  // sessions of an earlier one are closed, so that the library can begin anew
-  Clock::time_point probe_at, trouble_at;
+  Clock::time_point probe_at, trouble_at, signed_at;
   bool is_stopping = false;
   std::map<std::thread::id, Error> untaken_failures;
 };
@@ -190,8 +195,16 @@ void DeviceKey::Impl::serve(Worker& self, SigningSession& session, Lock& lock) {
   if (result) {
     ++status.signatures;
     status.busy_us += std::chrono::duration_cast<std::chrono::microseconds>(Clock::now() - began).count();
-    if (began > trouble_at) status.trouble.reset(), probe_at = Clock::now() + kProbeWhenWell;
+    if (began > trouble_at) {
+      status.trouble.reset();
+      signed_at = Clock::now();
+      probe_at = signed_at + reference.uri.probe_interval;
+    }
   } else {
+    last_failure_at = Clock::now();
+    if (stuck() > 0)
+      result.error().text +=
+          ". A call is stuck in the vendor's library: if `hanse key check` succeeds, restart this process";
     result = std::unexpected(described(result.error()));
     begin_trouble(result.error(), answers);
     ++generation;
@@ -219,6 +232,8 @@ void DeviceKey::Impl::look(Answers& answers) {
   for (Worker& worker : workers)
     if (worker.has_ended) worker.thread.join();
   workers.remove_if([](const Worker& worker) { return worker.has_ended; });
+  if (!status.trouble && last_failure_at.load() > signed_at)
+    probe_at = std::min(probe_at, signed_at + kProbeWhenSuspect);
   if (now >= probe_at && waiting() == 0 && idle() == able())
     enqueue({probe_digest(), nullptr, now + reference.uri.timeout}, Urgency::later);
 }

@@ -113,6 +113,85 @@ TEST(DeviceKey, PresentsAWrongPasswordOnceForAllSessionsAndProbes) {
   EXPECT_TRUE(signs_again(key));
 }
 
+TEST(DeviceKey, ProbesAsOftenAsItsUriSays) {
+  const TestDevice device(Suite::sm);
+  const auto key_with = [&](const std::string& attribute) {
+    DeviceReference reference = device.reference();
+    reference.uri = parse_key_uri(reference.uri_text() + attribute).value().uri;
+    EXPECT_TRUE(reference.uri_text().ends_with(attribute));
+    return key_in_device(reference);
+  };
+  const KeyPair seldom = key_with("&x-probe-ms=3600000"), often = key_with("&x-probe-ms=100");
+  seldom.device->watch();
+  often.device->watch();
+  ASSERT_TRUE(comes_true([&] { return often.device->status().signatures >= 25; }));
+  EXPECT_EQ(seldom.device->status().signatures, 1u);
+}
+
+class VendorToken : public testing::Test {
+ protected:
+  void SetUp() override {
+    if (TestToken::is_foreign()) GTEST_SKIP() << "SoftHSM is of another architecture";
+    device.emplace(Suite::standard);
+    aes_key =
+        fmt::format("pkcs11:object=disk?module-path={}&pin-source={}", device->path("device.so"), device->path("pin"));
+    ASSERT_TRUE(pkcs11_make_wrapping_key(aes_key));
+  }
+  std::optional<TestDevice> device;
+  std::string aes_key;
+};
+
+TEST_F(VendorToken, MayChooseTheNonce) {
+  const Bytes secret(32, 7);
+  for (const std::string_view mode : {"cloudhsm", "luna"}) {
+    device->set_mode(mode);
+    const auto wrapped = pkcs11_wrap(aes_key, secret);
+    ASSERT_TRUE(wrapped) << mode << wrapped.error().text;
+    EXPECT_EQ(pkcs11_unwrap(aes_key, *wrapped).value(), secret);
+    EXPECT_NE(pkcs11_wrap(aes_key, secret).value(), *wrapped);
+    EXPECT_FALSE(pkcs11_unwrap(aes_key, BytesView(*wrapped).first(30)));
+  }
+  device->set_mode("zero-nonce");
+  EXPECT_FALSE(pkcs11_wrap(aes_key, secret));
+}
+
+TEST_F(VendorToken, GetsNoPinOnItsFinalTry) {
+  device->set_mode("final-try");
+  device->write("pin", "4711-wrong");
+  EXPECT_TRUE(pkcs11_wrap(aes_key, {}).error().text.contains("CKF_USER_PIN_FINAL_TRY"));
+  EXPECT_FALSE(read_small_file(device->path("refused")));
+  device->write("pin", TestToken::kPin);
+  EXPECT_FALSE(pkcs11_wrap(aes_key, {}));
+  device->set_mode("");
+  EXPECT_TRUE(pkcs11_wrap(aes_key, {}));
+}
+
+TEST_F(VendorToken, KeepsServingAProcessThatIsLoggedIn) {
+  const auto session = pkcs11_signing_session(device->reference().uri);
+  device->set_mode("final-try");
+  EXPECT_TRUE(pkcs11_wrap(aes_key, {}));
+}
+
+TEST_F(VendorToken, MayRejectAPinWithItsOwnCode) {
+  device->set_mode("vendor-code");
+  device->write("pin", "4711-wrong");
+  for (int i = 0; i < 3; ++i) EXPECT_FALSE(pkcs11_wrap(aes_key, {}));
+  EXPECT_EQ(read_small_file(device->path("refused")).value(), "1\n");
+}
+
+TEST_F(VendorToken, IsInitialisedAgainAlthoughAnIdleKeyHadASession) {
+  DeviceReference reference = device->reference();
+  reference.uri.probe_interval = std::chrono::hours(1);
+  const KeyPair idle = key_in_device(reference), busy = device->key();
+  ASSERT_TRUE(signs_again(idle));
+  ASSERT_TRUE(signs_again(busy));
+  device->set_mode("cut");
+  ASSERT_FALSE(busy.device->probe());
+  device->set_mode("");
+  EXPECT_TRUE(signs_again(busy));
+  EXPECT_TRUE(signs_again(idle));
+}
+
 TEST(DeviceKey, ServesWhatIsUrgentFirstAndBoundsTheRest) {
   const TestDevice device(Suite::sm);
   DeviceReference reference = device.reference();

@@ -8,6 +8,7 @@
 #include "crypto/device_key.hpp"
 #include "crypto/openssl_key.hpp"
 #include "crypto/pem_file.hpp"
+#include "crypto/pkcs11_pin.hpp"
 
 namespace hanse {
 namespace {
@@ -44,6 +45,7 @@ Result<KeyPair> load_key_file(const std::string& path) {
   if (const auto text = read_text_file(path); text && is_device_reference(*text)) {
     auto reference = parse_device_reference(*text);
     if (!reference) return fail(Code::bad_key, "{}: {}", path, reference.error().text);
+    add_pin_record_directory_of(path);
     return key_in_device(std::move(*reference), reason_to_distrust(path));
   }
   const auto pem = read_open_key_file(path);

@@ -5,25 +5,30 @@
 #include <dlfcn.h>
 
 #include <array>
+#include <condition_variable>
 #include <limits>
 #include <mutex>
 
 #include "base/config_file.hpp"
 #include "base/text_encoding.hpp"
 #include "crypto/pkcs11_pin.hpp"
+#include "crypto/vendor_library.hpp"
 
 namespace hanse::pkcs11 {
 
 struct Module {
   CK_FUNCTION_LIST* calls = nullptr;
-  std::mutex mutex;  // of the next two; C_Initialize and C_Finalize run under it
+  std::mutex mutex;  // of the members below; C_Initialize and C_Finalize run under it
   std::size_t sessions = 0;
   bool is_ours = false;  // no other code of this process had initialised it
+  bool is_failing = false;  // the latest attempt to open a session failed
+  std::condition_variable finalized;
 };
 
 namespace {
 
 constexpr std::size_t kSlotsMax = 4096, kAttributeBytesMax = 1024;
+constexpr std::chrono::milliseconds kFinalizeWaitMax{5000};
 
 std::string_view name_of(CK_RV code) {
 #define HANSE_CODE(name) \
@@ -64,27 +69,31 @@ std::string_view name_of(CK_RV code) {
 
 // One for each library, by whichever path it is named: PKCS #11 has one state for a whole process.
 Result<Module*> load(const std::string& path) {
-  void* const library = ::dlopen(path.c_str(), RTLD_LAZY | RTLD_LOCAL);
-  if (library == nullptr) return fail(Code::io, "the module cannot be loaded: {}", printable(::dlerror()));
-  const auto list = reinterpret_cast<CK_C_GetFunctionList>(::dlsym(library, "C_GetFunctionList"));
+  const auto library = load_vendor_library(path);
+  if (!library) return pass(library);
+  const auto list = reinterpret_cast<CK_C_GetFunctionList>(::dlsym(*library, "C_GetFunctionList"));
   CK_FUNCTION_LIST* calls = nullptr;
   if (list == nullptr || list(&calls) != CKR_OK || calls == nullptr)
     return fail(Code::io, "{} is no module of PKCS#11: it has no C_GetFunctionList", printable(path));
   static std::mutex mutex;
   static auto* const all = new std::map<void*, Module>;
   const std::lock_guard lock(mutex);
-  const auto [entry, is_new] = all->try_emplace(library);
+  const auto [entry, is_new] = all->try_emplace(*library);
   if (is_new) entry->second.calls = calls;
   return &entry->second;
 }
 
-Result<void> acquire(Module& module) {
-  const std::lock_guard lock(module.mutex);
+// Some clients of network HSMs reconnect only in C_Initialize. After a failure this waits for the other sessions to
+// close, or the overlapping attempts of several keys would keep the module initialised for ever.
+Result<void> acquire(Module& module, std::chrono::milliseconds wait_max) {
+  std::unique_lock lock(module.mutex);
+  module.finalized.wait_for(lock, wait_max, [&] { return !module.is_failing || module.sessions == 0; });
   if (module.sessions == 0) {
     CK_C_INITIALIZE_ARGS arguments{.flags = CKF_OS_LOCKING_OK};
     const CK_RV code = module.calls->C_Initialize(&arguments);
     if (code != CKR_OK && code != CKR_CRYPTOKI_ALREADY_INITIALIZED) return checked("C_Initialize", code);
     module.is_ours = code == CKR_OK;
+    module.is_failing = false;
   }
   ++module.sessions;
   return {};
@@ -134,6 +143,30 @@ Result<Slot> find_slot(const CK_FUNCTION_LIST& calls, const DeviceUri& uri) {
   return fail(Code::bad_config, "{} tokens fit the URI: name one by token= or serial=", named.size());
 }
 
+CK_FLAGS token_flags(const CK_FUNCTION_LIST& calls, CK_SLOT_ID slot) {
+  CK_TOKEN_INFO token{};
+  return calls.C_GetTokenInfo(slot, &token) == CKR_OK ? token.flags : 0;
+}
+
+// An empty `pin` lets a person type the PIN on the token's keypad.
+Result<void> log_in_with(const Session& session, CK_SLOT_ID slot, std::string_view pin) {
+  constexpr CK_FLAGS kFailedLogins = CKF_USER_PIN_COUNT_LOW | CKF_USER_PIN_FINAL_TRY;
+  const CK_FUNCTION_LIST& calls = session.calls();
+  const CK_FLAGS before = token_flags(calls, slot);
+  if ((before & CKF_USER_PIN_FINAL_TRY) != 0 && !pin.empty())
+    return fail(Code::unreachable,
+                "one more wrong PIN would lock the token (CKF_USER_PIN_FINAL_TRY), so no PIN is presented. Log in once "
+                "with the vendor's tool to reset its counter");
+  const CK_RV code =
+      calls.C_Login(session.handle(), CKU_USER, const_cast<std::uint8_t*>(as_bytes(pin).data()), pin.size());
+  if (code == CKR_OK || code == CKR_USER_ALREADY_LOGGED_IN) return {};
+  // A module may report a wrong PIN with a code of its own; its flags then show that the attempt was counted.
+  if (code == CKR_PIN_INCORRECT || code == CKR_PIN_INVALID || code == CKR_PIN_LEN_RANGE ||
+      (token_flags(calls, slot) & ~before & kFailedLogins) != 0)
+    return fail(Code::refused, "the token refuses the PIN ({})", name_of(code));
+  return checked("C_Login", code);
+}
+
 }  // namespace
 
 Result<void> checked(std::string_view function, CK_RV code) {
@@ -165,17 +198,26 @@ Template& Template::named(const DeviceUri& uri) {
 Result<std::unique_ptr<Session>> Session::open(const DeviceUri& uri, bool writes) {
   const auto module = load(uri.module_path);
   if (!module) return pass(module);
-  if (const auto ready = acquire(**module); !ready) return pass(ready);
+  if (const auto ready = acquire(**module, std::min(uri.timeout / 2, kFinalizeWaitMax)); !ready) return pass(ready);
   std::unique_ptr<Session> session(new Session(**module, uri));
-  const auto slot = find_slot(session->calls(), uri);
+  const auto connected = session->connect(writes);
+  {
+    const std::lock_guard lock((*module)->mutex);
+    (*module)->is_failing = !connected;
+  }
+  if (!connected) return pass(connected);
+  return session;
+}
+
+Result<void> Session::connect(bool writes) {
+  const auto slot = find_slot(calls(), uri_);
   if (!slot) return pass(slot);
   CK_SESSION_HANDLE handle = CK_INVALID_HANDLE;
   const CK_FLAGS flags = CKF_SERIAL_SESSION | (writes ? CKF_RW_SESSION : 0);
-  const CK_RV code = session->calls().C_OpenSession(slot->id, flags, nullptr, nullptr, &handle);
-  if (code != CKR_OK) return pass(checked("C_OpenSession", code));
-  session->handle_ = handle;
-  if (const auto logged_in = session->log_in(slot->token); !logged_in) return pass(logged_in);
-  return session;
+  const CK_RV code = calls().C_OpenSession(slot->id, flags, nullptr, nullptr, &handle);
+  if (code != CKR_OK) return checked("C_OpenSession", code);
+  handle_ = handle;
+  return log_in(slot->id, slot->token);
 }
 
 // Nobody logs out: that would hold for all sessions of the process, and closing the last one does it.
@@ -183,17 +225,18 @@ Session::~Session() {
   if (handle_ != CK_INVALID_HANDLE) calls().C_CloseSession(handle_);
   const std::lock_guard lock(module_.mutex);
   if (--module_.sessions == 0 && module_.is_ours) calls().C_Finalize(nullptr);
+  module_.finalized.notify_all();
 }
 
 const CK_FUNCTION_LIST& Session::calls() const { return *module_.calls; }
 
-Result<void> Session::log_in(const CK_TOKEN_INFO& token) {
-  const auto with = [this](std::string_view pin) -> Result<void> {
-    const CK_RV code = calls().C_Login(handle_, CKU_USER, const_cast<std::uint8_t*>(as_bytes(pin).data()), pin.size());
-    if (code == CKR_PIN_INCORRECT || code == CKR_PIN_INVALID || code == CKR_PIN_LEN_RANGE)
-      return fail(Code::refused, "the token refuses the PIN ({})", name_of(code));
-    return checked("C_Login", code == CKR_USER_ALREADY_LOGGED_IN ? CKR_OK : code);
-  };
+Result<void> Session::log_in(CK_SLOT_ID slot, const CK_TOKEN_INFO& token) {
+  // A login applies to all sessions of the process, which must keep working when another process has a wrong PIN.
+  CK_SESSION_INFO info{};
+  if (calls().C_GetSessionInfo(handle_, &info) == CKR_OK &&
+      (info.state == CKS_RO_USER_FUNCTIONS || info.state == CKS_RW_USER_FUNCTIONS))
+    return {};
+  const auto with = [&](std::string_view pin) { return log_in_with(*this, slot, pin); };
   if (!uri_.pin_file.empty())
     return present_pin(fmt::format("{} {}", unpadded(token.serialNumber), unpadded(token.label)), uri_.pin_file, with);
   if ((token.flags & CKF_PROTECTED_AUTHENTICATION_PATH) != 0) return with({});  // it has a keypad

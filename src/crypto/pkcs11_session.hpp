@@ -55,7 +55,8 @@ class Session {
 
  private:
   Session(Module& module, DeviceUri uri) : module_(module), uri_(std::move(uri)) {}
-  Result<void> log_in(const CK_TOKEN_INFO& token);
+  Result<void> connect(bool writes);
+  Result<void> log_in(CK_SLOT_ID slot, const CK_TOKEN_INFO& token);
 
   Module& module_;  // never destroyed
   const DeviceUri uri_;

@@ -20,8 +20,8 @@ using pkcs11::Session;
 using pkcs11::Template;
 
 constexpr std::chrono::milliseconds kPatienceMin{10'000};
-constexpr std::uint8_t kWrapVersion = 1;
-constexpr std::size_t kNonceSize = 12, kTagSize = 16, kHeadSize = 1 + kNonceSize;
+constexpr std::uint8_t kShortNonceForm = 1, kLongNonceForm = 2;  // the first byte of a wrapped secret
+constexpr std::size_t kNonceSize = 12, kLongNonceSize = 16, kTagSize = 16;
 constexpr std::array<std::uint8_t, 7> kCurveOid{0x06, 0x05, 0x2b, 0x81, 0x04, 0x00, 0x0a};  // 1.3.132.0.10
 constexpr std::array<std::uint8_t, 3> kPointHead{0x04, 0x41, 0x04};  // an OCTET STRING of 65 bytes; not compressed
 
@@ -49,7 +49,7 @@ Result<void> change_token(const Result<DeviceUri>& uri, std::move_only_function<
   return done ? Result<void>() : pass(done);
 }
 
-// `nonce` is not constant: tokens in FIPS mode put their own there.
+// `nonce` is not constant: tokens in FIPS mode put their own there. Without one the token appends its own.
 Result<Bytes> run_gcm(const Session& session, bool encrypts, std::span<std::uint8_t> nonce, Bytes input) {
   const auto key = session.get(CKO_SECRET_KEY);
   if (!key) return pass(key);
@@ -59,7 +59,8 @@ Result<Bytes> run_gcm(const Session& session, bool encrypts, std::span<std::uint
   const CK_FUNCTION_LIST& calls = session.calls();
   const CK_RV begun = (encrypts ? calls.C_EncryptInit : calls.C_DecryptInit)(session.handle(), &mechanism, *key);
   if (begun != CKR_OK) return pass(checked(encrypts ? "C_EncryptInit" : "C_DecryptInit", begun));
-  const std::size_t input_size = input.size(), expected = encrypts ? input_size + kTagSize : input_size - kTagSize;
+  const std::size_t added = kTagSize + (nonce.empty() ? kLongNonceSize : 0);
+  const std::size_t input_size = input.size(), expected = encrypts ? input_size + added : input_size - kTagSize;
   input.push_back(0);  // modules refuse a null pointer also for no bytes
   Bytes output(input_size + 2 * kTagSize);
   CK_ULONG size = output.size();
@@ -76,9 +77,41 @@ Result<Bytes> run_gcm(const Session& session, bool encrypts, std::span<std::uint
   return output;
 }
 
+std::size_t nonce_size_of(BytesView wrapped) {
+  return !wrapped.empty() && wrapped[0] == kLongNonceForm ? kLongNonceSize : kNonceSize;
+}
+
 Result<Bytes> unwrap_in(const Session& session, Bytes wrapped) {
-  return run_gcm(session, false, std::span(wrapped).subspan(1, kNonceSize),
-                 to_bytes(BytesView(wrapped).subspan(kHeadSize)));
+  const std::size_t nonce_size = nonce_size_of(wrapped);
+  return run_gcm(session, false, std::span(wrapped).subspan(1, nonce_size),
+                 to_bytes(BytesView(wrapped).subspan(1 + nonce_size)));
+}
+
+// PKCS#11 2.40 does not say how a token that must choose the nonce itself returns it.
+enum class NonceSource : std::uint8_t {
+  caller,
+  token_fills_buffer,  // AWS CloudHSM, which requires a buffer of zeros
+  token_appends,       // Thales Luna in FIPS mode
+};
+
+Result<Bytes> wrap_in(const Session& session, const Bytes& plain, NonceSource source) {
+  Bytes nonce(source == NonceSource::token_appends ? 0 : kNonceSize);
+  if (source == NonceSource::caller) CHECK(RAND_bytes(nonce.data(), kNonceSize) == 1);
+  auto sealed = run_gcm(session, true, nonce, plain);
+  if (!sealed) return sealed;
+  if (source == NonceSource::token_appends) {
+    nonce = to_bytes(BytesView(*sealed).last(kLongNonceSize));
+    sealed->resize(plain.size() + kTagSize);
+  }
+  // Two ciphertexts under one nonce would disclose both secrets.
+  if (nonce == Bytes(nonce.size())) return fail(Code::unreachable, "the token did not choose a nonce");
+  Bytes wrapped(1 + nonce.size(), source == NonceSource::token_appends ? kLongNonceForm : kShortNonceForm);
+  std::ranges::copy(nonce, wrapped.begin() + 1);
+  append(wrapped, *sealed);
+  const auto again = unwrap_in(session, wrapped);
+  if (again && *again == plain) return wrapped;
+  return fail(Code::unreachable, "the token does not unwrap what it has wrapped: {}",
+              again ? "it answers with other bytes" : again.error().text);
 }
 
 Template kept_secret(const DeviceUri& uri) {
@@ -160,21 +193,18 @@ Result<Bytes> pkcs11_wrap(std::string_view uri, BytesView plain) {
   if (plain.size() > kWrappedPlainBytesMax)
     return fail(Code::too_large, "a token wraps at most {} bytes, not {}", kWrappedPlainBytesMax, plain.size());
   return in_session(parse_pkcs11_uri(uri), false, [plain = to_bytes(plain)](const Session& session) -> Result<Bytes> {
-    Bytes wrapped(kHeadSize, kWrapVersion);
-    CHECK(RAND_bytes(wrapped.data() + 1, kNonceSize) == 1);
-    const auto sealed = run_gcm(session, true, std::span(wrapped).subspan(1), plain);
-    if (!sealed) return pass(sealed);
-    append(wrapped, *sealed);
-    const auto again = unwrap_in(session, wrapped);
-    if (again && *again == plain) return wrapped;
-    return fail(Code::unreachable, "the token does not unwrap what it has wrapped: {}",
-                again ? "it answers with other bytes" : again.error().text);
+    auto standard = wrap_in(session, plain, NonceSource::caller);
+    if (standard) return standard;
+    for (const NonceSource source : {NonceSource::token_fills_buffer, NonceSource::token_appends})
+      if (auto wrapped = wrap_in(session, plain, source)) return wrapped;
+    return standard;
   });
 }
 
 Result<Bytes> pkcs11_unwrap(std::string_view uri, BytesView wrapped) {
-  if (wrapped.size() < kHeadSize + kTagSize || wrapped.size() > kHeadSize + kWrappedPlainBytesMax + kTagSize ||
-      wrapped[0] != kWrapVersion)
+  const std::size_t overhead = 1 + nonce_size_of(wrapped) + kTagSize;
+  if (wrapped.size() < overhead || wrapped.size() > overhead + kWrappedPlainBytesMax ||
+      (wrapped[0] != kShortNonceForm && wrapped[0] != kLongNonceForm))
     return fail(Code::bad_key, "these {} bytes were not wrapped by a token, or were changed", wrapped.size());
   return in_session(parse_pkcs11_uri(uri), false,
                     [wrapped = to_bytes(wrapped)](const Session& session) { return unwrap_in(session, wrapped); });

@@ -18,8 +18,9 @@ namespace hanse {
 
 constexpr std::size_t kWrappedPlainBytesMax = 4096;
 
-// AES-GCM on the token: the byte 1, a nonce of 12 bytes, the ciphertext, a tag of 16. It is unwrapped once before it is
-// returned. Errors: also too_large.
+// AES-GCM on the token: the byte 1, a nonce of 12 bytes, the ciphertext, a tag of 16. With a token that appends its own
+// nonce: the byte 2 and a nonce of 16 bytes. The result is unwrapped once before it is returned. Errors: also
+// too_large.
 Result<Bytes> pkcs11_wrap(std::string_view uri, BytesView plain);
 // Errors: also bad_key (wrapped under another key, or changed).
 Result<Bytes> pkcs11_unwrap(std::string_view uri, BytesView wrapped);

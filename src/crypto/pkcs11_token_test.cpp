@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "base/test_savings.hpp"
+#include "crypto/pin_rejections.hpp"
 #include "crypto/pkcs11_pin.hpp"
 #include "crypto/pkcs11_test_token.hpp"
 
@@ -61,6 +62,31 @@ TEST(DevicePin, IsPresentedOnceWhenItIsWrong) {
     ASSERT_TRUE(write_small_file(file, saved.bytes, kSecretMode, false));
     EXPECT_TRUE(present_pin("card", file, log_in)) << saved.way;
   }
+}
+
+TEST(PinRejections, StopAFileThatIsRewrittenBeforeEveryStart) {
+  const TemporaryFolder folder("pin");
+  const std::string file = folder.path() / "pin";
+  ASSERT_TRUE(write_small_file(file, "wrong", kSecretMode, false));
+  const auto rejections = [&] { return PinRejections("card", file, {}); };
+  for (std::size_t i = 0; i < PinRejections::kConsecutiveMax; ++i) {
+    ASSERT_TRUE(rejections().check());
+    ASSERT_TRUE(rejections().add());
+    ASSERT_FALSE(rejections().check());
+    std::filesystem::last_write_time(file, std::filesystem::last_write_time(file) + std::chrono::seconds(1));
+  }
+  EXPECT_FALSE(rejections().check());
+  EXPECT_TRUE(PinRejections("another card", file, {}).check());
+  rejections().clear();
+  EXPECT_TRUE(rejections().check());
+}
+
+TEST(PinRejections, UseAnotherDirectoryWhenThatOfThePinCannotBeWritten) {
+  const TemporaryFolder folder("pin");
+  const std::string file = folder.path() / "missing/pin";
+  EXPECT_FALSE(PinRejections("card", file, {}).add());
+  EXPECT_TRUE(PinRejections("card", file, {folder.path()}).add());
+  EXPECT_FALSE(PinRejections("card", file, {folder.path()}).check());
 }
 
 TEST(Pkcs11Token, UnwrapsOnlyWhatItsKeyWrapped) {

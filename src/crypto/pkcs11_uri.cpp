@@ -17,10 +17,11 @@ namespace {
 
 using Attributes = decltype(DeviceUri::path);
 
-constexpr std::array<std::string_view, 4> kQueryNames{"module-path", "pin-source", "x-sessions", "x-timeout-ms"};
+constexpr std::array<std::string_view, 5> kQueryNames{"module-path", "pin-source", "x-sessions", "x-timeout-ms",
+                                                      "x-probe-ms"};
 constexpr std::array<std::string_view, 8> kTokenNames{"token",   "manufacturer", "model", "serial",
                                                       "slot-id", "object",       "id",    "type"};
-constexpr std::uint64_t kTimeoutMsMin = 50, kTimeoutMsMax = 600'000;
+constexpr std::uint64_t kTimeoutMsMin = 50, kTimeoutMsMax = 600'000, kProbeMsMin = 100, kProbeMsMax = 86'400'000;
 
 Result<std::string> percent_decoded(std::string_view text, std::string_view name) {
   std::string out;
@@ -103,6 +104,9 @@ Result<void> read_query(std::string_view text, DeviceUri& uri) {
   const auto sessions = number_of(*query, "x-sessions", uri.sessions, 1, DeviceUri::kSessionsMax);
   const auto timeout = number_of(*query, "x-timeout-ms", uri.timeout.count(), kTimeoutMsMin, kTimeoutMsMax);
   if (!sessions || !timeout) return pass(sessions ? timeout : sessions);
+  const auto probe = number_of(*query, "x-probe-ms", uri.probe_interval.count(), kProbeMsMin, kProbeMsMax);
+  if (!probe) return pass(probe);
+  uri.probe_interval = std::chrono::milliseconds(*probe);
   uri.module_path = *module, uri.pin_file = *pin;
   uri.sessions = *sessions, uri.timeout = std::chrono::milliseconds(*timeout);
   return {};
@@ -152,6 +156,7 @@ std::string format_device_uri(const DeviceUri& uri, std::string_view scheme) {
   const DeviceUri usual;
   if (uri.sessions != usual.sessions) text += fmt::format("&x-sessions={}", uri.sessions);
   if (uri.timeout != usual.timeout) text += fmt::format("&x-timeout-ms={}", uri.timeout.count());
+  if (uri.probe_interval != usual.probe_interval) text += fmt::format("&x-probe-ms={}", uri.probe_interval.count());
   return text;
 }
 

@@ -24,6 +24,7 @@ struct DeviceUri {
   std::string pin_file;                                  // absolute; empty: there is none
   std::size_t sessions = 4;                              // x-sessions: so many signatures are made at once
   std::chrono::milliseconds timeout{3000};               // x-timeout-ms: then the device counts as gone
+  std::chrono::milliseconds probe_interval{2000};        // x-probe-ms: between test signatures of an idle key
 
   bool operator==(const DeviceUri&) const = default;
 };

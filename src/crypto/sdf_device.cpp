@@ -12,6 +12,7 @@
 #include "base/text_encoding.hpp"
 #include "crypto/pkcs11_pin.hpp"
 #include "crypto/sm2.hpp"
+#include "crypto/vendor_library.hpp"
 
 namespace hanse {
 namespace {
@@ -34,7 +35,7 @@ FixedBytes<64> low_halves(const WideNumber& first, const WideNumber& second) {
 }
 
 constexpr int kSdrBase = 0x01000000, kSdrCommFail = kSdrBase + 3, kSdrOpenSession = kSdrBase + 6,
-              kSdrKeyNotExist = kSdrBase + 8;
+              kSdrParDeny = kSdrBase + 7, kSdrKeyNotExist = kSdrBase + 8;
 constexpr std::array<std::string_view, 13> kSdrNames{
     "UNKNOWERR",   "NOTSUPPORT",    "COMMFAIL",         "HARDFAIL", "OPENDEVICE", "OPENSESSION", "PARDENY",
     "KEYNOTEXIST", "ALGNOTSUPPORT", "ALGMODNOTSUPPORT", "PKOPERR",  "SKOPERR",    "SIGNERR"};
@@ -100,11 +101,11 @@ Result<SdfHandle> open_device(OpenDevice& device, const SdfCalls& calls) {
 class SdfSession {
  public:
   static Result<std::unique_ptr<SdfSession>> open(const DeviceUri& uri) {
-    void* const library = ::dlopen(uri.module_path.c_str(), RTLD_LAZY | RTLD_LOCAL);  // it stays loaded
-    if (library == nullptr) return fail(Code::io, "the library cannot be loaded: {}", printable(::dlerror()));
-    const auto calls = calls_of(library, uri.module_path);
+    const auto library = load_vendor_library(uri.module_path);
+    if (!library) return pass(library);
+    const auto calls = calls_of(*library, uri.module_path);
     if (!calls) return pass(calls);
-    OpenDevice& shared = device_of(library);
+    OpenDevice& shared = device_of(*library);
     auto device = open_device(shared, *calls);
     if (!device) return pass(device);
     void* handle = nullptr;
@@ -144,7 +145,8 @@ class SdfSession {
     has_right_ = code == 0;
     if (has_right_) return {};
     const Error error = sdf_error("SDF_GetPrivateKeyAccessRight", code).error();
-    if ((code >= kSdrCommFail && code <= kSdrOpenSession) || !public_key()) return std::unexpected(error);
+    if ((code >= kSdrCommFail && code <= kSdrOpenSession) || (code != kSdrParDeny && !public_key()))
+      return std::unexpected(error);
     return fail(Code::refused, "the password of key {} is refused: {}", index_, error.text);
   }
 

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+#include <sysexits.h>
+
 #include "computing/trace_process/serve.hpp"
+#include "crypto/pkcs11_pin.hpp"
 #include "fabric/commands/commands.hpp"
 #include "management/cli/archive.hpp"
 #include "management/cli/command.hpp"
@@ -17,7 +20,9 @@ int main(int argc, char** argv) {
   // A node would keep the options and the code of all other commands in memory for its life.
   if (argc > 2 && std::string_view(argv[1]) == "node" && std::string_view(argv[2]) == "run") {
     add_node_run(commands, commands.noun("node", kNodeHelp));
-    return commands.run(argc, argv);
+    const int exit_code = commands.run(argc, argv);
+    // Tells a supervisor that a restart will not help.
+    return exit_code == kFailed && hanse::has_rejected_pin() ? EX_CONFIG : exit_code;
   }
   add_dev(commands, hanse::fabric::dev_extension());
   CLI::App& chain = commands.noun("chain", "a chain of several nodes on this machine");

@@ -8,6 +8,14 @@
 //   block       calls wait until the mode is another one
 //   hang        calls that begin in this mode never return
 //   wrong       signatures have one bit changed
+// Only for PKCS#11:
+//   final-try   the token reports that one more wrong PIN locks it
+//   vendor-code a wrong PIN gets a vendor-defined error
+//   cut         like `gone`, and the token stays away until C_Initialize is called in another mode
+//   cloudhsm    AES-GCM requires a nonce of zeros, and overwrites it
+//   zero-nonce  AES-GCM requires a nonce of zeros, and uses it
+//   luna        AES-GCM requires an empty nonce, and appends one of 16 bytes to its output
+// Each wrong PIN or password adds a line to the file `refused`.
 #pragma once
 
 #include <dlfcn.h>

@@ -13,6 +13,7 @@
 #include <charconv>
 #include <chrono>
 #include <cstring>
+#include <filesystem>
 
 #include "base/check.hpp"
 #include "base/lower_case.hpp"
@@ -72,6 +73,16 @@ MaybeAnswer parse_so_far(std::string_view bytes, bool is_closed) {
   return answer;
 }
 
+using AddressList = OpensslHandle<addrinfo, ::freeaddrinfo>;
+
+Result<AddressList> resolve(const std::string& host, std::uint16_t port) {
+  addrinfo wanted{}, *found = nullptr;
+  wanted.ai_socktype = SOCK_STREAM;
+  if (const int failed = ::getaddrinfo(host.c_str(), std::to_string(port).c_str(), &wanted, &found))
+    return fail(Code::unreachable, "its host is not found: {}", ::gai_strerror(failed));
+  return AddressList(found);
+}
+
 // Every wait ends at one deadline.
 class Connection {
  public:
@@ -80,14 +91,19 @@ class Connection {
   Connection& operator=(const Connection&) = delete;
   ~Connection() { close(); }
 
-  Result<void> connect(const HttpServer& server) {
-    addrinfo wanted{}, *found = nullptr;
-    wanted.ai_socktype = SOCK_STREAM;
-    if (const int failed = ::getaddrinfo(server.host.c_str(), std::to_string(server.port).c_str(), &wanted, &found))
-      return fail(Code::unreachable, "its host is not found: {}", ::gai_strerror(failed));
-    const OpensslHandle<addrinfo, ::freeaddrinfo> addresses(found);
-    Result<void> connected = connect_to(*found);
-    while (!connected && (found = found->ai_next) != nullptr) connected = connect_to(*found);
+  Result<void> connect(const std::vector<std::string>& addresses, std::uint16_t port) {
+    Result<void> connected = fail(Code::unreachable, "its host has no address");
+    const auto end = deadline_;
+    auto remaining = std::ssize(addresses);
+    for (const std::string& text : addresses) {
+      const auto now = std::chrono::steady_clock::now();
+      deadline_ = now + (end - now) / remaining;
+      --remaining;
+      const auto address = resolve(text, port);
+      connected = address ? connect_to(**address) : pass(address);
+      if (connected) break;
+    }
+    deadline_ = end;
     return connected;
   }
   Result<void> send(std::string_view bytes) {
@@ -136,12 +152,23 @@ class Connection {
     }
   }
 
-  const std::chrono::steady_clock::time_point deadline_ = std::chrono::steady_clock::now() + kAnswerWithin;
+  std::chrono::steady_clock::time_point deadline_ = std::chrono::steady_clock::now() + kAnswerWithin;
   int socket_ = -1;
 };
 
+// The OpenSSL that the archive and the wheel carry knows only Debian's paths.
+void trust_system(SSL_CTX* context) {
+  SSL_CTX_set_default_verify_paths(context);
+  if (std::getenv(X509_get_default_cert_file_env()) != nullptr) return;
+  if (const auto bundle = find_ca_bundle("/")) SSL_CTX_load_verify_locations(context, bundle->c_str(), nullptr);
+}
+
 Result<void> trust(SSL_CTX* context, const std::string& ca_file) {
-  if (ca_file.empty()) return SSL_CTX_set_default_verify_paths(context), Result<void>();
+  if (ca_file.empty()) {
+    trust_system(context);
+    return {};
+  }
+  X509_VERIFY_PARAM_set_flags(SSL_CTX_get0_param(context), X509_V_FLAG_PARTIAL_CHAIN);  // an intermediate CA is enough
   const auto pem = read_text_file(ca_file);
   if (!pem) return pass(pem);
   const OpensslHandle<BIO, BIO_free> text(BIO_new_mem_buf(pem->data(), static_cast<int>(pem->size())));
@@ -193,8 +220,10 @@ class TlsClient {
       const int result = step(), error = SSL_get_error(ssl_.get(), result);
       if (const long verdict = SSL_get_verify_result(ssl_.get()); verdict != X509_V_OK) {
         ERR_clear_error();
-        return fail(Code::bad_certificate, "its certificate is not trusted: {}",
-                    X509_verify_cert_error_string(verdict));
+        return fail(
+            Code::bad_certificate,
+            "its certificate is not trusted: {} (--vault-ca, or vault_ca in encryption.ini, names the CAs to trust)",
+            X509_verify_cert_error_string(verdict));
       }
       if (error == SSL_ERROR_ZERO_RETURN) return 0;
       if (result <= 0 && error != SSL_ERROR_WANT_READ) return fail(Code::bad_frame, "TLS: {}", take_openssl_reason());
@@ -236,12 +265,40 @@ MaybeAnswer parse_answer(std::string_view bytes, bool is_closed) {
 }
 
 Result<HttpAnswer> exchange(const HttpServer& server, const std::string& ca_file, std::string_view request) {
+  const auto found = resolve(server.host, server.port);
+  if (!found) return pass(found);
+  std::vector<std::string> addresses;
+  for (const addrinfo* one = found->get(); one != nullptr; one = one->ai_next) {
+    std::array<char, NI_MAXHOST> text{};
+    if (::getnameinfo(one->ai_addr, one->ai_addrlen, text.data(), text.size(), nullptr, 0, NI_NUMERICHOST) == 0)
+      addresses.emplace_back(text.data());
+  }
+  return exchange_at(addresses, server, ca_file, request);
+}
+
+Result<HttpAnswer> exchange_at(const std::vector<std::string>& addresses, const HttpServer& server,
+                               const std::string& ca_file, std::string_view request) {
   Connection connection;
-  if (const auto connected = connection.connect(server); !connected) return pass(connected);
+  if (const auto connected = connection.connect(addresses, server.port); !connected) return pass(connected);
   if (!server.has_tls) return ask(connection, request);
   TlsClient tls(connection);
   if (const auto secured = tls.shake_hands(server.host, ca_file); !secured) return pass(secured);
   return ask(tls, request);
+}
+
+std::optional<std::string> find_ca_bundle(const std::string& root) {
+  constexpr std::array kBundles{
+      "etc/ssl/certs/ca-certificates.crt",                 // Debian, Ubuntu, Arch
+      "etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",  // Fedora, RHEL, openEuler
+      "etc/pki/tls/certs/ca-bundle.crt",                   // their older name
+      "etc/ssl/ca-bundle.pem",                             // SUSE
+      "etc/ssl/cert.pem",
+  };
+  std::error_code ignored;
+  for (const char* name : kBundles)
+    if (const auto path = std::filesystem::path(root) / name; std::filesystem::exists(path, ignored))
+      return path.string();
+  return std::nullopt;
 }
 
 }  // namespace hanse::encryption

@@ -6,6 +6,7 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "base/result.hpp"
 
@@ -30,5 +31,11 @@ Result<std::optional<HttpAnswer>> parse_answer(std::string_view bytes, bool is_c
 // Sends `request` as it is. Without `ca_file` the system's authorities count. Errors: unreachable, timeout (after ten
 // seconds), bad_certificate, bad_frame, too_large.
 Result<HttpAnswer> exchange(const HttpServer& server, const std::string& ca_file, std::string_view request);
+// The same with the host's numeric addresses given. They are tried in order, each for its share of the time.
+Result<HttpAnswer> exchange_at(const std::vector<std::string>& addresses, const HttpServer& server,
+                               const std::string& ca_file, std::string_view request);
+
+// Returns the file with the system's CAs in the Linux distribution that is installed at `root`.
+std::optional<std::string> find_ca_bundle(const std::string& root);
 
 }  // namespace hanse::encryption

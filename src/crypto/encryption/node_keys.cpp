@@ -9,6 +9,7 @@
 #include "base/config_file.hpp"
 #include "base/hex.hpp"
 #include "crypto/pem_file.hpp"
+#include "crypto/pkcs11_pin.hpp"
 
 namespace hanse::encryption {
 namespace {
@@ -163,6 +164,7 @@ std::optional<std::string> keys_file_of(const std::string& path) {
 Result<NodeKeys> load_node_keys(const std::string& keys_file) {
   const auto keys = load_wrapped_keys(keys_file);
   if (!keys) return pass(keys);
+  if (!keys->service.pkcs11.empty()) add_pin_record_directory_of(keys_file);
   auto ring = unwrap_keys(*keys);
   if (!ring)
     return fail(ring.error().code, "{}: {} does not unwrap the node's key {}: {}", keys_file, describe(keys->service),

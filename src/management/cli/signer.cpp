@@ -15,6 +15,7 @@
 #include "codec/json_writer.hpp"
 #include "crypto/device_key.hpp"
 #include "crypto/pem_file.hpp"
+#include "crypto/pkcs11_pin.hpp"
 #include "management/cli/account_store.hpp"
 #include "management/cli/command.hpp"
 #include "management/cli/node_process.hpp"
@@ -53,6 +54,7 @@ Result<KeyPair> open_signer_key(const std::string& path, const std::string& pass
 }
 
 Result<SignerKeys> open_signer_keys(const std::string& folder, const std::string& password) {
+  add_pin_record_directory(folder);
   SignerKeys keys;
   std::error_code failed;
   for (std::filesystem::directory_iterator one(folder + "/keys", failed), end; one != end; one.increment(failed)) {

@@ -41,9 +41,11 @@ function mockEngine() {
 }
 
 async function startMock(folder, port, token) {
-  const [cert, key] = ['vault-ca.pem', 'key.pem'].map(name => join(folder, name)), engine = mockEngine();
-  execFileSync('openssl', ['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-subj', '/CN=vault',
-    '-addext', 'subjectAltName=IP:127.0.0.1', '-keyout', key, '-out', cert], { stdio: 'ignore' });
+  const [cert, key] = ['server.pem', 'server.key'].map(name => join(folder, name)), engine = mockEngine();
+  // Clients get only the intermediate CA, which is enough for the `vault` command too.
+  for (const [name, issuer] of [['root'], ['vault-ca', 'root'], ['server', 'vault-ca']])
+    execFileSync('openssl', ['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-subj', `/CN=${name}`, '-addext', 'subjectAltName=IP:127.0.0.1',
+      '-keyout', `${name}.key`, '-out', `${name}.pem`, ...issuer ? ['-CA', `${issuer}.pem`, '-CAkey', `${issuer}.key`] : []], { cwd: folder, stdio: 'ignore' });
   const server = createServer({ cert: readFileSync(cert), key: readFileSync(key) }, async (call, answer) => {
     const [status, body] = engine(call.url.replace('/v1/', ''), JSON.parse(await textOf(call)), call.headers['x-vault-token'] === token);
     answer.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
@@ -64,7 +66,7 @@ export async function startVault(folder, program) {
   const port = await freePorts(31_000, 2), token = randomBytes(12).toString('hex'), ca = join(folder, 'vault-ca.pem');
   const stop = program ? startProgram(program, folder, port, token) : await startMock(folder, port, token);
   const call = async (path, body = {}) => {
-    const sent = request(`https://127.0.0.1:${port}/v1/${path}`, { method: 'POST', ca: readFileSync(ca), headers: { 'x-vault-token': token } });
+    const sent = request(`https://127.0.0.1:${port}/v1/${path}`, { method: 'POST', ca: [ca, ...program ? [] : [join(folder, 'root.pem')]].map(file => readFileSync(file)), headers: { 'x-vault-token': token } });
     const [answer] = await once(sent.end(JSON.stringify(body)), 'response'), text = await textOf(answer);
     assert(answer.statusCode < 300, `${path}: ${text}`);
     return true;
