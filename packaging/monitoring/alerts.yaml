@@ -51,6 +51,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} and a peer have different genesis files of group {{ $labels.group }}"
+      - alert: HanseKeyService
+        expr: hanse_problem{problem="key_service"} == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} could not restart: its key service no longer unwraps its key"
       - alert: HanseDown
         expr: up{job="hanse"} == 0
         for: 1m

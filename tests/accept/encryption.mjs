@@ -218,6 +218,13 @@ async function keyServices(chain) {
     await expectEncrypted('rotate', node);
     await vault.call('transit/keys/hanse/config', { min_decryption_version: 2 });
     const running = await start(chain, 0), underVault = readFileSync(join(node, 'encryption.ini'));
+    const expectWarning = isExpected => {
+      running.kill('SIGHUP');
+      return until(`the warning about the token is ${isExpected ? 'raised' : 'over'}`, 30_000,
+        async () => /could not restart.*403/.test(await (await fetch(`${chain.console(0)}/problems`)).text()) === isExpected);
+    };
+    await whileChanged(token, () => writeFileSync(token, 'expired'), () => expectWarning(true));
+    await expectWarning(false);
     await kill(running, 'SIGTERM');
 
     mkdirSync(join(outside, 'tokens'));

@@ -128,8 +128,12 @@ Failover::~Failover() {
 
 Pair& Failover::pair() { return *impl_->pair; }
 
-Result<void> Failover::serve_console() {
-  return impl_->console.open(impl_->config.rpc, impl_->metrics, [this] { return pair().problems(); });
+Result<void> Failover::serve_console(std::function<std::vector<port::Problem>()> other_problems) {
+  return impl_->console.open(impl_->config.rpc, impl_->metrics, [this, other_problems = std::move(other_problems)] {
+    auto found = pair().problems();
+    std::ranges::move(other_problems(), std::back_inserter(found));
+    return found;
+  });
 }
 
 Result<void> Failover::begin_to_lead() {

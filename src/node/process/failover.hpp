@@ -19,7 +19,7 @@ class Failover {
   ~Failover();  // after the groups have stopped; the standby takes over as the link closes
 
   failover::Pair& pair();
-  Result<void> serve_console();
+  Result<void> serve_console(std::function<std::vector<port::Problem>()> other_problems);
   Result<void> begin_to_lead();  // frees the console port
   bool must_begin_again();       // it has resigned, or a store is broken
   Result<void> reload_certificates();

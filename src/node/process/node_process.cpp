@@ -18,6 +18,7 @@
 #include "node/process/channels.hpp"
 #include "node/process/failover.hpp"
 #include "node/process/group_slot.hpp"
+#include "node/process/key_service_monitor.hpp"
 #include "node/process/site_ports.hpp"
 #include "node/runtime/threads.hpp"
 
@@ -73,6 +74,7 @@ struct NodeProcess::Impl {
   Log log;
   MemoryBudget memory;
   CertificatesInUse certificates;
+  std::optional<KeyServiceMonitor> key_service;  // none: the node is not encrypted
   Registry metrics;
   std::optional<Executors> executors;
   std::optional<SitePorts> site_ports;
@@ -239,6 +241,7 @@ Network NodeProcess::Impl::network_of(std::string id) {
 std::vector<port::Problem> NodeProcess::Impl::site_problems() {
   std::vector<port::Problem> found;
   if (executors) found = executors->problems();
+  if (key_service) std::ranges::move(key_service->problems(), std::back_inserter(found));
   if (failover) std::ranges::move(failover->pair().problems(), std::back_inserter(found));
   return found;
 }
@@ -350,6 +353,7 @@ Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
   if (config.groups.empty()) return fail(Code::bad_config, "a node needs at least one group");
   if (const auto divided = divide_memory(config); !divided) return divided;
   if (auto good = check_encryption(config, log); !good) return good;
+  if (is_encrypted(config)) key_service.emplace(keys_file_in(config.folder));
   site_ports.emplace(settings, metrics, log);
   if (!development) certificates.look_at(settings, metrics);
   if (config.site.executor_port && !development) executors.emplace(config.executors, metrics, log.with("executors"));
@@ -367,7 +371,8 @@ Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
   failover = std::move(*started);
   if (failover->pair().role() == failover::Pair::Role::primary) return lead();
   log.info("{} stands by with {}", config.name, config.rpc.client_version);
-  return failover->serve_console();
+  return failover->serve_console(
+      [this] { return key_service ? key_service->problems() : std::vector<port::Problem>(); });
 }
 
 // Lists and certificates may have changed since the settings were read, and a standby does not look at them.
@@ -448,6 +453,7 @@ void NodeProcess::Impl::reload_certificates() {
 
 void NodeProcess::reload() {
   impl_->log.flush();
+  if (impl_->key_service) impl_->key_service->request_check();
   if (impl_->failover)
     if (const auto taken = impl_->failover->reload_certificates(); !taken)
       impl_->log.error("the certificates of the pair stay as they are: {}", taken.error().text);

@@ -32,12 +32,13 @@ enum class ProblemKind : std::uint8_t {
   other_genesis,
   executor,
   failover,
+  key_service,
 };
 // As metrics and JSON name them.
-inline constexpr std::array<std::string_view, 17> kProblemNames{
+inline constexpr std::array<std::string_view, 18> kProblemNames{
     "halted",    "disk_failing", "not_member",    "behind",    "no_peers",    "no_quorum",
     "stalled",   "votes_lost",   "duplicate_key", "clock_off", "certificate", "disk_room",
-    "site_link", "misconduct",   "other_genesis", "executor",  "failover"};
+    "site_link", "misconduct",   "other_genesis", "executor",  "failover",    "key_service"};
 // A node of a later build may tell its services of a kind that they do not know.
 constexpr std::string_view name_of(ProblemKind kind) {
   const auto index = static_cast<std::size_t>(kind);
