@@ -18,6 +18,12 @@ spec:
       labels: {app: hanse}
     spec:
       terminationGracePeriodSeconds: 90
+      affinity:
+        podAntiAffinity:               # four machines: losing one with two sealers would halt the chain
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: {app: hanse}
       securityContext:
         runAsNonRoot: true
         runAsUser: 8545
@@ -27,7 +33,8 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       initContainers:
         - name: folder
-          image: hanse
+          image: localhost/hanse:0.1.0
+          imagePullPolicy: IfNotPresent
           command: [sh, -ec]
           args:
             - |
@@ -36,12 +43,15 @@ spec:
               rm -rf new && mkdir new
               tar -xzf /folder.tar.gz -C new
               sed -i -e 's/^listen_host = .*/listen_host = 0.0.0.0/' -e 's/^listen_port = .*/listen_port = 30300/' \
+                -e "s/^allowed_hosts = .*/&, hanse-rpc, hanse-rpc.$NAMESPACE, *.hanse, *.svc, *.svc.cluster.local/" \
                 -e "s/^peers = .*/peers = $PEERS/" -e 's/^native_port = .*/native_port = 20200/' \
                 -e 's/^web3_port = .*/web3_port = 8545/' -e 's/^console_port = .*/console_port = 8600/' new/config.ini
               mv new node
           env:
             - name: POD
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
+            - name: NAMESPACE
+              valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
             - name: PEERS
               value: hanse-0.hanse:30300,hanse-1.hanse:30300,hanse-2.hanse:30300,hanse-3.hanse:30300
           securityContext: &restricted
@@ -53,7 +63,8 @@ spec:
             - {name: nodes, mountPath: /folder.tar.gz, subPathExpr: $(POD).tar.gz, readOnly: true}
       containers:
         - name: node
-          image: hanse
+          image: localhost/hanse:0.1.0
+          imagePullPolicy: IfNotPresent
           args: [node, run, --dir, /var/lib/hanse/node]
           ports:
             - {name: p2p, containerPort: 30300}
@@ -61,11 +72,11 @@ spec:
             - {name: web3, containerPort: 8545}
             - {name: metrics, containerPort: 8600}
           startupProbe:                # a node reads its store before it serves
-            httpGet: {path: /healthz, port: metrics}
+            tcpSocket: {port: metrics}
             periodSeconds: 5
             failureThreshold: 180
-          livenessProbe:
-            httpGet: {path: /healthz, port: metrics}
+          livenessProbe:               # not /healthz: a restart fixes neither a full disk nor a halted group
+            tcpSocket: {port: metrics}
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 30
