@@ -8,7 +8,7 @@
 
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
-#include "management/cli/address_text.hpp"
+#include "protocol/checksum_address.hpp"
 
 namespace hanse::cli {
 namespace {

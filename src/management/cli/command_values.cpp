@@ -8,8 +8,8 @@
 #include <filesystem>
 
 #include "base/text_encoding.hpp"
-#include "management/cli/address_text.hpp"
 #include "management/cli/command.hpp"
+#include "protocol/checksum_address.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -28,13 +28,23 @@ std::string cleaned(std::string typed, bool is_number) {
   return std::string(value);
 }
 
+// An address may be a part of a value, as in ADDRESS:WEIGHT or a list.
+std::string wrong_checksum_within(std::string_view value) {
+  for (;;) {
+    const std::size_t end = value.find_first_of(":=, ");
+    std::string wrong = wrong_checksum(value.substr(0, end));
+    if (!wrong.empty() || end == value.npos) return wrong;
+    value.remove_prefix(end + 1);
+  }
+}
+
 // Empty, or why not.
 std::string problem_of(const std::string& value, bool is_folder, bool may_be_empty) {
   std::error_code ignored;
   if (value.empty() && !may_be_empty) return "it is empty; is a variable of the shell not set?";
   if (is_folder && std::filesystem::exists(value, ignored) && !std::filesystem::is_directory(value, ignored))
     return value + " is a file, and a folder is wanted";
-  return wrong_checksum(value);
+  return wrong_checksum_within(value);
 }
 
 }  // namespace

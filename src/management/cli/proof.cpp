@@ -12,11 +12,11 @@
 #include "base/text_encoding.hpp"
 #include "crypto/pem_file.hpp"
 #include "management/cli/abi_text.hpp"
-#include "management/cli/address_text.hpp"
 #include "management/cli/command.hpp"
 #include "management/cli/group_client.hpp"
 #include "management/proof/proof_file.hpp"
 #include "management/proof/proof_words.hpp"
+#include "protocol/checksum_address.hpp"
 
 namespace hanse::cli {
 namespace {
