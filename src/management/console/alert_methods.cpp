@@ -62,19 +62,27 @@ Result<Json> receivers(const Call& call) {
 
 Result<Json> save_receiver(const Call& call) {
   const Arguments& arguments = call.arguments;
-  const Receiver receiver{arguments.text("kind"), std::string(trimmed(arguments.text("url"))),
-                          arguments.text("mail_from"), arguments.text("mail_to"), arguments.text("login")};
+  const Receiver receiver{arguments.text("kind"),
+                          std::string(trimmed(arguments.text("url"))),
+                          arguments.text("mail_from"),
+                          arguments.text("mail_to"),
+                          arguments.text("login"),
+                          std::string(trimmed(arguments.text("secret"))),
+                          std::string(trimmed(arguments.text("ca_file")))};
   if (const auto good = check_receiver(receiver); !good) return pass(good);
-  return done_unless(call.database.run(
+  const auto saved = call.database.run(
       "INSERT OR REPLACE INTO receivers VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, '')",
       {arguments["name"], receiver.kind, receiver.url, arguments.has("level") ? arguments.text("level") : "warning",
-       receiver.mail_from, receiver.mail_to, receiver.login}));
+       receiver.mail_from, receiver.mail_to, receiver.login});
+  if (!saved) return pass(saved);
+  return done_unless(call.database.run("INSERT OR REPLACE INTO receiver_options VALUES (?1, ?2, ?3)",
+                                       {arguments["name"], receiver.secret, receiver.ca_file}));
 }
 
 Result<Json> remove_receiver(const Call& call) { return remove_named(call, "receivers"); }
 
 Result<Json> test_receiver(const Call& call) {
-  const auto found = call.database.run("SELECT * FROM receivers WHERE name = ?1", {call.arguments["name"]});
+  const auto found = call.database.run(std::string(kSelectReceivers) + " WHERE name = ?1", {call.arguments["name"]});
   if (!found) return found;
   if (found->empty()) return fail(Code::not_found, "none of the receivers is called {}", call.arguments.text("name"));
   const Alert test{{.key = "test", .kind = "test", .text = "a test: alerts of this node arrive here"}, wall_ms(), true};

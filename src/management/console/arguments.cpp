@@ -10,6 +10,7 @@
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
 #include "crypto/suite.hpp"
+#include "protocol/checksum_address.hpp"
 
 namespace hanse::console {
 namespace {
@@ -66,6 +67,7 @@ Result<Json> checked(const Json& given, const Field& field) {
       if (const std::string word = in_lower_case(text); word == "true" || word == "false") return word == "true";
       return fail(Code::bad_request, "true or false expected");
     case Kind::address:
+      if (const std::string wrong = wrong_checksum(text); !wrong.empty()) return fail(Code::bad_request, "{}", wrong);
       return checked_hex(text, Address::kSize);
     case Kind::hash:
       return checked_hex(text, Hash::kSize);

@@ -2,11 +2,13 @@
 // Copyright the Hanse authors
 #include "base/fuzz_target.hpp"
 #include "management/console/arguments.hpp"
+#include "management/console/explorer_links.hpp"
 
 // Arguments that are accepted, from a query or a body, are accepted again as they were read.
 FUZZ_TARGET(console_arguments, .per_byte = 512) {
   using namespace hanse;
   using namespace console;
+  CHECK(!explorer_location(as_text(input), "group0").value_or("").contains('\n'));  // it goes into a header
   std::vector<Field> fields;
   constexpr std::string_view kNames = "abcdefghijk";
   fields.reserve(kNames.size());

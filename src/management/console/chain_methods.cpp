@@ -5,6 +5,7 @@
 #include "access/rpc/facades.hpp"
 #include "base/lower_case.hpp"
 #include "management/console/methods.hpp"
+#include "protocol/checksum_address.hpp"
 #include "protocol/ethereum_header.hpp"
 #include "protocol/settings.hpp"
 
@@ -44,6 +45,8 @@ Json members_json(const port::GetGroupInfo::Reply& info, const port::GetStatus::
 Json settings_json(const GroupConfig& config) {
   std::vector<std::string_view> keys = keys_of_settings(config);
   std::ranges::copy(flags_to_set(), std::back_inserter(keys));
+  for (const char* key : {"feature_state_trie", "feature_privacy_contracts", "feature_execution_v2"})
+    keys.emplace_back(key);
   Json settings = Json::array();
   for (const std::string_view key : keys) {
     const Setting setting = setting_of(config, key).value_or(Setting());
@@ -207,6 +210,7 @@ Result<Json> account(const Call& call) {
 
 Result<Json> search(const Call& call) {
   const std::string text = call.arguments.text("text"), lower = in_lower_case(text);
+  if (const std::string wrong = wrong_checksum(text); !wrong.empty()) return fail(Code::bad_request, "{}", wrong);
   const std::string& group = call.ledger.id();
   Json hits = Json::array();
   if (const auto hash = fixed_from_hex<Hash::kSize>(lower)) search_hash(call, *hash, hits);

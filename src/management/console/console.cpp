@@ -7,6 +7,7 @@
 #include "access/net/tls.hpp"
 #include "crypto/pem_file.hpp"
 #include "management/console/api.hpp"
+#include "management/console/explorer_links.hpp"
 #include "management/console/page_files.hpp"
 
 namespace hanse::console {
@@ -15,6 +16,21 @@ namespace {
 constexpr std::size_t kWorkerCount = 4;
 constexpr std::size_t kRequestBytesMax = 2 * kTransactionBytesMax + (64u << 10);
 constexpr std::chrono::seconds kTraceKeptFor{60};
+
+// The group that wallets reach on the Web3 port. The page takes "-" for the first group that runs.
+std::string wallet_group(const Surroundings& node) {
+  for (const Ledger& ledger : node.ledgers())
+    if (ledger.endpoint.suite == Suite::standard) return ledger.id();
+  return "-";
+}
+
+net::HttpResponse page_or_redirect(const Surroundings& node, const net::HttpRequest& request, std::string_view path) {
+  const auto location = explorer_location(path, wallet_group(node));
+  if (!location) return page_file(request, path);
+  net::HttpResponse response = plain_response(302, *location);
+  response.fields.push_back({"Location", *location});
+  return response;
+}
 
 std::unique_ptr<Database> open_database(const Surroundings& node, std::vector<Finding>& troubles) {
   const std::string folder = node::console_folder(node.config.folder);
@@ -87,7 +103,7 @@ void Console::Impl::handle(net::HttpRequest request, net::HttpReply reply) {
   const bool is_api = path.starts_with(kApiPath);
   if (!is_api && request.method != "GET" && request.method != "HEAD")
     return answer(plain_response(405, "GET expected"));
-  if (!is_api && !path.starts_with(kCompilerPath)) return answer(page_file(request, path));
+  if (!is_api && !path.starts_with(kCompilerPath)) return answer(page_or_redirect(node, request, path));
   const std::size_t bytes = request.body.size();
   Workers::Job job = [this, request = std::move(request), path, is_api, answer] {
     if (!is_api) return answer(compiler_file(request, path));

@@ -7,7 +7,9 @@
 #include "base/temporary_folder.hpp"
 #include "crypto/encryption/node_keys.hpp"
 #include "crypto/pem_file.hpp"
+#include "management/console/alert_queue.hpp"
 #include "management/console/arguments.hpp"
+#include "management/console/explorer_links.hpp"
 #include "management/console/log_tail.hpp"
 #include "management/console/notify.hpp"
 #include "management/console/users.hpp"
@@ -181,6 +183,71 @@ TEST(Notification, KeepsSecretsOutOfTheWordsAndTextOutOfTheHeaders) {
   EXPECT_FALSE(mail.input.contains("\nBcc") || mail.input.contains("\n.\r"));
   EXPECT_TRUE(notification({"slack"}, "node", {&alert, 1}, 0).input.contains("&lt;!channel&gt;"));
   EXPECT_FALSE(check_receiver({"mail", "smtp://host", "a@b", "c@d> NOTIFY"}));
+}
+
+TEST(Notification, FitsIntoAMessageOfWeCom) {
+  std::string long_text;
+  for (int i = 0; i < 1000; ++i) long_text += "链";
+  for (const auto& [text, count] : {std::pair{std::string(300, 'x'), 6u}, {long_text, 1u}, {"x" + long_text, 1u}}) {
+    const std::vector<Alert> alerts(12, Alert{{.text = text}, 0, true});
+    EXPECT_EQ(alerts_per_message({"wecom"}, "node", alerts), count);
+    EXPECT_EQ(alerts_per_message({"webhook"}, "node", alerts), alerts.size());
+    const std::string sent = parse_json(notification({"wecom"}, "node", alerts, 0).input).value()["text"]["content"];
+    EXPECT_LE(sent.size(), 2048u);
+    EXPECT_FALSE(sent.contains("\ufffd"));
+    EXPECT_TRUE(sent.contains(fmt::format("and {} more", 12 - count)));
+  }
+}
+
+std::string waiting_in(const AlertQueue& queue) {
+  std::string keys;
+  for (const Alert& alert : queue.waiting()) keys += (alert.is_raised ? "+" : "-") + alert.finding.key;
+  return keys;
+}
+
+TEST(AlertQueue, KeepsAlertsThroughALongOutageWithErrorsFirst) {
+  AlertQueue queue;
+  queue.add({{.key = "peer"}, 0, true});
+  for (TimeMs now_ms = 0; now_ms < 3'600'000; now_ms += 30'000) {
+    ASSERT_TRUE(queue.is_due(now_ms));
+    queue.start_sending(queue.waiting().size());
+    queue.add({{.key = "disk", .is_error = true}, now_ms, true});
+    queue.add({{.key = "disk", .is_error = true}, now_ms, false});
+    ASSERT_FALSE(queue.is_due(now_ms));
+    queue.mark_failed(now_ms);
+    ASSERT_FALSE(queue.is_due(now_ms + 1));
+  }
+  EXPECT_EQ(waiting_in(queue), "+disk-disk+peer");
+}
+
+TEST(AlertQueue, SendsWhatDidNotFitAfterThePause) {
+  AlertQueue queue;
+  for (const char* key : {"a", "b", "c"}) queue.add({{.key = key}, 0, true});
+  queue.start_sending(2);
+  queue.mark_delivered(100);
+  EXPECT_EQ(waiting_in(queue), "+c");
+  EXPECT_FALSE(queue.is_due(99));
+  EXPECT_TRUE(queue.is_due(100));
+}
+
+TEST(AlertQueue, DropsAWarningForAnErrorWhenFull) {
+  AlertQueue queue;
+  for (std::size_t i = 0; i < AlertQueue::kSizeMax; ++i) queue.add({{.key = std::to_string(i)}, 0, true});
+  queue.add({{.key = "disk", .is_error = true}, 0, true});
+  EXPECT_EQ(queue.waiting().size(), AlertQueue::kSizeMax);
+  EXPECT_EQ(queue.waiting().front().finding.key, "disk");
+}
+
+TEST(ExplorerLinks, LeadToThePagesOfTheConsole) {
+  for (const auto& [path, location] : {std::pair{"/tx/0x12", "/#/g/transaction/0x12"},
+                                       {"//address/0xaB/", "/#/g/address/0xaB"},
+                                       {"/token/0xab", "/#/g/address/0xab"},
+                                       {"/block/7", "/#/g/block/7"},
+                                       {"/groups/trade/block/0x12", "/#/trade/search?text=0x12"},
+                                       {"/groups/trade", "/#/trade/"}})
+    EXPECT_EQ(explorer_location(path, "g").value_or(""), location);
+  for (const char* path : {"/", "/tx", "/tx/1/2", "/groups", "/assets/a.js", "/tx/1\r\nSet-Cookie: a"})
+    EXPECT_FALSE(explorer_location(path, "g")) << path;
 }
 
 TEST(RunProgram, GivesInputsAndEndsWhatHangs) {

@@ -85,7 +85,8 @@ std::span<const Method> own_methods() {
       {"receivers", admin, reads, {}, receivers, "who is told of alerts, without secrets",
        "[{name:text kind:text url:text level:Level mail_to:text last_error:text}]"},
       {"save-receiver", admin, changes, {kName, {"kind", Kind::choice, true, "webhook mail slack wecom dingtalk feishu"}, {"url", Kind::secret}, {"level", Kind::choice, false, "warning error"},
-       {"mail_from", Kind::name, false}, {"mail_to", Kind::name, false}, {"login", Kind::secret, false}}, save_receiver, "`login` is name:password"},
+       {"mail_from", Kind::name, false}, {"mail_to", Kind::name, false}, {"login", Kind::secret, false}, {"secret", Kind::secret, false}, {"ca_file", Kind::name, false}}, save_receiver,
+       "`login` is name:password; `secret` signs for DingTalk or Feishu; `ca_file` is a PEM file on the node's machine"},
       {"remove-receiver", admin, changes, {kName}, remove_receiver, "removes one"},
       {"test-receiver", admin, changes, {kName}, test_receiver, "sends it a test, and says why that failed"},
   };

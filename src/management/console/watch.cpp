@@ -14,8 +14,6 @@ namespace hanse::console {
 namespace {
 
 constexpr std::chrono::milliseconds kLookEvery{2'000};
-constexpr std::chrono::seconds kPausesBeforeTries[] = {std::chrono::seconds(0), std::chrono::seconds(5),
-                                                       std::chrono::seconds(30)};
 constexpr char kCpuSeries[] = "process_cpu_seconds_total", kMemorySeries[] = "process_resident_memory_bytes";
 
 std::string of_group(std::string_view metric, const std::string& group) {
@@ -56,6 +54,7 @@ Watch::Watch(const Surroundings& node, Database& database, std::vector<Finding> 
       standing_(std::move(standing)),
       on_look_(std::move(on_look)),
       stop_(std::move(stop)),
+      sender_(node.config.name),
       thread_([this] { run(); }) {}
 
 void Watch::run() {
@@ -88,7 +87,8 @@ void Watch::look() {
     if (const auto latency_ms = latency_ms_of(rates, ledger.id())) pace.latency_ms = latency_ms;
   }
   lock.unlock();
-  if (!changes.empty()) tell(changes), record(changes);
+  tell(changes);
+  if (!changes.empty()) record(changes);
 
   if (last_sample_.series.empty()) last_sample_ = now;
   if (now.at - last_sample_.at >= std::chrono::seconds(kSampleSeconds)) {
@@ -163,24 +163,22 @@ void Watch::record(const std::vector<Alert>& changes) {
 }
 
 void Watch::tell(const std::vector<Alert>& changes) {
-  const auto read = for_each_row("SELECT * FROM receivers", [&](const Json& row) {
-    std::vector<Alert> wanted = changes;
-    if (row.at("level") == "error") std::erase_if(wanted, [](const Alert& alert) { return !alert.finding.is_error; });
-    if (wanted.empty()) return;
+  AlertSender::Subscriptions subscriptions;
+  std::map<std::string, std::string> last_errors;
+  const auto read = for_each_row(kSelectReceivers, [&](const Json& row) {
     const std::string name = row.value("name", "");
-    Workers::Job send = [this, name, curl = notification(receiver_of(row), node_.config.name, wanted, wall_ms())] {
-      Result<void> sent;
-      for (const auto pause : kPausesBeforeTries) {
-        if (!pause_for(pause, stop_)) return;
-        sent = notify(curl, stop_);
-        if (sent) break;
-      }
-      if (!sent) node_.log.warn("receiver {} was not told of an alert: {}", name, sent.error().text);
-      keep("UPDATE receivers SET last_error = ?2 WHERE name = ?1", {name, sent ? "" : sent.error().text});
-    };
-    if (!sender_.post(send)) node_.log.warn("receiver {} is not told of an alert: too many wait", name);
+    subscriptions[name] = {receiver_of(row), row.at("level") == "error"};
+    last_errors[name] = row.value("last_error", "");
   });
-  if (!read) node_.log.error("receivers are not told of an alert: {}", read.error().text);
+  if (!read) {
+    if (!changes.empty()) node_.log.error("receivers are not told of an alert: {}", read.error().text);
+    return;
+  }
+  for (const auto& [name, sent] : sender_.update(subscriptions, changes, wall_ms())) {
+    const std::string error = sent ? "" : sent.error().text;
+    if (!sent) node_.log.warn("receiver {} was not told of an alert, which will be sent again: {}", name, error);
+    if (error != last_errors[name]) keep("UPDATE receivers SET last_error = ?2 WHERE name = ?1", {name, error});
+  }
 }
 
 std::vector<Alert> Watch::raised() const {

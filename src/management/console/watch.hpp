@@ -5,6 +5,7 @@
 // seen and sent while the disk takes no writes.
 #pragma once
 
+#include "management/console/alert_sender.hpp"
 #include "management/console/database.hpp"
 #include "management/console/notify.hpp"
 #include "management/console/surroundings.hpp"
@@ -59,7 +60,7 @@ class Watch {
   Alerts alerts_;
   std::map<std::string, Pace> paces_;
 
-  Workers sender_{1};
+  AlertSender sender_;  // used by the thread only
   std::jthread thread_;
 };
 
