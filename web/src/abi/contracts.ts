@@ -38,6 +38,7 @@ const KNOWN = entriesOf([
   'function update(string key, (string column, string value)[] changes)',
   'function remove(string key)',
   'function setContractStatus(address contract_, uint8 status)',
+  'function setAccountStatus(address account, uint8 status)',
   'function setMethodAuthType(address contract_, bytes4 method, uint8 rule)',
   'function openMethodAuth(address contract_, bytes4 method, address account)',
   'function closeMethodAuth(address contract_, bytes4 method, address account)',

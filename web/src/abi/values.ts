@@ -3,6 +3,7 @@
 // Values of every ABI type, from what people type and for them to read.
 import { cut, visible } from '../text/format';
 import { t } from '../text/language';
+import { hasWrongChecksum } from './checksum';
 
 export interface Parameter { name?: string; type: string; indexed?: boolean; components?: Parameter[] }
 
@@ -47,6 +48,13 @@ export function hexOf(typed: string, size?: number): string {
   return `0x${digits}`;
 }
 
+/** Returns the address in lower case. Throws if it is malformed or has a wrong checksum. */
+export function parseAddress(typed: string): string {
+  const address = hexOf(typed, 20);
+  if (hasWrongChecksum(typed.replace(/\s/g, '').slice(-40))) throw new Error(t('the address has a wrong checksum (EIP-55): check it for a typing error', '地址校验和错误（EIP-55）：请检查是否输错'));
+  return address;
+}
+
 function plainValue(type: string, text: string): Value {
   const [, unsigned, bits] = /^(u?)int(\d+)$/.exec(type) ?? [];
   if (bits) {
@@ -55,7 +63,8 @@ function plainValue(type: string, text: string): Value {
     return number;
   }
   if (type === 'string') return text;
-  if (type === 'address' || type === 'function') return hexOf(text, type === 'address' ? 20 : 24);
+  if (type === 'address') return parseAddress(text);
+  if (type === 'function') return hexOf(text, 24);
   if (type.startsWith('bytes')) return hexOf(text, type === 'bytes' ? undefined : Number(type.slice(5)));
   if (type === 'bool' && /^(true|false)$/i.test(text.trim())) return /true/i.test(text);
   throw new Error(t(`no value of ${type}`, `不是 ${type} 类型的值`));

@@ -4,7 +4,7 @@
 import { token, type Arguments } from './client';
 import { group, session } from './node';
 
-const SECRETS = ['password', 'new_password', 'url', 'login'];
+const SECRETS = ['password', 'new_password', 'url', 'login', 'secret'];
 const UNSEEN = /[\p{Cc}\u2028-\u202e\u2066-\u2069]/u;
 
 export function quoted(word: string): string {

@@ -18,6 +18,7 @@ const ROLES: Role[] = ['none', 'viewer', 'developer', 'admin'];
 export const may = (role: Role): boolean => ROLES.indexOf(session.value?.role ?? 'none') >= ROLES.indexOf(role);
 /** Of the methods that only some nodes have. */
 export const offers = (method: string): boolean => session.value?.more_methods?.includes(method) ?? false;
+export const setting = (key: string): string | undefined => status.value?.settings.find(one => one.key === key)?.value;
 export const link = (path: string, of = group.value): string => `/${encodeURIComponent(of || '-')}/${path}`;
 export const nameOf = (address: string): string => visible(labels.value.get(address.toLowerCase()) ?? short(address));
 

@@ -5,7 +5,7 @@
 import { computed, ref } from 'vue';
 import { onlyReads, selectorOf, signatureOf, type Entry } from '../abi/coding';
 import { known, PERMISSIONS, read } from '../abi/contracts';
-import { hexOf } from '../abi/values';
+import { hexOf, parseAddress } from '../abi/values';
 import { head } from '../api/node';
 import { useQuery } from '../api/query';
 import { builtInOrder, type Order } from '../keys/send';
@@ -58,8 +58,8 @@ const order = (name: string, ...values: (string | bigint)[]): Order => builtInOr
       </div>
       <div class="stack">
         <TextField v-model="caller" :label="t('Account', '账户')" hint="0x…" />
-        <SendButton is-plain :button="t('Allow', '允许')" :order="() => order('openMethodAuth', hexOf(method, 4), hexOf(caller, 20))" />
-        <SendButton is-plain :button="t('Deny', '禁止')" :order="() => order('closeMethodAuth', hexOf(method, 4), hexOf(caller, 20))" />
+        <SendButton is-plain :button="t('Allow', '允许')" :order="() => order('openMethodAuth', hexOf(method, 4), parseAddress(caller))" />
+        <SendButton is-plain :button="t('Deny', '禁止')" :order="() => order('closeMethodAuth', hexOf(method, 4), parseAddress(caller))" />
       </div>
     </div>
   </template>

@@ -33,6 +33,7 @@ const after = useQuery(async () => (isOpen.value && account.value ? stateAfterAg
     </div>
     <template v-for="(effect, i) in effects" :key="i">
       <p class="wraps" data-effect>{{ cut(visible(effect.what), 200) }}: <template v-if="effect.now">{{ cut(visible(effect.now), 200) }} → </template><strong>{{ cut(visible(effect.then), 200) }}</strong></p>
+      <p v-if="isOpen && effect.warning" class="note warning">{{ effect.warning }}</p>
       <p v-if="outlooks.value?.[i]" class="note" :class="outlooks.value[i].level">{{ t('Afterwards', '变更之后') }} {{ outlooks.value[i].text }}</p>
     </template>
     <progress v-if="isOpen" :value="weightOf(proposal.agree)" :max="weightOf(committee.weights.keys())" :aria-label="t('Weight that agrees', '同意的权重')" />

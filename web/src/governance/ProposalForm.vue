@@ -22,6 +22,7 @@ watch(name, () => { typed.value = kind.value.fields.map(field => [field.choices?
         <TextField v-else v-model="typed[i]" :label="field.label" />
       </template>
     </div>
+    <p v-if="kind.note" class="faint">{{ kind.note }}</p>
     <SendButton :button="t('Propose, and agree', '发起提案并同意')" :order="() => proposalOrder(kind, typed)" />
   </form>
 </template>

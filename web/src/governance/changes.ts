@@ -2,18 +2,20 @@
 // Copyright the Hanse authors
 // What a committee can change: as a form, as a transaction, and in words with its effect.
 import { hexOf, valueOf, type Value } from '../abi/values';
-import { status } from '../api/node';
+import { setting, status } from '../api/node';
 import type { Member } from '../api/types';
 import type { Order } from '../keys/send';
+import { coins, count } from '../text/format';
 import { t } from '../text/language';
 import { word } from '../text/words';
 import { committeeOrder, VOTING_BLOCKS, type Change, type Committee } from './committee';
 
 const ZERO = `0x${'0'.repeat(40)}`, ACCOUNT_STATES = ['normal', 'frozen', 'abolished'];
+export const hasExecutionV2 = (): boolean => setting('feature_execution_v2') === '1';
 const deployers = (): string[] => [t('everybody', '所有人'), t('only who has the right', '仅白名单'), t('all but who lost the right', '黑名单之外')];
 
-interface Field { label: string; type: 'address' | 'uint32' | 'uint8' | 'string' | 'node'; choices?: (string | string[])[] }
-export interface Kind { name: string; title: string; fields: Field[]; call: (values: Value[]) => [method: string, ...values: Value[]] }
+interface Field { label: string; type: 'address' | 'uint256' | 'uint32' | 'uint8' | 'string' | 'node'; choices?: (string | string[])[] }
+export interface Kind { name: string; title: string; note?: string; fields: Field[]; call: (values: Value[]) => [method: string, ...values: Value[]] }
 
 /** `name` is that of `hanse proposal new`. */
 export function kinds(): Kind[] {
@@ -35,13 +37,18 @@ export function kinds(): Kind[] {
       fields: [account, { label: t('Right', '权限'), type: 'uint8', choices: [['1', t('give it', '授予')], ['0', t('take it', '收回')]] }] },
     { name: 'admin', title: t('The administrator of a contract', '合约管理员'), call: ([contract, address]) => ['createResetAdminProposal', address, contract],
       fields: [{ label: t('Contract', '合约'), type: 'address' }, account] },
-    { name: 'account', title: t('Freeze or abolish an account', '冻结或废止账户'), fields: [account, { label: t('State', '状态'), type: 'string', choices: ACCOUNT_STATES }],
+    { name: 'account', title: t('Freeze, unfreeze or abolish an account', '冻结、解冻或废止账户'), fields: [account, { label: t('State', '状态'), type: 'string', choices: ACCOUNT_STATES }],
       call: ([address, state]) => ['createProposal', [[61n, address, ZERO, state, '', BigInt(ACCOUNT_STATES.indexOf(String(state))), 0n, false]]] },
+    { name: 'mint', title: t('Mint coins', '增发原生币'), fields: [account, { label: t('Amount in wei', '金额（wei）'), type: 'uint256' }],
+      note: hasExecutionV2() ? t('Creates new coins for the account. Two thirds of all weight must agree.', '为该账户增发原生币，须三分之二的权重同意。')
+        : t('First set feature_execution_v2 to 1, after every node has been upgraded.', '请在所有节点升级后，先将 feature_execution_v2 设为 1。'),
+      call: ([address, amount]) => ['createProposal', [[102n, address, ZERO, '', String(amount), 0n, 0n, false]]] },
   ];
 }
 
-/** Numbers may be typed as in every form, where the setting is a decimal one. */
+/** Numbers may be typed as in every form, where the setting is a decimal one or the gas price, which is stored in hex. */
 export function settingValue(key: string, typed: string): string {
+  if (key === 'tx_gas_price') return `0x${(valueOf({ name: key, type: 'uint256' }, typed) as bigint).toString(16)}`;
   const isDecimal = /^\d+$/.test(status.value!.settings.find(one => one.key === key)?.value ?? '');
   return isDecimal ? String(valueOf({ name: key, type: 'uint256' }, typed)) : typed.trim();
 }
@@ -58,7 +65,7 @@ export function proposalOrder(kind: Kind, typed: string[]): Order {
 }
 
 /** `members`: those of the group afterwards, where it changes them. */
-export interface Effect { what: string; now?: string; then: string; members?: Member[] }
+export interface Effect { what: string; now?: string; then: string; warning?: string; members?: Member[] }
 
 // A node that is no member yet is taken to be away: it has to fetch the blocks first.
 function effectOnNode(id: string, weight?: number): Effect {
@@ -69,6 +76,15 @@ function effectOnNode(id: string, weight?: number): Effect {
     members: consensus === 'rpbft' ? undefined : [...members.filter(one => one !== member), ...changed] };
 }
 
+function effectOnSetting(key: string, value: string): Effect {
+  const effect = { what: key, now: setting(key) || '–', then: value };
+  if (key === 'feature_execution_v2') return { ...effect, warning: t('Upgrade every node first: older versions stop following the chain.', '请先升级所有节点：旧版本将无法继续同步。') };
+  if (key !== 'tx_gas_price' || !/^0x[\da-f]+$/i.test(value) || !BigInt(value)) return effect;
+  const warning = hasExecutionV2() ? t('Accounts without coins can no longer send transactions. Governors still vote for free.', '没有余额的账户将无法发送交易；委员投票仍然免费。')
+    : t('Accounts without coins can no longer send transactions, and governors without coins can no longer vote.', '没有余额的账户将无法发送交易，没有余额的委员将无法投票。');
+  return { ...effect, then: `${value} (${count(BigInt(value))} wei)`, warning };
+}
+
 export function effectOf([kind, account, contract, name, value, weight, rate, adds]: Change, committee: Committee): Effect {
   switch (Number(kind)) {
     case 11: return { what: `${t('Weight of governor', '委员权重')} ${account}`, now: String(committee.weights.get(account) ?? 0), then: String(weight) };
@@ -77,11 +93,12 @@ export function effectOf([kind, account, contract, name, value, weight, rate, ad
     case 21: return { what: t('Who may deploy', '部署策略'), then: deployers()[Number(weight)] };
     case 22: return { what: `${t('Right to deploy of', '部署权限')} ${account}`, then: adds ? t('given', '授予') : t('taken', '收回') };
     case 31: return { what: `${t('Administrator of', '合约管理员')} ${contract}`, then: account };
-    case 41: return { what: name, now: status.value!.settings.find(one => one.key === name)?.value || '–', then: value };
+    case 41: return effectOnSetting(name, value);
     case 51: return effectOnNode(name, Number(weight));
     case 52: return effectOnNode(name);
     case 61: return { what: `${t('Account', '账户')} ${account}`, then: word(name) };
     case 101: return { what: `${t('Threshold for', '通过阈值')} ${name}`, then: `${rate} %` };
+    case 102: return { what: `${t('Coins minted for', '增发至')} ${account}`, then: `${coins(value)} (${value} wei)` };
     default: return { what: t(`A change of kind ${kind}`, `类型为 ${kind} 的变更`), then: [account, name, value, weight].join(' ') };
   }
 }

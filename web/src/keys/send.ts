@@ -13,6 +13,7 @@ import { callGroup, refresh, status, web3 } from '../api/node';
 import type { Transaction } from '../api/types';
 import { t } from '../text/language';
 import { fromOption, type Account } from './accounts';
+import { chooseFees, type Call } from './fees';
 
 export interface Order {
   to?: string;            // none: it deploys
@@ -57,15 +58,14 @@ export function builtInOrder(to: string, entry: Entry, values: Value[]): Order {
   return { ...order, command: `${order.command} --check-code`, answersCode: true };
 }
 
-interface Fields { from: string; to?: string; data: string; value: string; gas: string; chainId: string }
+interface Fields extends Call { gas: string; chainId: string; maxFeePerGas: string; maxPriorityFeePerGas: string }
 
 async function signed(from: Exclude<Account, { kind: 'wallet' }>, fields: Fields): Promise<string> {
   const { is_sm: isSm, chain, group, number } = status.value!;
   if (isSm && from.kind === 'signer') return askSigner(from, 'hanse_signTransaction', fields, chain, group, number + 500);
-  const [nonce, price] = await Promise.all([web3<string>('eth_getTransactionCount', from.address, 'pending'), web3<string>('eth_gasPrice')]);
-  const fees = { maxFeePerGas: price, maxPriorityFeePerGas: price };
-  if (from.kind === 'signer') return askSigner(from, 'eth_signTransaction', { ...fields, ...fees, nonce });
-  const envelope = Envelope.from({ ...fees, type: 2, chainId: fields.chainId, nonce: Number(nonce), to: fields.to, data: fields.data, value: fields.value, gasLimit: fields.gas });
+  const nonce = await web3<string>('eth_getTransactionCount', from.address, 'pending');
+  if (from.kind === 'signer') return askSigner(from, 'eth_signTransaction', { ...fields, nonce });
+  const envelope = Envelope.from({ ...fields, from: undefined, type: 2, nonce: Number(nonce), gasLimit: fields.gas });
   envelope.signature = new SigningKey(from.secret).sign(envelope.unsignedHash);
   return envelope.serialized;
 }
@@ -80,8 +80,8 @@ async function sendByWallet(fields: Fields): Promise<string> {
 export async function submit(from: Account, order: Order): Promise<{ hash: string; transaction?: string }> {
   const asked = { from: from.address, to: order.to, data: order.data, value: toQuantity(order.value ?? 0n) };
   const needed = BigInt(await explained(web3<string>('eth_estimateGas', asked), order.abi ?? await abiOf(order.to ?? null)));
-  const most = BigInt(status.value!.settings.find(one => one.key === 'tx_gas_limit')?.value ?? needed), roomy = needed * 3n / 2n;
-  const fields = { ...asked, gas: toQuantity(roomy < most ? roomy : most), chainId: toQuantity(status.value!.chain_id) };
+  const { gas, price } = await chooseFees(asked, needed);
+  const fields = { ...asked, gas: toQuantity(gas), chainId: toQuantity(status.value!.chain_id), maxFeePerGas: toQuantity(price), maxPriorityFeePerGas: toQuantity(price) };
   if (from.kind === 'wallet') return { hash: await sendByWallet(fields) };
   const transaction = await signed(from, fields);
   return { transaction, ...await callGroup<{ hash: string }>('send', { transaction, native: status.value!.is_sm }) };

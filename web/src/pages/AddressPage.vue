@@ -4,7 +4,7 @@
 import { computed, ref } from 'vue';
 import { RouterLink, useRoute, useRouter } from 'vue-router';
 import { ACCOUNTS, contractAt, read } from '../abi/contracts';
-import { valueOf } from '../abi/values';
+import { parseAddress, valueOf } from '../abi/values';
 import { command } from '../api/equivalents';
 import { callGroup, group, head, labels, link, may, readLabels, status } from '../api/node';
 import { useQuery } from '../api/query';
@@ -30,7 +30,7 @@ interface Account { balance: string; nonce: number; code_size: number; creator: 
 const props = defineProps<{ address: string }>();
 const own = props.address.toLowerCase(), wei = ref(''), route = useRoute(), router = useRouter();
 const tab = computed({ get: () => String(route.query.tab ?? 'transactions'), set: name => void router.replace({ query: { tab: name } }) });
-const account = useQuery(() => callGroup<Account>('account', { address: own }), [head]);
+const account = useQuery(async () => callGroup<Account>('account', { address: parseAddress(props.address) }), [head]);
 const contract = useQuery(() => contractAt(own)), abi = computed(() => contract.value?.abi ?? []);
 useQuery(readLabels);
 const state = useQuery(async () => (status.value!.is_governed ? ['normal', 'frozen', 'abolished'][Number((await read<[bigint]>(ACCOUNTS, 'getAccountStatus(address) returns (uint8)', own))[0])] : undefined), [head]);

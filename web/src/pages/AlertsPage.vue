@@ -35,6 +35,8 @@ const receiverFields = computed((): FormField[] => [
   { name: 'url', label: t('Address', '地址'), hint: 'https://… smtps://…' }, { name: 'level', label: t('From level', '最低级别'), choices: ['warning', 'error'] },
   { name: 'mail_from', label: t('Sender', '发件人'), when: isMail }, { name: 'mail_to', label: t('Recipients', '收件人'), when: isMail },
   { name: 'login', label: t('Login, as name:password', '登录信息（用户名:密码）'), type: 'password', when: isMail },
+  { name: 'secret', label: t('Signing secret (optional)', '加签密钥（可选）'), type: 'password', when: values => ['dingtalk', 'feishu'].includes(values.kind) },
+  { name: 'ca_file', label: t('CA file on the node (optional)', '节点上的 CA 文件（可选）'), hint: '/etc/hanse/ca.pem', when: values => ['mail', 'webhook'].includes(values.kind) },
 ]);
 </script>
 

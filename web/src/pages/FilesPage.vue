@@ -4,7 +4,7 @@
 import { computed, ref, watch } from 'vue';
 import { RouterLink, useRoute, type RouteLocationRaw } from 'vue-router';
 import { FILES, known, read, TABLES } from '../abi/contracts';
-import { hexOf } from '../abi/values';
+import { parseAddress } from '../abi/values';
 import { head, link } from '../api/node';
 import { useQuery } from '../api/query';
 import AddressLink from '../components/AddressLink.vue';
@@ -41,7 +41,7 @@ function order(): Order {
   if (!given) throw new Error(t('The name is missing.', '请填写名称。'));
   if (kind.value === 'table') return builtInOrder(TABLES, known('createTable'), [given, [key.value.trim(), columns.value.split(/[,，]/).map(one => one.trim())]]);
   const at = given.startsWith('/') ? given : `/apps/${given}`;
-  return kind.value === 'link' ? builtInOrder(FILES, known('link'), [at, hexOf(target.value, 20), '']) : builtInOrder(FILES, known('mkdir'), [at]);
+  return kind.value === 'link' ? builtInOrder(FILES, known('link'), [at, parseAddress(target.value), '']) : builtInOrder(FILES, known('mkdir'), [at]);
 }
 </script>
 

@@ -10,6 +10,7 @@ import DataTable from '../components/DataTable.vue';
 import ErrorNote from '../components/ErrorNote.vue';
 import PartTurner from '../components/PartTurner.vue';
 import { proposalCount, readCommittee, readProposal, type Proposal } from '../governance/committee';
+import FreezeForm from '../governance/FreezeForm.vue';
 import ProposalCard from '../governance/ProposalCard.vue';
 import ProposalForm from '../governance/ProposalForm.vue';
 import { t } from '../text/language';
@@ -46,11 +47,12 @@ const inbox = computed(() => found.value?.proposals.toSorted((a, b) => Number(b.
       </section>
       <div class="stack">
         <section class="panel"><h2>{{ t('Propose a change', '发起提案') }}</h2><ProposalForm /></section>
+        <section class="panel"><h2>{{ t('Freeze an account now', '立即冻结账户') }}</h2><FreezeForm /></section>
         <section class="panel">
           <h2>{{ t('Committee', '治理委员会') }}</h2>
           <p class="faint">
-            {{ t(`Of all weight, ${found.value.committee.voted} % must vote and ${found.value.committee.agreed} % agree; two thirds where members or governors change.`,
-                 `须有 ${found.value.committee.voted}% 的权重参与、${found.value.committee.agreed}% 同意；变更节点或委员须三分之二同意。`) }}
+            {{ t(`Of all weight, ${found.value.committee.voted} % must vote and ${found.value.committee.agreed} % agree; two thirds where members or governors change or coins are minted.`,
+                 `须有 ${found.value.committee.voted}% 的权重参与、${found.value.committee.agreed}% 同意；变更节点、委员或增发须三分之二同意。`) }}
           </p>
           <DataTable :label="t('Governors', '委员')" :count="found.value.committee.weights.size" :heads="[t('Governor', '委员'), t('Weight', '权重')]">
             <tr v-for="[address, weight] in found.value.committee.weights" :key="address"><td><AddressLink :address="address" is-whole /></td><td>{{ weight }}</td></tr>

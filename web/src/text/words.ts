@@ -23,6 +23,7 @@ const WORDS: Record<string, [string, string]> = {
   certificate: ['A certificate needs care', '证书需要处理'], disk_room: ['The disk is nearly full', '磁盘即将写满'],
   site_link: ['A service is missing', '缺少服务'], misconduct: ['A member broke the rules', '有成员违反规则'],
   executor: ['Trouble with an executor', '执行器异常'], failover: ['No standby is ready', '备用节点未就绪'],
+  key_service: ['The key service fails', '密钥服务不可用'],
   other_genesis: ['Another genesis', '创世块不一致'], member_away: ['A member is away', '有成员离线'],
   member_behind: ['A member is behind', '有成员区块落后'], rule: ['A rule applies', '触发告警规则'], console: ['The console needs care', '控制台需要处理'],
 };
