@@ -27,7 +27,8 @@ enum { BRIDGE_WARM = 0, BRIDGE_COLD = 1, BRIDGE_SKIPPED = 2, BRIDGE_FAULT = 3 };
 enum { BRIDGE_SKIP_IF_COLD = 1, BRIDGE_WITH_CODE = 2 };
 /* Further bits that `selfdestruct` answers beside BRIDGE_COLD. */
 enum { BRIDGE_HAD_VALUE = 4, BRIDGE_HEIR_EXISTS = 8, BRIDGE_DESTROYED_BEFORE = 16 };
-enum { BRIDGE_ROUTE_EVM = 0, BRIDGE_ROUTE_NATIVE = 1 };
+/* BRIDGE_ROUTE_OVERRIDDEN + n runs Ethereum's precompile number n, or the account's code if there is none. */
+enum { BRIDGE_ROUTE_EVM = 0, BRIDGE_ROUTE_NATIVE = 1, BRIDGE_ROUTE_OVERRIDDEN = 0x10000 };
 /* What `transfer` and `create` answer. */
 enum { BRIDGE_MOVED = 0, BRIDGE_OUT_OF_FUNDS = 1, BRIDGE_OVERFLOW = 2, BRIDGE_COLLISION = 3 };
 
@@ -140,6 +141,8 @@ typedef struct {
   bridge_address beneficiary;
   uint64_t base_fee;
   uint64_t excess_blob_gas; /* gives the price of a blob (EIP-4844) */
+  uint64_t blob_base_fee;   /* replaces that price if has_blob_base_fee is set */
+  uint8_t has_blob_base_fee;
 } bridge_config;
 
 typedef struct {
@@ -177,6 +180,7 @@ typedef struct {
   bridge_word blob_fee_max; /* for a unit of blob gas */
   const bridge_hash* blobs;
   size_t blob_count;
+  uint8_t skips_base_fee; /* it runs even if gas_price is below the base fee */
 } bridge_tx;
 
 enum { BRIDGE_SUCCESS = 0, BRIDGE_REVERTED = 1, BRIDGE_HALTED = 2, BRIDGE_REJECTED = 3 };
@@ -200,6 +204,8 @@ struct bridge_result {
   size_t text_size;
   bridge_address created;
   uint8_t has_created;
+  uint8_t last_opcode; /* of a transaction that halted */
+  uint64_t peak_gas;   /* of a transaction: the gas used before refunds */
 };
 
 /* Table and host outlive the vm; config is copied. Null when the fork is unknown. */

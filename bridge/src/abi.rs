@@ -16,6 +16,7 @@ pub const SKIP_IF_COLD: u32 = 1;
 pub const WITH_CODE: u32 = 2;
 
 pub const ROUTE_NATIVE: i32 = 1;
+pub const ROUTE_OVERRIDDEN: i32 = 0x10000;
 
 #[repr(C)]
 #[derive(Clone, Copy)]
@@ -127,6 +128,8 @@ pub struct Config {
     pub beneficiary: Address,
     pub base_fee: u64,
     pub excess_blob_gas: u64,
+    pub blob_base_fee: u64,
+    pub has_blob_base_fee: u8,
 }
 
 #[repr(C)]
@@ -167,6 +170,7 @@ pub struct Tx {
     pub blob_fee_max: U256,
     pub blobs: *const B256,
     pub blob_count: usize,
+    pub skips_base_fee: u8,
 }
 
 #[repr(C)]
@@ -180,6 +184,8 @@ pub struct Outcome {
     pub text_size: usize,
     pub created: Address,
     pub has_created: u8,
+    pub last_opcode: u8,
+    pub peak_gas: u64,
 }
 
 /// A C array as a slice; an empty one may have a null pointer.

@@ -57,7 +57,13 @@ impl PrecompileProvider<Ctx> for Precompiles {
         PrecompileProvider::<Ctx>::set_spec(&mut self.ethereum, spec)
     }
     fn run(&mut self, ctx: &mut Ctx, inputs: &CallInputs) -> Result<Option<InterpreterResult>, String> {
-        if (self.at.table.route)(self.at.host, &inputs.bytecode_address) != ROUTE_NATIVE {
+        let route = (self.at.table.route)(self.at.host, &inputs.bytecode_address);
+        if route >= ROUTE_OVERRIDDEN {
+            let mut moved = inputs.clone();
+            moved.bytecode_address = Address::left_padding_from(&(route - ROUTE_OVERRIDDEN).to_be_bytes());
+            return self.ethereum.run(ctx, &moved);
+        }
+        if route != ROUTE_NATIVE {
             return self.ethereum.run(ctx, inputs);
         }
         let input = inputs.input.as_bytes(ctx);
@@ -126,6 +132,8 @@ pub struct Vm {
     pub outcome: Option<Ended>,
     pub rejection: Option<InvalidTransaction>,
     pub text: String,
+    /// The last opcode of the frame that halted most recently.
+    pub halted_at: u8,
     running: Option<RunningTx>,
 }
 
@@ -142,6 +150,7 @@ impl Vm {
             outcome: None,
             rejection: None,
             text: String::new(),
+            halted_at: 0,
             running: None,
         }
     }
@@ -170,9 +179,15 @@ impl Vm {
         self.engine.frame_stack.clear();
     }
 
-    pub fn transact(&mut self) -> Result<Ended, Fault> {
+    pub fn transact(&mut self, skips_base_fee: bool) -> Result<Ended, Fault> {
         let engine = &mut self.engine;
-        let intrinsic = Steps.validate(engine)?;
+        let base_fee = engine.ctx.block.basefee;
+        if skips_base_fee {
+            engine.ctx.block.basefee = 0;
+        }
+        let validated = Steps.validate(engine);
+        engine.ctx.block.basefee = base_fee;
+        let intrinsic = validated?;
         let mut gas = Steps.tx_gas(engine, &intrinsic);
         let before = Steps.pre_execution(engine, &mut gas)?;
         let refund = before.map_or(0, |b| b.eip7702_refund as i64);
@@ -254,8 +269,11 @@ impl Vm {
         if self.traces(trace::FRAMES) {
             self.tell_left(&result);
         }
-        if self.brief && result.interpreter_result().result.is_halt() {
-            return Err(Fault::Custom("more gas may change this".into()));
+        if result.interpreter_result().result.is_halt() {
+            if self.brief {
+                return Err(Fault::Custom("more gas may change this".into()));
+            }
+            self.halted_at = self.last_opcode();
         }
         match self.engine.frame_stack.index() {
             None => Ok(Some(result)),

@@ -141,6 +141,8 @@ impl Vm {
             text_size: 0,
             created: Address::ZERO,
             has_created: 0,
+            last_opcode: 0,
+            peak_gas: 0,
         };
         crate::vm::call_outcome(result, &mut outcome, &mut text);
         if result.result.is_revert() {
@@ -152,7 +154,7 @@ impl Vm {
     }
 
     /// Where the frame that has just ended did so; 0 when none ran.
-    fn last_opcode(&mut self) -> u8 {
+    pub fn last_opcode(&mut self) -> u8 {
         if self.engine.frame_stack.index().is_none() || !self.engine.frame_stack.get().is_finished() {
             return 0;
         }

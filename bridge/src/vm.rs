@@ -31,6 +31,10 @@ thread_local! {
 }
 
 fn block_env(config: &Config, spec: SpecId) -> BlockEnv {
+    let mut blobs = BlobExcessGasAndPrice::new_with_spec(config.excess_blob_gas, spec);
+    if config.has_blob_base_fee != 0 {
+        blobs.blob_gasprice = config.blob_base_fee.into();
+    }
     BlockEnv {
         number: U256::from(config.block_number),
         timestamp: U256::from(config.timestamp),
@@ -38,7 +42,7 @@ fn block_env(config: &Config, spec: SpecId) -> BlockEnv {
         prevrandao: Some(config.prevrandao),
         beneficiary: config.beneficiary,
         basefee: config.base_fee,
-        blob_excess_gas_and_price: Some(BlobExcessGasAndPrice::new_with_spec(config.excess_blob_gas, spec)),
+        blob_excess_gas_and_price: Some(blobs),
         ..Default::default()
     }
 }
@@ -189,7 +193,7 @@ pub unsafe extern "C" fn bridge_transact(vm: &mut Vm, tx: &Tx) -> i32 {
     ctx.cfg.limit_contract_code_size = (tx.code_size_max != 0).then_some(tx.code_size_max);
     ctx.journal_mut().keep_nonce = keep_nonce;
     ctx.set_tx(tx_env(tx));
-    guard(vm, Vm::transact)
+    guard(vm, |vm| vm.transact(tx.skips_base_fee != 0))
 }
 
 /// # Safety
@@ -242,6 +246,7 @@ fn set_bytes(outcome: &mut Outcome, output: &Bytes) {
 
 fn transaction_outcome(result: &ExecutionResult<HaltReason>, outcome: &mut Outcome, text: &mut String) {
     outcome.gas_used = result.tx_gas_used();
+    outcome.peak_gas = result.gas().total_gas_spent().max(outcome.gas_used);
     match result {
         ExecutionResult::Success { output, .. } => {
             set_bytes(outcome, output.data());
@@ -295,6 +300,8 @@ pub extern "C" fn bridge_outcome(vm: &mut Vm, outcome: &mut Outcome) {
         text_size: 0,
         created: Address::ZERO,
         has_created: 0,
+        last_opcode: vm.halted_at,
+        peak_gas: 0,
     };
     let mut text = core::mem::take(&mut vm.text);
     match (&vm.outcome, &vm.rejection) {

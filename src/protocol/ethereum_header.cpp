@@ -65,7 +65,8 @@ Address miner_of(const BlockHeader& header) {
 
 Hash mix_hash_of(const BlockHeader& header) { return header.number == 0 ? Hash() : keccak256(header.parent_hash); }
 
-Hash ethereum_hash(const BlockHeader& header, const EthereumHead& head, const Bloom& bloom, const Hash& mix_hash) {
+Bytes encode_ethereum_header(const BlockHeader& header, const EthereumHead& head, const Bloom& bloom,
+                             const Hash& mix_hash) {
   static const Hash no_uncles = keccak256(Bytes{0xc0}), no_requests = sha256({});
   constexpr std::uint64_t kZero = 0;
   Bytes items, encoded;
@@ -92,7 +93,11 @@ Hash ethereum_hash(const BlockHeader& header, const EthereumHead& head, const Bl
   rlp::put_bytes(items, Hash());                              // parent beacon block root
   rlp::put_bytes(items, no_requests);
   rlp::put_list(encoded, items);
-  return keccak256(encoded);
+  return encoded;
+}
+
+Hash ethereum_hash(const BlockHeader& header, const EthereumHead& head, const Bloom& bloom, const Hash& mix_hash) {
+  return keccak256(encode_ethereum_header(header, head, bloom, mix_hash));
 }
 
 std::optional<EthereumHead> ethereum_head_of(const BlockHeader& header) {

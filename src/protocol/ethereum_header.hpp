@@ -23,6 +23,9 @@ struct EthereumHead {
 Address miner_of(const BlockHeader& header);
 Hash mix_hash_of(const BlockHeader& header);  // what contracts read as PREVRANDAO
 
+// Returns the RLP whose hash is ethereum_hash.
+Bytes encode_ethereum_header(const BlockHeader& header, const EthereumHead& head, const Bloom& bloom,
+                             const Hash& mix_hash);
 // Over all that the Web3 port shows of the header, by the rules of Prague. `head.hash` is not read.
 Hash ethereum_hash(const BlockHeader& header, const EthereumHead& head, const Bloom& bloom, const Hash& mix_hash);
 

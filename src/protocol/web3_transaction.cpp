@@ -110,13 +110,14 @@ void read_typed(rlp::Reader& in, Parsed& parsed) {
 }
 
 Result<void> check_form(const Transaction& tx) {
-  if (tx.nonce == ~0ull) return fail(Code::malformed, "the nonce 2^64 - 1 is not allowed (EIP-2681)");
+  if (tx.nonce == ~0ull) return fail(Code::malformed, "nonce has max value: 2^64 - 1 is not allowed (EIP-2681)");
   if (tx.max_priority_fee > tx.gas_price)
-    return fail(Code::malformed, "the priority fee {} is above the maximal fee {}", tx.max_priority_fee.to_decimal(),
-                tx.gas_price.to_decimal());
-  if (tx.type == kSetCode && !tx.to) return fail(Code::malformed, "a transaction of type 4 cannot create a contract");
+    return fail(Code::malformed, "max priority fee per gas higher than max fee per gas: {} > {}",
+                tx.max_priority_fee.to_decimal(), tx.gas_price.to_decimal());
+  if (tx.type == kSetCode && !tx.to)
+    return fail(Code::malformed, "EIP-7702 transaction cannot be used to create contract");
   if (tx.type == kSetCode && tx.authorizations.empty())
-    return fail(Code::malformed, "a transaction of type 4 needs an authorisation");
+    return fail(Code::malformed, "EIP-7702 transaction with empty auth list");
   return {};
 }
 
@@ -126,7 +127,7 @@ Result<Parsed> parse(BytesView encoded) {
   const std::uint8_t first = encoded[0];
   if (first < kFirstListByte) {
     if (first != kAccessList && first != kDynamicFee && first != kSetCode)
-      return fail(Code::malformed, "transaction type {} is not supported; 0, 1, 2 and 4 are", first);
+      return fail(Code::malformed, "transaction type not supported: {} is none of 0, 1, 2 and 4", first);
     parsed.tx.type = first;
     encoded = encoded.subspan(1);
   }
@@ -204,6 +205,17 @@ Bytes signed_fields(const Transaction& tx) {
   return out;
 }
 
+Bytes with_signature(const Transaction& tx, Bytes items, const Web3Signature& signature) {
+  rlp::put_uint(items, signature.v);
+  rlp::put_uint(items, signature.r);
+  rlp::put_uint(items, signature.s);
+  Bytes out;
+  out.reserve(items.size() + 10);
+  if (tx.type != kLegacy) out.push_back(tx.type);
+  rlp::put_list(out, items);
+  return out;
+}
+
 }  // namespace
 
 Result<UnverifiedTransaction> parse_web3_transaction(BytesView encoded) {
@@ -231,14 +243,13 @@ Bytes sign_web3_transaction(const KeyPair& key, const Transaction& tx) {
   const std::uint64_t parity = signature[64];
   std::uint64_t v = parity;
   if (tx.type == kLegacy) v += tx.chain_id ? kReplayProtectionV + 2 * *tx.chain_id : kNoReplayProtectionV;
-  rlp::put_uint(items, v);
-  rlp::put_uint(items, U256::from_be(BytesView(signature).first(32)));
-  rlp::put_uint(items, U256::from_be(BytesView(signature).subspan(32, 32)));
-  Bytes out;
-  out.reserve(items.size() + 10);
-  if (tx.type != kLegacy) out.push_back(tx.type);
-  rlp::put_list(out, items);
-  return out;
+  return with_signature(
+      tx, std::move(items),
+      {v, U256::from_be(BytesView(signature).first(32)), U256::from_be(BytesView(signature).subspan(32, 32))});
+}
+
+Bytes encode_web3_transaction(const Transaction& tx, const Web3Signature& signature) {
+  return with_signature(tx, signed_fields(tx), signature);
 }
 
 }  // namespace hanse

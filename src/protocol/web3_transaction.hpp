@@ -17,4 +17,7 @@ struct Web3Signature {
 };
 Result<Web3Signature> web3_signature_of(BytesView encoded);   // of a transaction that decodes
 
+// Returns the wire form of the transaction with this signature, which need not be valid.
+Bytes encode_web3_transaction(const Transaction& tx, const Web3Signature& signature);
+
 }  // namespace hanse

@@ -13,8 +13,37 @@ constexpr std::string_view kNodeRequests[] = {
     "SubmitTransaction", "WaitReceipt",      "GetTransaction", "GetBlock",        "GetBlockReceipts", "GetHead",
     "CallContract",      "EstimateGas",      "GetAccount",     "GetStorage",      "GetLogs",          "GetGroupInfo",
     "GetStatus",         "TraceTransaction", "TraceBlock",     "TraceCall",       "CreateAccessList", "WaitBlocks",
-    "WaitTransactions",  "GetPool",          "Simulate",       "GetPendingBlock", "GetUsage",         "GetProof"};
+    "WaitTransactions",  "GetPool",          "Simulate",       "GetPendingBlock", "GetUsage",         "GetProof",
+    "GetStorageValues",  "GetRetention"};
 static_assert(std::size(kNodeRequests) == std::tuple_size_v<NodePort>);
+
+// Added to the number of a request that uses fields which the nodes of some releases would skip. Those nodes reject
+// the unknown number instead of returning a wrong result.
+constexpr std::uint16_t kExtendedRequest = 0x100;
+
+bool is_extended(const BlockOverride& block, const std::vector<AccountOverride>& accounts) {
+  return block.blob_base_fee ||
+         std::ranges::any_of(accounts, [](const auto& account) { return account.move_precompile_to.has_value(); });
+}
+
+template <class Request>
+bool is_extended(const Request& request) {
+  [[maybe_unused]] const auto has_extended = [](const auto& list) {
+    return std::ranges::any_of(list, [](const auto& item) { return is_extended(item); });
+  };
+  if constexpr (std::same_as<Request, CallContract>)
+    return !request.authorizations.empty() || is_extended(request.block, request.overrides);
+  else if constexpr (std::same_as<Request, Simulate>) return has_extended(request.blocks);
+  else if constexpr (std::same_as<Request, Simulate::Block>)
+    return is_extended(request.block, request.overrides) || has_extended(request.calls);
+  else if constexpr (requires { request.call; }) return is_extended(request.call);
+  else return false;
+}
+
+Head without_extension(Head head) {
+  if (head.request >= kExtendedRequest) head.request -= kExtendedRequest;
+  return head;
+}
 
 template <class PortWire>
 struct Encoder {
@@ -23,13 +52,14 @@ struct Encoder {
     EncodedCall call{PortWire::template head_of<Request>(), PortWire::body_of(request), kAnswerWithinMs};
     if constexpr (requires { request.timeout_ms; }) call.timeout_ms = request.timeout_ms + kAfterWaitMs;
     if constexpr (std::same_as<Request, SubmitTransaction>) call.timeout_ms = kSubmitWithinMs;
+    if (is_extended(request)) call.head.request += kExtendedRequest;
     transport(std::move(call), decoding(std::move(reply)));
   }
   Transport transport;
 };
 
 bool is_well_formed(const TraceOptions& options) {
-  return options.tracer <= TracerKind::javascript && std::ranges::all_of(options.tracers, [](const NamedTracer& one) {
+  return options.tracer <= TracerKind::vm_trace && std::ranges::all_of(options.tracers, [](const NamedTracer& one) {
            return one.options.tracer != TracerKind::several && is_well_formed(one.options);
          });
 }
@@ -74,7 +104,7 @@ GroupPorts remote(const Transport& transport) {
 void serve(const GroupPorts& group, bool runs_scripts, const Head& head, BytesView body, RawReply reply) {
   Checker checker{group, runs_scripts};
   if (head.port == PortId::health) HealthWire::serve(checker, head, body, std::move(reply));
-  else NodeWire::serve(checker, head, body, std::move(reply));
+  else NodeWire::serve(checker, without_extension(head), body, std::move(reply));
 }
 
 GroupPorts encoded(GroupPorts group) {
@@ -85,7 +115,8 @@ GroupPorts encoded(GroupPorts group) {
 
 std::string_view request_name(const Head& head) {
   if (head.port == PortId::health) return "GetProblems";
-  return head.port == PortId::node && head.request < std::size(kNodeRequests) ? kNodeRequests[head.request] : "unknown";
+  const std::size_t index = without_extension(head).request;
+  return head.port == PortId::node && index < std::size(kNodeRequests) ? kNodeRequests[index] : "unknown";
 }
 
 }  // namespace hanse::port

@@ -30,6 +30,25 @@ TEST_F(Served, AServiceOfALaterBuildIsToldWhichRequestsTheNodeLacks) {
       << "an unknown tag is skipped";
 }
 
+TEST_F(Served, FieldsThatAnOlderNodeMustNotSkipTravelUnderANumberThatItRejects) {
+  Head sent;
+  const GroupPorts service = remote([&](const EncodedCall& call, RawReply reply) {
+    sent = call.head;
+    EXPECT_EQ(outcome(call.head, *call.body), kReached);
+    reply(fail(kReached, "reached"));
+  });
+  const auto is_rejected = [&](auto request) {
+    service.node->send(std::move(request), [](const auto&) {});
+    return sent.request >= std::tuple_size_v<NodePort>;
+  };
+  const CallContract delegating{.authorizations = {Authorization()}};
+  EXPECT_FALSE(is_rejected(EstimateGas{{.tip = U256(1), .as_transaction = true}}));
+  EXPECT_TRUE(is_rejected(EstimateGas{delegating}));
+  EXPECT_TRUE(is_rejected(Simulate{.blocks = {{.calls = {{delegating}}}}}));
+  EXPECT_TRUE(is_rejected(CallContract{.overrides = {{.move_precompile_to = Address()}}}));
+  EXPECT_EQ(request_name(sent), "CallContract");
+}
+
 TEST_F(Served, OnlyWhatAFacadeWouldAskReachesTheNode) {
   EXPECT_EQ(outcome({.port = PortId::from_gateway}, {}), Code::refused);
   EXPECT_EQ(outcome(NodeWire::head_of<GetBlock>(), {0xff}), Code::bad_encoding);

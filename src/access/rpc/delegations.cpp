@@ -4,23 +4,21 @@
 
 #include <simdjson.h>
 
-#include <algorithm>
-
 #include "base/hex.hpp"
-#include "protocol/authority.hpp"
 
 namespace hanse::rpc {
 namespace {
 
 using simdjson::dom::element;
 
-constexpr std::size_t kAuthorizationsMax = 16;  // a signature each to recover, on the thread that serves sockets
+constexpr std::size_t kAuthorizationsMax = 10'000;  // they cost 250,000,000 gas
 
 Result<Authorization> authorization_of(const element& value) {
   const auto quantity = [&](const char* name) -> Result<U256> {  // absent: zero; some clients pad r and s to 32 bytes
     std::string_view text;
     const auto member = value[name];
     if (member.error() == simdjson::NO_SUCH_FIELD || member.is_null()) return U256();
+    if (member.is_uint64()) return U256(member.get_uint64().value_unsafe());
     if (member.get(text) != simdjson::SUCCESS) return fail(Code::bad_request, "{}: a quantity expected", name);
     return U256::from_quantity(text);
   };
@@ -31,32 +29,23 @@ Result<Authorization> authorization_of(const element& value) {
   const auto chain_id = quantity("chainId"), nonce = quantity("nonce"), parity = quantity("yParity"), r = quantity("r"), s = quantity("s");
   for (const auto* one : {&chain_id, &nonce, &parity, &r, &s})
     if (!*one) return pass(*one);
-  return Authorization{*chain_id, *address, nonce->limbs[0], static_cast<std::uint8_t>(parity->limbs[0] & 1), *r, *s};
-}
-
-Bytes delegation_to(const Address& address) {
-  if (address.is_zero()) return {};
-  Bytes code{0xef, 0x01, 0x00};
-  append(code, address);
-  return code;
+  if (!nonce->fits_u64() || *parity > U256(0xff)) return fail(Code::bad_request, "nonce or yParity is too large");
+  return Authorization{*chain_id, *address, nonce->limbs[0], static_cast<std::uint8_t>(parity->limbs[0]), *r, *s};
 }
 
 }  // namespace
 
-Result<std::vector<port::AccountOverride>> delegations_of(const element& authorizations) {
-  std::vector<port::AccountOverride> accounts;
+Result<std::vector<Authorization>> authorizations_of(const element& authorizations) {
+  std::vector<Authorization> entries;
   simdjson::dom::array list;
   if (authorizations.get(list) != simdjson::SUCCESS || list.size() > kAuthorizationsMax)
     return fail(Code::bad_request, "a list of at most {} entries expected", kAuthorizationsMax);
   for (const element entry : list) {
     const auto authorization = authorization_of(entry);
     if (!authorization) return pass(authorization);
-    const auto signer = authority_of(*authorization);
-    if (!signer) continue;
-    std::erase_if(accounts, [&](const auto& before) { return before.address == *signer; });
-    accounts.push_back({.address = *signer, .code = delegation_to(authorization->address)});
+    entries.push_back(*authorization);
   }
-  return accounts;
+  return entries;
 }
 
 }  // namespace hanse::rpc

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What the authorizations of a call object (EIP-7702) change: the code of the accounts that signed them.
+// Reads the authorization list of a call object (EIP-7702).
 #pragma once
 
 #include "protocol/ports/node_port.hpp"
@@ -11,7 +11,7 @@ class element;
 
 namespace hanse::rpc {
 
-// Each account once. What is not signed by anybody changes nothing. Errors: bad_request.
-Result<std::vector<port::AccountOverride>> delegations_of(const simdjson::dom::element& authorizations);
+// Signatures are checked when the call runs. Errors: bad_request.
+Result<std::vector<Authorization>> authorizations_of(const simdjson::dom::element& authorizations);
 
 }  // namespace hanse::rpc

@@ -5,6 +5,7 @@
 #include <simdjson.h>
 
 #include <algorithm>
+#include <set>
 
 #include "access/rpc/delegations.hpp"
 
@@ -16,13 +17,25 @@ using simdjson::dom::element;
 constexpr std::size_t kFilterItemsMax = 1'000;      // addresses, and alternatives of one topic
 constexpr std::size_t kTopicsMax = 4;
 constexpr std::size_t kOverridesMax = 10'000;  // accounts, and slots of each
+constexpr std::size_t kStorageValuesMax = 1'024;
 
+constexpr int kClientLimitExceeded = -38026;
 constexpr int kRefusedByNode = -32000;  // of what reads well and no node would take: geth's code
 
 const std::pair<std::string_view, BlockWord> kBlockWords[] = {
     {"latest", BlockWord::latest},       {"pending", BlockWord::pending},   {"safe", BlockWord::safe},
     {"finalized", BlockWord::finalized}, {"earliest", BlockWord::earliest},
 };
+
+bool is_empty_list(const element& value) { return value.is_array() && value.get_array().value_unsafe().size() == 0; }
+
+// Libraries also pass their own names of types, such as "eip1559". The other fields then decide.
+std::optional<std::uint64_t> transaction_type_of(const element& value) {
+  std::string_view text;
+  if (value.get(text) != simdjson::SUCCESS) return std::nullopt;
+  const auto type = U256::from_quantity(text);
+  return type ? std::optional(type->limbs[0]) : std::nullopt;
+}
 
 }  // namespace
 
@@ -103,6 +116,18 @@ BlockParam Params::block_or_latest(std::size_t place, std::string_view name) {
   return value ? block_of(*value, name) : BlockParam(BlockWord::latest);
 }
 
+std::vector<std::string> Params::texts(std::size_t place, std::string_view name) {
+  std::vector<std::string> texts;
+  const auto value = at(place, name);
+  simdjson::dom::array list;
+  if (!value || value->get(list) != simdjson::SUCCESS || list.size() > kOverridesMax) {
+    wrong(name, fmt::format("a list of at most {} strings expected", kOverridesMax));
+    return texts;
+  }
+  for (const element item : list) texts.emplace_back(text_of(item, name));
+  return texts;
+}
+
 std::vector<double> Params::numbers(std::size_t place, std::string_view name) {
   std::vector<double> numbers;
   if (!has(place)) return numbers;
@@ -130,13 +155,15 @@ port::BlockRef Params::block_ref(std::size_t place, std::string_view name) {
 
 bool Params::is_pending(std::size_t place) { return block_or_latest(place, "block") == BlockParam(BlockWord::pending); }
 
-port::CallContract Params::contract_call(std::size_t place) {
+port::CallContract Params::contract_call(std::size_t place) { return transaction(place).call; }
+
+TransactionParam Params::transaction(std::size_t place) {
   const auto value = at(place, "transaction");
-  return value ? call_of(*value).call : port::CallContract();
+  return value ? call_of(*value) : TransactionParam();
 }
 
-port::Simulate::Call Params::call_of(const element& value) {
-  port::Simulate::Call out;
+TransactionParam Params::call_of(const element& value) {
+  TransactionParam out;
   port::CallContract& call = out.call;
   simdjson::dom::object object;
   if (value.get(object) != simdjson::SUCCESS) {
@@ -144,33 +171,38 @@ port::Simulate::Call Params::call_of(const element& value) {
     return out;
   }
   std::optional<Bytes> data, input;
-  std::optional<U256> gas_price, max_fee, max_tip;
   for (const auto [key, item] : object) {
     if (item.is_null()) continue;
     if (key == "from") call.from = address_of(item, "from");
     else if (key == "to") call.to = address_of(item, "to");
     else if (key == "value") call.value = quantity_of(item, "value");
-    else if (key == "gas") call.gas_limit = quantity64_of(item, "gas");
-    else if (key == "gasPrice") gas_price = quantity_of(item, key);
-    else if (key == "maxFeePerGas") max_fee = quantity_of(item, key);
-    else if (key == "maxPriorityFeePerGas") max_tip = quantity_of(item, key);
+    else if (key == "gas") out.gas_limit = quantity64_of(item, "gas");
+    else if (key == "gasPrice") out.gas_price = quantity_of(item, key);
+    else if (key == "maxFeePerGas") out.max_fee = quantity_of(item, key);
+    else if (key == "maxPriorityFeePerGas") out.max_tip = quantity_of(item, key);
     else if (key == "nonce") out.nonce = quantity64_of(item, key);
     else if (key == "chainId") call.chain_id = quantity64_of(item, key);
     else if (key == "accessList") call.access_list = access_list_of(item);
     else if (key == "data") data = bytes_of(item, "data");
     else if (key == "input") input = bytes_of(item, "input");
+    else if (key == "type") out.type = transaction_type_of(item);
+    else if ((key == "blobVersionedHashes" || key == "blobs") && !is_empty_list(item))
+      refuse("transaction type not supported: this chain has no blobs", kRefusedByNode);
     else if (key == "authorizationList") {
-      auto delegations = delegations_of(item);
-      if (delegations) call.overrides = std::move(*delegations);
-      else wrong(key, delegations.error().text);
+      auto authorizations = authorizations_of(item);
+      if (authorizations) call.authorizations = std::move(*authorizations);
+      else wrong(key, authorizations.error().text);
     }
   }
-  if (gas_price && (max_fee || max_tip))
+  if (out.gas_price && (out.max_fee || out.max_tip))
     refuse("both gasPrice and (maxFeePerGas or maxPriorityFeePerGas) specified", kRefusedByNode);
-  if (max_fee && max_tip && *max_fee < *max_tip)
+  if (out.max_fee && out.max_tip && *out.max_fee < *out.max_tip)
     refuse("max priority fee per gas higher than max fee per gas", kRefusedByNode);
-  call.gas_price = gas_price.value_or(max_fee.value_or(U256()));
-  out.tip = gas_price.value_or(max_tip.value_or(U256()));
+  if (!call.to && !call.authorizations.empty())
+    refuse("EIP-7702 transaction cannot be used to create contract", kRefusedByNode);
+  call.gas_limit = out.gas_limit.value_or(0);
+  call.gas_price = out.gas_price.value_or(out.max_fee.value_or(U256()));
+  if (!out.gas_price) call.tip = out.max_tip.value_or(U256());
   if (data && input && *data != *input) wrong("data", "differs from input; send one of the two");
   call.input = input ? std::move(*input) : data ? std::move(*data) : Bytes();
   return out;
@@ -194,6 +226,11 @@ std::vector<port::AccountOverride> Params::state_overrides_of(const element& val
     if (!ok()) break;
     overrides.push_back(account_override_of(*address, item));
   }
+  std::set<Address> overridden;
+  for (const auto& account : overrides) overridden.insert(account.address);
+  for (const auto& account : overrides)
+    if (account.move_precompile_to && overridden.contains(*account.move_precompile_to))
+      refuse(fmt::format("account {} is already overridden", to_hex0x(*account.move_precompile_to)), kRefusedByNode);
   return overrides;
 }
 
@@ -208,6 +245,8 @@ port::AccountOverride Params::account_override_of(const Address& address, const 
     if (key == "balance") out.balance = quantity_of(item, key);
     else if (key == "nonce") out.nonce = quantity64_of(item, key);
     else if (key == "code") out.code = bytes_of(item, key);
+    else if (key == "movePrecompileToAddress" || key == "MovePrecompileToAddress")
+      out.move_precompile_to = address_of(item, key);
     else if (key == "state") out.slots = slots_of(item, key), out.whole_storage = true;
     else if (key == "stateDiff") out.slots = slots_of(item, key), some_slots = true;
     else wrong("state overrides", fmt::format("{} cannot be overridden", key.substr(0, 40)));
@@ -232,6 +271,31 @@ std::vector<std::pair<Hash, Hash>> Params::slots_of(const element& value, std::s
   return slots;
 }
 
+std::vector<AccessListEntry> Params::slots_by_account(std::size_t place) {
+  std::vector<AccessListEntry> accounts;
+  const auto value = at(place, "slots");
+  simdjson::dom::object object;
+  if (!value || value->get(object) != simdjson::SUCCESS || object.size() > kOverridesMax) {
+    wrong("slots", fmt::format("an object of at most {} accounts expected", kOverridesMax));
+    return accounts;
+  }
+  std::size_t count = 0;
+  for (const auto [key, item] : object) {
+    const auto address = fixed_from_hex<20>(key);
+    simdjson::dom::array slots;
+    if (!address) wrong("slots", address.error().text);
+    else if (item.get(slots) != simdjson::SUCCESS) wrong("slots", "a list for each account expected");
+    else count += slots.size();
+    if (count > kStorageValuesMax)
+      refuse(fmt::format("too many slots (max {})", kStorageValuesMax), kClientLimitExceeded);
+    if (!ok()) break;
+    accounts.push_back({*address, {}});
+    for (const element slot : slots) accounts.back().slots.push_back(slot_of(slot, "slots"));
+  }
+  if (count == 0) refuse("empty request");
+  return accounts;
+}
+
 port::BlockOverride Params::block_override(std::size_t place) {
   return has(place) ? block_overrides_of(array_->at(skipped_ + place).value_unsafe()) : port::BlockOverride();
 }
@@ -250,7 +314,8 @@ port::BlockOverride Params::block_overrides_of(const element& value) {
     else if (key == "baseFeePerGas" || key == "baseFee") out.base_fee = quantity64_of(item, key);
     else if (key == "feeRecipient" || key == "coinbase") out.beneficiary = address_of(item, key);
     else if (key == "prevRandao" || key == "random") out.prevrandao = hash_of(item, key);
-    else if (key != "difficulty" && key != "blobBaseFee" && key != "withdrawals")
+    else if (key == "blobBaseFee") out.blob_base_fee = quantity64_of(item, key);
+    else if (key != "difficulty" && (key != "withdrawals" || !is_empty_list(item)))
       wrong("block overrides", fmt::format("{} cannot be overridden", key.substr(0, 40)));
   }
   return out;

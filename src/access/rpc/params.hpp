@@ -35,6 +35,22 @@ struct LogFilterParam {
   std::vector<std::vector<Hash>> topics;
 };
 
+// Ethereum's call object. The optional fields are those that the client set.
+struct TransactionParam {
+  port::CallContract call;
+  std::optional<std::uint64_t> nonce, gas_limit;
+  std::optional<U256> gas_price, max_fee, max_tip;
+  std::optional<std::uint64_t> type;
+};
+
+struct TraceFilterParam {
+  BlockParam first = BlockWord::latest, last = BlockWord::latest;
+  std::vector<Address> senders, recipients;  // an empty list matches all
+  bool is_union = false;                     // a match in one of two lists is enough
+  std::uint64_t skipped = 0;
+  std::optional<std::uint64_t> count;
+};
+
 struct SimulationParam {
   port::Simulate simulation;
   bool full = false;  // with transactions, else their hashes
@@ -77,7 +93,10 @@ class Params {
   // Or absent. `with_scripts`: the client may send a tracer of its own.
   port::TraceOptions trace_options(std::size_t place, bool with_scripts, bool of_call = false);
   TraceCallParam trace_call_options(std::size_t place);               // what only a call has, of the same object
-  port::UnsignedTransaction unsigned_transaction(std::size_t place);  // what eth_sendTransaction takes
+  TransactionParam transaction(std::size_t place);
+  TraceFilterParam trace_filter(std::size_t place);
+  std::vector<AccessListEntry> slots_by_account(std::size_t place);
+  std::vector<std::string> texts(std::size_t place, std::string_view name);
   port::MineBlocks blocks_to_mine(std::size_t place);  // what evm_mine takes; one block where it is absent
   std::string json(std::size_t place, std::string_view name);         // as it came; of a text what stands in it
   std::vector<proof::SlotClaim> slots(std::size_t place);
@@ -110,7 +129,7 @@ class Params {
   std::vector<proof::SlotClaim> slot_list_of(const simdjson::dom::element& value);
   Address address_of(const simdjson::dom::element& value, std::string_view name);
   BlockParam block_of(const simdjson::dom::element& value, std::string_view name);
-  port::Simulate::Call call_of(const simdjson::dom::element& value);
+  TransactionParam call_of(const simdjson::dom::element& value);
   port::Simulate::Block simulated_block_of(const simdjson::dom::element& value);
   std::vector<port::AccountOverride> state_overrides_of(const simdjson::dom::element& value);
   port::BlockOverride block_overrides_of(const simdjson::dom::element& value);

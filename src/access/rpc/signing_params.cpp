@@ -7,31 +7,6 @@
 
 namespace hanse::rpc {
 
-// Fees that are not named are zero. Who names a gasPrice gets a transaction of the kind that has one.
-port::UnsignedTransaction Params::unsigned_transaction(std::size_t place) {
-  port::CallContract call = contract_call(place);
-  port::UnsignedTransaction out;
-  if (!ok()) return out;
-  Transaction& tx = out.fields;
-  tx.type = 2;
-  for (const auto [key, item] : simdjson::dom::object(at(place, "transaction")->get_object().value_unsafe())) {
-    if (item.is_null()) continue;
-    if (key == "nonce") out.nonce = quantity64_of(item, key);
-    else if (key == "maxPriorityFeePerGas") tx.max_priority_fee = quantity_of(item, key);
-    else if (key == "gasPrice") tx.type = call.access_list.empty() ? 0 : 1;
-    else if (key == "authorizationList" || key == "blobVersionedHashes")
-      wrong(key, "send it signed: this node signs none of that kind");
-  }
-  tx.sender = call.from;
-  tx.to = call.to;
-  tx.value = call.value;
-  tx.gas_limit = call.gas_limit;
-  tx.gas_price = std::max(call.gas_price, tx.max_priority_fee);
-  tx.input = std::move(call.input);
-  tx.access_list = std::move(call.access_list);
-  return out;
-}
-
 std::string Params::json(std::size_t place, std::string_view name) {
   const auto value = at(place, name);
   if (!value) return {};

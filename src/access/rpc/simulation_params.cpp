@@ -53,7 +53,11 @@ port::Simulate::Block Params::simulated_block_of(const element& value) {
     if (item.get(calls) != simdjson::SUCCESS || calls.size() > kCallsMax)
       wrong(key, fmt::format("a list of at most {} expected", kCallsMax));
     if (!ok()) break;
-    for (const element call : calls) out.calls.push_back(call_of(call));
+    for (const element call : calls) {
+      TransactionParam tx = call_of(call);
+      const U256 tip = tx.call.tip.value_or(tx.call.gas_price);
+      out.calls.push_back({std::move(tx.call), tx.nonce, tip, tx.gas_limit.has_value()});
+    }
   }
   return out;
 }

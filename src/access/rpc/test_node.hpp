@@ -124,6 +124,15 @@ class TestNode {
     reply(port::GetAccount::Reply{balance, 5, 7, {0x60, 0x00}, "[]"});
   }
   void handle(port::GetStorage request, ReplyTo<port::GetStorage> reply) { reply(request.slot); }
+  void handle(const port::GetStorageValues& request, ReplyTo<port::GetStorageValues> reply) {
+    std::vector<Hash> values;
+    for (const AccessListEntry& account : request.accounts)
+      values.insert(values.end(), account.slots.begin(), account.slots.end());
+    reply(std::move(values));
+  }
+  void handle(port::GetRetention, ReplyTo<port::GetRetention> reply) {
+    reply(port::GetRetention::Reply{head_number, block_.hash});
+  }
   void handle(port::GetLogs request, ReplyTo<port::GetLogs> reply) {
     logs_asked = request;
     if (event_in_each_block) return reply(logs_of_each_block(request));

@@ -146,6 +146,29 @@ void Params::read_tracer(std::string_view name, port::TraceOptions& options) {
         fmt::format("{}; there are {}, and without a name the one that shows each instruction", problem, known_names));
 }
 
+TraceFilterParam Params::trace_filter(std::size_t place) {
+  TraceFilterParam filter;
+  const auto value = at(place, "filter");
+  simdjson::dom::object object;
+  if (!value || value->get(object) != simdjson::SUCCESS) {
+    wrong("filter", "an object expected");
+    return filter;
+  }
+  for (const auto [key, item] : object) {
+    if (item.is_null()) continue;
+    if (key == "fromBlock") filter.first = block_of(item, key);
+    else if (key == "toBlock") filter.last = block_of(item, key);
+    else if (key == "fromAddress") filter.senders = addresses_of(item);
+    else if (key == "toAddress") filter.recipients = addresses_of(item);
+    else if (key == "after") filter.skipped = quantity64_of(item, key);
+    else if (key == "count") filter.count = quantity64_of(item, key);
+    else if (key == "mode") filter.is_union = text_of(item, key) == "union";
+  }
+  if (std::holds_alternative<Hash>(filter.first) || std::holds_alternative<Hash>(filter.last))
+    wrong("filter", "block numbers or tags expected, not hashes");
+  return filter;
+}
+
 bool Params::flag_of(const element& value, std::string_view name) {
   bool flag = false;
   if (value.get(flag) != simdjson::SUCCESS) wrong(name, "true or false expected");

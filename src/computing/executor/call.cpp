@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Calls without effect, and the gas that one needs.
-#include "base/check.hpp"
+#include "computing/executor/call.hpp"
+
 #include "base/hex.hpp"
 #include "computing/executor/begin_block.hpp"
-#include "computing/executor/run_transaction.hpp"
+#include "computing/executor/prepared_call.hpp"
 #include "computing/vm/tracer.hpp"
 
 namespace hanse::executor {
@@ -12,60 +12,81 @@ namespace {
 
 constexpr std::uint64_t kBriefGas = 100'000;   // a fraction of a millisecond
 
-std::uint64_t gas_limit_of(const GroupConfig& config, const CallRequest& request) {
-  return request.gas_limit == 0 ? config.tx_gas_limit : std::min(request.gas_limit, config.tx_gas_limit);
+std::uint64_t capped_gas(const vm::BlockInfo& block, const CallRequest& request) {
+  const std::uint64_t cap =
+      std::min({block.tx_gas_limit_max, block.gas_limit, request.gas_cap.value_or(block.gas_limit)});
+  return request.gas_limit == 0 ? cap : std::min(request.gas_limit, cap);
 }
 
-// What a client asks may be read by anybody; what it is about to send needs the sender's permissions.
-enum class Purpose { to_know, to_send };
+Result<void> set_up(const BlockContext& context, const CallRequest& request, Workspace& workspace) {
+  begin_block(context, workspace.journal);
+  put_instead(*context.config, request.block, workspace.block);
+  return override_contracts(*context.config, request.code_overrides, workspace);
+}
 
-Result<vm::Outcome> run(Workspace& workspace, const GroupConfig& config, const CallRequest& request, Purpose purpose,
-                        std::uint64_t gas_limit, vm::Tracer* tracer = nullptr) {
-  const TransactionKind kind = request.is_native ? TransactionKind::native : TransactionKind::web3;
-  const vm::Message message{.type = static_cast<std::uint8_t>(request.access_list.empty() ? 0 : 1),
-                            .keep_nonce = true,
-                            .sender_may_have_code = true,
-                            .is_question = purpose == Purpose::to_know,
-                            .from = request.from,
-                            .to = request.to,
-                            .gas_limit = gas_limit,
-                            .code_size_max = code_size_max(config.features, kind),
-                            .gas_price = config.gas_price.is_zero() ? U256() : request.gas_price,
-                            .value = request.value,
-                            .input = request.input,
-                            .access_list = request.access_list};
+// Returns the result of `run` and rolls back its changes.
+template <class Run>
+Result<vm::Outcome> rolled_back(Workspace& workspace, const Run& run) {
   workspace.journal.begin_transaction();
-  workspace.evm.trace(tracer);
-  if (tracer) tracer->begin(message, workspace.block, workspace.journal);
-  auto ended = workspace.evm.transact(message);
-  if (!ended) return pass(ended);
-  if (request.is_native) refuse_unread(workspace.evm, config, message, *ended);
-  if (tracer) tracer->end(ended->gas_used, ended->text);
-  workspace.journal.end_transaction(false);
-  return std::move(*ended);
+  auto outcome = run();
+  if (outcome) workspace.journal.end_transaction(false);
+  return outcome;
 }
 
-std::unexpected<Error> failure(const vm::Outcome& outcome) {
-  if (outcome.ending != vm::Ending::reverted) return fail(Code::execution_failed, "execution failed: {}", outcome.text);
-  return fail(Code::execution_reverted, "execution {}, data {}", message_of(outcome), to_hex0x(outcome.output));
+// Why there is no estimate. `allowance` is the part of `limit` that the sender can pay for.
+std::unexpected<Error> estimate_error(const vm::Outcome& outcome, std::uint64_t allowance, std::uint64_t limit) {
+  if (outcome.ending == vm::Ending::reverted)
+    return fail(Code::execution_reverted, "execution {}, data {}", message_of(outcome), to_hex0x(outcome.output));
+  if (outcome.reason != vm::Reason::out_of_gas && outcome.reason != vm::Reason::intrinsic_gas)
+    return fail(Code::execution_failed, "{}", outcome.text);
+  return fail(Code::execution_failed, "gas required exceeds allowance ({}): {}", allowance,
+              allowance < limit ? "insufficient funds for gas * price + value" : outcome.text);
 }
 
 CallResult result_of(const vm::Evm& evm, const CallRequest& request, vm::Outcome outcome) {
   std::string message = message_of(outcome);
-  return {status_of(evm, request.to, outcome), std::move(outcome.output), outcome.gas_used, std::move(message)};
+  return {status_of(evm, request.to, outcome), std::move(outcome.output), outcome.gas_used, std::move(message),
+          outcome.ending == vm::Ending::rejected};
 }
 
 }  // namespace
 
+std::vector<CodeOverride> code_overrides_of(std::span<const port::AccountOverride> overrides) {
+  std::vector<CodeOverride> out;
+  for (const port::AccountOverride& account : overrides)
+    if (account.code || account.move_precompile_to) out.push_back({account.address, account.move_precompile_to});
+  return out;
+}
+
+CallRequest call_request(const port::CallContract& call) {
+  return {.from = call.from,
+          .to = call.to,
+          .value = call.value,
+          .input = call.input,
+          .gas_limit = call.gas_limit,
+          .gas_price = call.gas_price,
+          .access_list = call.access_list,
+          .block = call.block,
+          .is_native = call.is_native,
+          .tip = call.tip,
+          .authorizations = call.authorizations,
+          .as_transaction = call.as_transaction,
+          .code_overrides = code_overrides_of(call.overrides)};
+}
+
 Result<CallResult> call(const BlockContext& context, const CallRequest& request, const state::StateReader& state,
                         vm::Tracer* tracer) {
-  const GroupConfig& config = *context.config;
   Workspace workspace(context, state);
-  begin_block(context, workspace.journal);
-  put_instead(config, request.block, workspace.block);
-  const std::uint64_t gas_limit = gas_limit_of(config, request);
-  const auto run_for = [&](vm::Tracer* told) {
-    return run(workspace, config, request, Purpose::to_know, gas_limit, told);
+  if (const auto ready = set_up(context, request, workspace); !ready) return pass(ready);
+  PreparedCall prepared(workspace, *context.config, request);
+  const std::uint64_t cap = capped_gas(workspace.block, request);
+  const bool is_limit_exact = request.gas_limit != 0 && !request.as_transaction;
+  const auto limit = is_limit_exact ? cap : prepared.choose_limit(cap);
+  if (!limit) return pass(limit);
+  const auto run_for = [&](vm::Tracer* observer) {
+    return rolled_back(workspace, [&] {
+      return is_limit_exact ? prepared.run(*limit, observer) : prepared.run_affordable(*limit, observer);
+    });
   };
   if (vm::Tracer* first = tracer ? tracer->rehearsal() : nullptr)
     if (const auto rehearsed = run_for(first); !rehearsed) return pass(rehearsed);
@@ -77,29 +98,33 @@ Result<CallResult> call(const BlockContext& context, const CallRequest& request,
 std::optional<CallResult> call_briefly(const BlockContext& context, const CallRequest& request,
                                        const state::StateReader& state, vm::Tracer* tracer) {
   const GroupConfig& config = *context.config;
-  const bool is_paid = !config.gas_price.is_zero() && !request.gas_price.is_zero();   // who cannot pay depends on the limit
-  if (is_paid || gas_limit_of(config, request) < kBriefGas) return std::nullopt;
+  // What a call pays depends on its gas limit, and each authorization costs a signature recovery.
+  const bool is_paid = !request.gas_price.is_zero() && (!config.gas_price.is_zero() || request.block.base_fee);
+  if (is_paid || !request.authorizations.empty()) return std::nullopt;
   Workspace workspace(context, state);
-  begin_block(context, workspace.journal);
-  put_instead(config, request.block, workspace.block);
+  const auto ready = set_up(context, request, workspace);
+  if (!ready || capped_gas(workspace.block, request) < kBriefGas) return std::nullopt;
   workspace.block.brief = true;
-  auto outcome = run(workspace, config, request, Purpose::to_know, kBriefGas, tracer);
+  PreparedCall prepared(workspace, config, request);
+  auto outcome = rolled_back(workspace, [&] { return prepared.run(kBriefGas, tracer); });
   if (!outcome || (outcome->ending != vm::Ending::success && outcome->ending != vm::Ending::reverted)) return std::nullopt;
   return result_of(workspace.evm, request, std::move(*outcome));
 }
 
 Result<std::uint64_t> estimate_gas(const BlockContext& context, const CallRequest& request,
                                    const state::StateReader& state) {
-  const GroupConfig& config = *context.config;
   Workspace workspace(context, state);
-  begin_block(context, workspace.journal);
-  put_instead(config, request.block, workspace.block);
-  std::uint64_t enough = gas_limit_of(config, request);
-  auto outcome = run(workspace, config, request, Purpose::to_send, enough);
+  if (const auto ready = set_up(context, request, workspace); !ready) return pass(ready);
+  PreparedCall prepared(workspace, *context.config, request);
+  prepared.message().is_question = false;
+  const auto limit = prepared.choose_limit(capped_gas(workspace.block, request));
+  if (!limit) return pass(limit);
+  std::uint64_t enough = prepared.affordable_gas(*limit);
+  const auto outcome = rolled_back(workspace, [&] { return prepared.run_affordable(*limit); });
   if (!outcome) return pass(outcome);
-  if (outcome->ending != vm::Ending::success) return failure(*outcome);
+  if (outcome->ending != vm::Ending::success) return estimate_error(*outcome, enough, *limit);
   const auto try_with = [&](std::uint64_t gas_limit) -> Result<bool> {
-    auto tried = run(workspace, config, request, Purpose::to_send, gas_limit);
+    const auto tried = rolled_back(workspace, [&] { return prepared.run(gas_limit); });
     if (!tried) return pass(tried);
     return tried->ending == vm::Ending::success;
   };

@@ -68,12 +68,14 @@ struct ExecutedBlock {
   commitment::TrieDiffPtr tries;                // of BlockContext::commit
   std::optional<Hash> ethereum_hash;            // with Feature::ethereum_header
   std::optional<SerialReason> serial_reason;    // no part of the result
+  std::vector<std::pair<std::uint32_t, Code>> skipped = {};  // places of invalid transactions, with the reason
 
   const Hash& web3_hash() const { return ethereum_hash ? *ethereum_hash : header_hash; }
 };
 
 // `transactions` are those of the payload, in order; null `parallel`: one thread. Stops deterministically at
 // block_gas_limit, and before its receipts get too long (the first always runs); state-dependent failures are receipts.
+// With Feature::execution_v2, a transaction that cannot start is skipped instead and has no receipt.
 // An Error is this node's own trouble (disk), never a verdict on the block.
 Result<ExecutedBlock> execute_block(const BlockContext& context, std::span<const Transaction* const> transactions,
                                     const state::StateReader& parent, ParallelExecution* parallel = nullptr);
@@ -89,34 +91,5 @@ Result<ExecutedBlock> execute_block(const BlockContext& context, std::span<const
 struct PartResult;
 Result<ExecutedBlock> join_parts(const BlockContext& context, std::span<const Transaction* const> transactions,
                                  std::vector<PartResult> results, ParallelExecution* parallel = nullptr);
-
-struct CallRequest {
-  Address from;
-  std::optional<Address> to;
-  U256 value;
-  Bytes input;
-  std::uint64_t gas_limit = 0;                  // 0: the group's tx_gas_limit
-  U256 gas_price;
-  std::vector<AccessListEntry> access_list;
-  port::BlockOverride block;
-  bool is_native = false;                       // fails as a native transaction does
-};
-struct CallResult {
-  std::int32_t status = 0;                      // as Receipt::status
-  Bytes output;
-  std::uint64_t gas_used = 0;
-  std::string message;
-};
-// Runs without effect on the state after block `context.head.number`. What it does is told to `tracer`, if there is
-// one.
-Result<CallResult> call(const BlockContext& context, const CallRequest& request, const state::StateReader& state,
-                        vm::Tracer* tracer = nullptr);
-// The same for a call that is over soon, on a thread that must not wait for long: none when it takes more than a little gas,
-// or might go another way with more of it.
-std::optional<CallResult> call_briefly(const BlockContext& context, const CallRequest& request,
-                                       const state::StateReader& state, vm::Tracer* tracer = nullptr);
-// The least gas limit with which the call succeeds (binary search); execution_reverted or execution_failed otherwise.
-Result<std::uint64_t> estimate_gas(const BlockContext& context, const CallRequest& request,
-                                   const state::StateReader& state);
 
 }  // namespace hanse::executor

@@ -7,6 +7,7 @@
 #include "base/check.hpp"
 #include "computing/executor/begin_block.hpp"
 #include "computing/executor/overridden_state.hpp"
+#include "computing/executor/prepared_call.hpp"
 #include "computing/tracing/transfers.hpp"
 
 namespace hanse::executor {
@@ -27,7 +28,6 @@ enum Refusal : std::int32_t {
   kBlockIsFull = -38015,
   kNumbersFall = -38020,
   kTimesFall = -38021,
-  kSenderHasCode = -38024,
   kInitCodeTooLong = -38025,
   kTooManyBlocks = -38026,
   kOther = -32000,
@@ -43,8 +43,6 @@ std::int32_t refusal_of(vm::Reason reason) {
       return kCannotPay;
     case vm::Reason::intrinsic_gas:
       return kTooLittleGas;
-    case vm::Reason::sender_has_code:
-      return kSenderHasCode;
     case vm::Reason::init_code_too_long:
       return kInitCodeTooLong;
     case vm::Reason::gas_limit_too_high:
@@ -52,11 +50,6 @@ std::int32_t refusal_of(vm::Reason reason) {
     default:
       return kOther;
   }
-}
-
-U256 price_above(const U256& base_fee, const Transaction& tx) {
-  U256 price = base_fee;
-  return add_to(price, tx.max_priority_fee) ? std::min(price, tx.gas_price) : tx.gas_price;
 }
 
 class Simulation {
@@ -118,97 +111,127 @@ class Simulation {
     }
     Workspace workspace(context, *state_);
     begin_block(context, workspace.journal);
-    put_instead(config_, block.block, workspace.block);
-    if (!request_.validates) workspace.block.base_fee = 0;  // nobody pays it
-    std::vector<Transaction> transactions;
-    ExecutedBlock executed;
-    std::uint64_t gas_left = block.block.gas_limit.value_or(config_.block_gas_limit);
+    Simulate::Simulated simulated{.instead = with_inherited(block.block)};
+    put_instead(config_, simulated.instead, workspace.block);
+    if (auto applied = override_contracts(config_, code_overrides_of(block.overrides), workspace); !applied)
+      return applied;
+    std::uint64_t gas_left = simulated.instead.gas_limit.value_or(config_.block_gas_limit);
     for (const Simulate::Call& call : block.calls) {
-      Transaction tx = transaction_of(workspace, call, gas_left, transactions.size());
-      if (call.call.gas_limit > gas_left)
-        refuse(kBlockIsFull,
-               fmt::format("block gas limit reached: {} of gas are left, {} wanted", gas_left, call.call.gas_limit));
+      if (auto ran = run_call(workspace, call, gas_left, simulated); !ran) return ran;
       if (reply_.refused != 0) return {};
-      auto receipt = run_call(workspace, tx);
-      if (!receipt) return pass(receipt);
-      if (reply_.refused != 0) return {};
-      gas_left -= std::min(gas_left, receipt->gas_used);
-      transactions.push_back(std::move(tx));
-      executed.receipts.push_back(std::move(*receipt));
+      gas_left -= std::min(gas_left, simulated.receipts.back().gas_used);
     }
     auto diff = workspace.journal.diff();
     if (!diff) return pass(diff);
-    finish(context, block.block, std::move(*diff), std::move(transactions), std::move(executed));
+    finish(context, std::move(*diff), std::move(simulated));
     return {};
   }
 
-  // As the client could sign it: with the sender's next nonce and the gas that is left, where it names none.
-  Transaction transaction_of(Workspace& workspace, const Simulate::Call& call, std::uint64_t gas_left,
-                             std::size_t place) {
-    Transaction tx{.kind = TransactionKind::web3, .type = 2, .sender = call.call.from, .to = call.call.to};
-    const auto* sender = workspace.journal.peek_account(tx.sender);
-    tx.nonce = call.nonce.value_or(sender ? sender->nonce : 0);
+  // A block inherits the gas limit and the fee recipient of its parent.
+  port::BlockOverride with_inherited(port::BlockOverride own) const {
+    if (reply_.blocks.empty()) return own;
+    const port::BlockOverride& parent = reply_.blocks.back().instead;
+    if (!own.gas_limit) own.gas_limit = parent.gas_limit;
+    if (!own.beneficiary) own.beneficiary = parent.beneficiary;
+    return own;
+  }
+
+  // Returns the transaction that the client could sign for a call that ran as `message`.
+  Transaction transaction_of(const Simulate::Call& call, const vm::Message& message, std::size_t index) const {
+    Transaction tx{.kind = TransactionKind::web3, .sender = call.call.from, .to = call.call.to};
+    tx.type = call.call.authorizations.empty() ? 2 : 4;
+    tx.nonce = call.nonce.value_or(message.nonce);
     tx.value = call.call.value;
-    tx.gas_limit = std::min(call.call.gas_limit == 0 ? gas_left : call.call.gas_limit, config_.tx_gas_limit);
-    tx.gas_price = call.call.gas_price, tx.max_priority_fee = call.tip;
+    tx.gas_limit = message.gas_limit;
+    tx.gas_price = call.call.gas_price;
+    tx.max_priority_fee = call.tip;
     tx.chain_id = config_.web3_chain_id;
     tx.input = call.call.input;
     tx.access_list = call.call.access_list;
+    tx.authorizations = call.call.authorizations;
     // It has no signature: its hash tells it from the others of its block, and from those upon another parent.
     Bytes named = to_bytes(parent_);
-    append(named, as_bytes(fmt::format("{}:{}", number_, place)));
+    append(named, as_bytes(fmt::format("{}:{}", number_, index)));
     tx.hash = tx.identity = keccak256(named);
     return tx;
   }
 
-  Result<Receipt> run_call(Workspace& workspace, const Transaction& tx) {
-    vm::Message message = message_for(config_, tx);
-    workspace.journal.begin_transaction();
+  // Without validation, a call may leave out its fees.
+  void check_fees(const Simulate::Call& call, const PreparedCall& prepared, const U256& base_fee) {
+    const U256& fee_cap = call.call.gas_price;
+    if (fee_cap < base_fee && (request_.validates || !fee_cap.is_zero()))
+      refuse(kPriceTooLow, fmt::format("max fee per gas less than block base fee: maxFeePerGas: {}, baseFee: {}",
+                                       fee_cap.to_decimal(), base_fee.to_decimal()));
+    else if (request_.validates && prepared.is_underpriced())
+      refuse(kPriceTooLow,
+             fmt::format("transaction gas price below minimum: the fee cap and the tip must be at least {}",
+                         config_.gas_price.to_decimal()));
+  }
+
+  // Appends the call to `simulated`, or rejects the simulation.
+  Result<void> run_call(Workspace& workspace, const Simulate::Call& call, std::uint64_t gas_left,
+                        Simulate::Simulated& simulated) {
+    CallRequest request = call_request(call.call);
+    request.tip = call.tip;
+    request.as_transaction = true;
+    PreparedCall prepared(workspace, config_, request);
+    vm::Message& message = prepared.message();
     if (request_.validates) {
-      const U256 base_fee(workspace.block.base_fee);
-      if (!base_fee.is_zero()) message.gas_price = price_above(base_fee, tx);
-      if (message.gas_price < std::max(base_fee, config_.gas_price)) {
-        refuse(kPriceTooLow,
-               fmt::format("max fee per gas less than block base fee: {} is offered", tx.gas_price.to_decimal()));
-        return Receipt();
-      }
-    } else {
-      const auto* sender = workspace.journal.peek_account(tx.sender);
-      message.nonce = sender ? sender->nonce : 0;
-      message.sender_may_have_code = true;
-      message.gas_price = {};
+      message.nonce = call.nonce.value_or(message.nonce);
+      message.keep_nonce = false;
     }
-    workspace.evm.trace(request_.with_transfers ? &transfers_ : nullptr);
-    if (request_.with_transfers) transfers_.begin(message, workspace.block, workspace.journal);
-    auto ended = workspace.evm.transact(message);
-    if (!ended) return pass(ended);
-    vm::Outcome& outcome = *ended;
-    if (outcome.ending == vm::Ending::rejected) refuse(refusal_of(outcome.reason), outcome.text);
-    Receipt receipt{.version = 1, .status = status_of(workspace.evm, tx.to, outcome), .gas_used = outcome.gas_used};
+    check_fees(call, prepared, workspace.block.base_fee);
+    if (request.gas_limit > gas_left)
+      refuse(kBlockIsFull,
+             fmt::format("block gas limit reached: remaining: {}, required: {}", gas_left, request.gas_limit));
+    if (reply_.refused != 0) return {};
+
+    vm::Tracer* tracer = request_.with_transfers ? &transfers_ : nullptr;
+    const bool is_limit_exact = call.has_gas_limit || request.gas_limit != 0;
+    const std::uint64_t cap = std::min(is_limit_exact ? request.gas_limit : gas_left, config_.tx_gas_limit);
+    const auto limit = is_limit_exact ? cap : prepared.choose_limit(cap);
+    if (!limit) return pass(limit);
+    workspace.journal.begin_transaction();
+    auto outcome = is_limit_exact ? prepared.run(*limit, tracer) : prepared.run_affordable(*limit, tracer);
+    if (!outcome) return pass(outcome);
+    if (outcome->ending == vm::Ending::rejected) refuse(refusal_of(outcome->reason), outcome->text);
+    simulated.block.transactions.push_back(transaction_of(call, message, simulated.receipts.size()));
+    simulated.peak_gas.push_back(outcome->peak_gas);
+    const Receipt& receipt = simulated.receipts.emplace_back(take_receipt(workspace, message, std::move(*outcome)));
+    workspace.journal.end_transaction(true);
+    size_ += receipt.output.size() + request.input.size();
+    for (const LogEntry& log : receipt.logs) size_ += log.data.size() + sizeof(Receipt);
+    if (!budget_.allows(2 * size_) || !budget_.allows_time()) return std::unexpected(*budget_.spent());
+    return {};
+  }
+
+  Receipt take_receipt(Workspace& workspace, const vm::Message& message, vm::Outcome outcome) {
+    Receipt receipt{
+        .version = 1, .status = status_of(workspace.evm, message.to, outcome), .gas_used = outcome.gas_used};
     receipt.contract_address = outcome.created;
     receipt.logs = workspace.journal.take_logs();
     if (request_.with_transfers) receipt.logs = transfers_.take_logs();
     receipt.effective_gas_price = message.gas_price;
     receipt.message = message_of(outcome);
     receipt.output = std::move(outcome.output);
-    workspace.journal.end_transaction(true);
-    size_ += receipt.output.size() + tx.input.size();
-    for (const LogEntry& log : receipt.logs) size_ += log.data.size() + sizeof(Receipt);
-    if (!budget_.allows(2 * size_) || !budget_.allows_time()) return std::unexpected(*budget_.spent());
     return receipt;
   }
 
-  void finish(const BlockContext& context, const port::BlockOverride& instead, state::StateDiff diff,
-              std::vector<Transaction> transactions, ExecutedBlock executed) {
+  void finish(const BlockContext& context, state::StateDiff diff, Simulate::Simulated simulated) {
+    port::BlockView& block = simulated.block;
     std::vector<const Transaction*> ran;
-    for (const Transaction& tx : transactions) ran.push_back(&tx);
+    for (const Transaction& tx : block.transactions) {
+      ran.push_back(&tx);
+      block.transaction_hashes.push_back(tx.hash);
+    }
+    ExecutedBlock executed;
+    executed.receipts = std::move(simulated.receipts);
     complete_block(context, ran, std::move(diff), executed);
     if (!executed.diff->empty()) state_ = std::make_shared<const state::Overlay>(state_, executed.diff);
-    parent_ = hashes_[number_] = executed.header_hash;
-    port::BlockView view{.header = std::move(executed.header), .hash = executed.header_hash};
-    for (const Transaction& tx : transactions) view.transaction_hashes.push_back(tx.hash);
-    view.transactions = std::move(transactions);
-    reply_.blocks.push_back({std::move(view), instead, std::move(executed.receipts)});
+    parent_ = hashes_[number_] = block.hash = executed.header_hash;
+    block.header = std::move(executed.header);
+    simulated.receipts = std::move(executed.receipts);
+    reply_.blocks.push_back(std::move(simulated));
   }
 
   const BlockContext& base_;

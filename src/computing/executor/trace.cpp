@@ -68,7 +68,9 @@ Result<std::string> run_call(const TraceJob& job, const state::StateReader& stat
   const tracing::RunPlace nowhere;
   const auto tracer = tracing::make_tracer(job.options, {json, budget, nowhere});
   const auto result = call(job.context, *job.call, state, tracer.get());
-  return result ? Result<std::string>(json.take()) : pass(result);
+  if (!result) return pass(result);
+  if (result->is_rejected) return fail(Code::execution_failed, "tracing failed: {}", result->message);
+  return json.take();
 }
 
 }  // namespace
@@ -86,12 +88,14 @@ Result<std::string> run(const TraceJob& job, const state::StateReader& state, tr
 Result<AccessListResult> create_access_list(const BlockContext& context, CallRequest request,
                                             const state::StateReader& state, tracing::TraceBudget& budget) {
   tracing::AccessListTracer tracer(budget);
+  tracer.add(request.access_list);
   for (;;) {
     const std::size_t known = tracer.count();
     request.access_list = tracer.list();
     auto result = call(context, request, state, &tracer);
     if (budget.spent()) return std::unexpected(*budget.spent());
     if (!result) return pass(result);
+    if (result->is_rejected) return fail(Code::execution_failed, "failed to apply transaction: {}", result->message);
     if (tracer.count() == known)
       return AccessListResult{std::move(request.access_list), result->gas_used, tracer.error()};
   }

@@ -3,6 +3,7 @@
 // A decided block run again, to see what its transactions did.
 #pragma once
 
+#include "computing/executor/call.hpp"
 #include "computing/executor/run_transaction.hpp"
 #include "computing/tracing/tracers.hpp"
 

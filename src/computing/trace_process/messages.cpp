@@ -15,20 +15,6 @@ Result<Bytes> rows_of(const ReadRows& question, const state::StateReader& state)
 
 }  // namespace
 
-Call message_of(const executor::CallRequest& request) {
-  Call call{.from = request.from,
-            .to = request.to,
-            .value = request.value,
-            .gas_price = request.gas_price,
-            .input = request.input,
-            .gas_limit = request.gas_limit,
-            .access_list = {},
-            .block = request.block,
-            .is_native = request.is_native};
-  for (const AccessListEntry& entry : request.access_list) call.access_list.emplace_back(entry.address, entry.slots);
-  return call;
-}
-
 Job message_of(const executor::TraceJob& job) {
   const executor::BlockContext& context = job.context;
   Job message{.config = *context.config,
@@ -43,22 +29,8 @@ Job message_of(const executor::TraceJob& job) {
               .call = {}};
   const std::size_t count = job.index ? std::min(*job.index + 1, job.ran.size()) : job.ran.size();
   for (const Transaction& tx : job.ran.first(count)) message.ran.push_back({tx.kind, tx.encoded, tx.sender});
-  if (job.call != nullptr) message.call = message_of(*job.call);
+  if (job.call != nullptr) message.call = *job.call;
   return message;
-}
-
-executor::CallRequest request_of(const Call& call) {
-  executor::CallRequest request{.from = call.from,
-                                .to = call.to,
-                                .value = call.value,
-                                .input = call.input,
-                                .gas_limit = call.gas_limit,
-                                .gas_price = call.gas_price,
-                                .access_list = {},
-                                .block = call.block,
-                                .is_native = call.is_native};
-  for (const auto& [address, slots] : call.access_list) request.access_list.push_back({address, slots});
-  return request;
 }
 
 Result<std::optional<Bytes>> answer_to(const FromProcess& question, const executor::BlockContext& context,

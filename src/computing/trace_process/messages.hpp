@@ -9,21 +9,6 @@
 
 namespace hanse::trace_process {
 
-struct Call {  // executor::CallRequest
-  Address from;
-  std::optional<Address> to;
-  U256 value, gas_price;
-  Bytes input;
-  std::uint64_t gas_limit = 0;
-  std::vector<std::pair<Address, std::vector<Hash>>> access_list;
-  port::BlockOverride block;
-  bool is_native = false;
-  static void fields(auto& self, auto&& field) {
-    field(1, self.from), field(2, self.to), field(3, self.value), field(4, self.gas_price), field(5, self.input);
-    field(6, self.gas_limit), field(7, self.access_list), field(8, self.block), field(9, self.is_native);
-  }
-};
-
 struct Job {  // executor::TraceJob, and what it points to
   GroupConfig config;
   ProposalHead head;
@@ -34,7 +19,7 @@ struct Job {  // executor::TraceJob, and what it points to
   Hash block;
   std::vector<EncodedTransaction> ran;  // with their senders
   std::optional<std::uint64_t> index;
-  std::optional<Call> call;
+  std::optional<executor::CallRequest> call;
   static void fields(auto& self, auto&& field) {
     field(1, self.config), field(2, self.head), field(3, self.parent_header), field(4, self.is_over);
     field(5, self.prevrandao), field(6, self.options), field(7, self.block), field(8, self.ran), field(9, self.index);
@@ -42,8 +27,6 @@ struct Job {  // executor::TraceJob, and what it points to
   }
 };
 Job message_of(const executor::TraceJob& job);
-Call message_of(const executor::CallRequest& request);
-executor::CallRequest request_of(const Call& call);
 
 struct ReadRows {  // answered with Rows
   std::vector<Bytes> keys;

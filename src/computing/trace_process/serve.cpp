@@ -60,7 +60,7 @@ Result<std::string> trace(const Job& job, const Channel& node) {
       .block_hash = [&node](BlockNumber number) { return ask<Hash>(node, ReadBlockHash{number}).value_or(Hash{}); },
       .is_over = job.is_over,
       .prevrandao = job.prevrandao};
-  const auto call = job.call ? std::optional(request_of(*job.call)) : std::nullopt;
+  const auto& call = job.call;
   const executor::TraceJob local{context, job.options, job.block, ran, job.index, call ? &*call : nullptr};
   tracing::TraceBudget budget(tracing::kTraceBytesMax,
                               [] { return false; });  // the node ends the process when the time is up

@@ -3,12 +3,24 @@
 #include "computing/tracing/access_list.hpp"
 
 #include "computing/tracing/names.hpp"
+#include "protocol/authority.hpp"
 
 namespace hanse::tracing {
 
-void AccessListTracer::begin(const vm::Message& message, const vm::BlockInfo&, state::Journal& journal) {
+void AccessListTracer::begin(const vm::Message& message, const vm::BlockInfo& block, state::Journal& journal) {
   journal_ = &journal;
   warm_.insert(message.from);
+  for (const Authorization& authorization : message.authorizations) {
+    if (!authorization.chain_id.is_zero() && authorization.chain_id != U256(block.chain_id)) continue;
+    if (const auto authority = authority_of(authorization)) warm_.insert(*authority);
+  }
+}
+
+void AccessListTracer::add(std::span<const AccessListEntry> entries) {
+  for (const AccessListEntry& entry : entries) {
+    auto& slots = touched_[entry.address];
+    for (const Hash& slot : entry.slots) slot_count_ += slots.insert(slot).second;
+  }
 }
 
 bool AccessListTracer::enter(std::uint8_t opcode, const vm::Callee& frame) {

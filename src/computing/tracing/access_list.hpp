@@ -23,6 +23,9 @@ class AccessListTracer final : public vm::Tracer {
   void leave(const vm::FrameEnd& end) override;
   void end(std::uint64_t, std::string_view) override {}
 
+  // Adds the entries that the client supplied.
+  void add(std::span<const AccessListEntry> entries);
+
   // Of all runs so far.
   std::size_t count() const { return touched_.size() + slot_count_; }
   const std::string& error() const { return error_; }  // of the last run, as geth words it

@@ -66,16 +66,21 @@ class FlatCalls final : public CallTree {
     const RunPlace& place = out_.place;
     json.begin_object().key("action");
     write_action(call);
-    place.block ? json.key("blockHash").hex(*place.block) : json.key("blockHash").null();
-    json.key("blockNumber").number(place.number);
+    if (!options_.omits_location) {
+      place.block ? json.key("blockHash").hex(*place.block) : json.key("blockHash").null();
+      json.key("blockNumber").number(place.number);
+    }
     if (!call.error.empty()) json.key("error").text(options_.with_parity_errors ? parity_error(call) : call.error);
     const bool has_result = call.error.empty() || call.error == "execution reverted";
     if (has_result && call.opcode != vm::SELFDESTRUCT) write_result(call);
     json.key("subtraces").number(std::uint64_t{call_count}).key("traceAddress").begin_array();
     for (const std::uint64_t step : address_) json.number(step);
     json.end_array();
-    place.transaction ? json.key("transactionHash").hex(*place.transaction) : json.key("transactionHash").null();
-    json.key("transactionPosition").number(place.index).key("type").text(type_of(call)).end_object();
+    if (!options_.omits_location) {
+      place.transaction ? json.key("transactionHash").hex(*place.transaction) : json.key("transactionHash").null();
+      json.key("transactionPosition").number(place.index);
+    }
+    json.key("type").text(type_of(call)).end_object();
   }
 
   static std::string_view type_of(const CallFrame& call) {

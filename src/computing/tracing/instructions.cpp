@@ -77,7 +77,7 @@ class Instructions final : public vm::Tracer {
 
   void write_memory(BytesView memory) {
     json_.key("memory").begin_array();
-    for (std::size_t at = 0; at < memory.size(); at += 32) json_.bare_hex(memory.subspan(at, 32));
+    for (std::size_t at = 0; at < memory.size(); at += 32) json_.hex(memory.subspan(at, 32));
     json_.end_array();
   }
 
@@ -90,7 +90,7 @@ class Instructions final : public vm::Tracer {
     auto& slots = seen_[next.contract];
     slots[key.to_be()] = (reads ? journal_->peek_slot(next.contract, key) : stack[stack.size() - 2]).to_be();
     json_.key("storage").begin_object();
-    for (const auto& [slot, value] : slots) json_.key(to_hex(slot)).bare_hex(value);
+    for (const auto& [slot, value] : slots) json_.key(to_hex0x(slot)).hex(value);
     json_.end_object();
   }
 

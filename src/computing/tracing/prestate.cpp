@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // geth's prestateTracer: the accounts and slots that a run met, as they were before it; or what it changed.
+// Parity's stateDiff is another format of the same data.
 #include <map>
 #include <set>
 
 #include "base/hex.hpp"
+#include "computing/tracing/delegate.hpp"
 #include "computing/tracing/names.hpp"
 #include "computing/tracing/tracers.hpp"
 #include "protocol/authority.hpp"
@@ -31,11 +33,22 @@ struct Shown {
   bool is_nothing() const { return !balance && nonce == 0 && !code_hash && slots.empty(); }
 };
 
-// EIP-7702.
-std::optional<Address> delegate_of(const state::CodeRef& code) {
-  constexpr std::uint8_t kDelegation[] = {0xef, 0x01, 0x00};
-  if (!code || code->bytes.size() != 23 || !equal(BytesView(code->bytes).first(3), kDelegation)) return std::nullopt;
-  return Address::of(BytesView(code->bytes).subspan(3));
+// The JSON values of an account's fields in a stateDiff, or empty strings if the account does not exist.
+struct DiffFields {
+  std::string balance, code, nonce;
+  bool operator==(const DiffFields&) const = default;
+};
+
+DiffFields diff_fields(const U256& balance, const state::CodeRef& code, std::uint64_t nonce) {
+  return {JsonWriter().quantity(balance).take(), JsonWriter().hex(code ? BytesView(code->bytes) : BytesView()).take(),
+          JsonWriter().quantity(nonce).take()};
+}
+
+std::string delta_json(const std::string& from, const std::string& to) {
+  if (from == to) return R"("=")";
+  if (from.empty()) return fmt::format(R"({{"+":{}}})", to);
+  if (to.empty()) return fmt::format(R"({{"-":{}}})", from);
+  return fmt::format(R"({{"*":{{"from":{},"to":{}}}}})", from, to);
 }
 
 class Prestate final : public vm::Tracer {
@@ -86,6 +99,12 @@ class Prestate final : public vm::Tracer {
   }
 
   void end(std::uint64_t, std::string_view) override {
+    if (options_.tracer == port::TracerKind::state_diff) {
+      json_.begin_object();
+      for (const auto& [address, account] : seen_) write_deltas(address, account);
+      json_.end_object();
+      return;
+    }
     if (options_.as_diff) return write_diff();
     std::map<Address, Shown> before;
     for (const auto& [address, account] : seen_)
@@ -148,6 +167,27 @@ class Prestate final : public vm::Tracer {
     json_.key("pre");
     write(before);
     json_.end_object();
+  }
+
+  // Writes the account's entry of a stateDiff, unless the account is unchanged.
+  void write_deltas(const Address& address, const Seen& before) {
+    const auto* now = journal_->peek_account(address);
+    const bool exists = now != nullptr && !now->is_empty() && !destroyed_.contains(address);
+    const DiffFields from = before.is_empty ? DiffFields() : diff_fields(before.balance, before.code, before.nonce);
+    const DiffFields to = exists ? diff_fields(now->balance, now->code, now->nonce) : DiffFields();
+    const auto word = [](const U256& value) { return JsonWriter().hex(value.to_be()).take(); };
+    std::map<Hash, std::string> slots;
+    for (const auto& [slot, old_value] : before.slots) {
+      const U256 value = exists ? journal_->peek_slot(address, U256::from_be(slot)) : U256();
+      if (value != old_value)
+        slots[slot] = delta_json(before.is_empty ? "" : word(old_value), exists ? word(value) : "");
+    }
+    if (from == to && slots.empty()) return;
+    json_.key(to_hex0x(address)).begin_object().key("balance").raw(delta_json(from.balance, to.balance));
+    json_.key("code").raw(delta_json(from.code, to.code)).key("nonce").raw(delta_json(from.nonce, to.nonce));
+    json_.key("storage").begin_object();
+    for (const auto& [slot, delta] : slots) json_.key(to_hex0x(slot)).raw(delta);
+    json_.end_object().end_object();
   }
 
   // But for slots.

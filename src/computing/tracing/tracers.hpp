@@ -38,6 +38,7 @@ std::unique_ptr<vm::Tracer> trace_instructions(const port::TraceOptions& options
 std::unique_ptr<vm::Tracer> trace_calls(const port::TraceOptions& options, const TraceOutput& out);
 std::unique_ptr<vm::Tracer> trace_flat_calls(const port::TraceOptions& options, const TraceOutput& out);
 std::unique_ptr<vm::Tracer> trace_prestate(const port::TraceOptions& options, const TraceOutput& out);
+std::unique_ptr<vm::Tracer> trace_vm(const TraceOutput& out);
 std::unique_ptr<vm::Tracer> trace_selectors(const TraceOutput& out);
 std::unique_ptr<vm::Tracer> trace_validation(const port::TraceOptions& options, const TraceOutput& out);
 std::unique_ptr<vm::Tracer> trace_by_several(const port::TraceOptions& options, const TraceOutput& out);

@@ -50,7 +50,7 @@ TEST_F(TracersTest, InstructionsShowTheStateBeforeEachAndItsCost) {
   const Json& logs = result["structLogs"];
   ASSERT_EQ(logs.size(), 5u);
   EXPECT_EQ(logs[0], Json::parse(R"({"pc":0,"op":"PUSH1","gas":9979000,"gasCost":3,"depth":1,"stack":[]})"));
-  const std::string slot = std::string(63, '0') + "5", value = std::string(63, '0') + "7";
+  const std::string slot = "0x" + std::string(63, '0') + "5", value = "0x" + std::string(63, '0') + "7";
   EXPECT_EQ(logs[2]["op"], "SSTORE");
   EXPECT_EQ(logs[2]["gasCost"], 22'100);
   EXPECT_EQ(logs[2]["stack"], Json::parse(R"(["0x7","0x5"])"));
@@ -73,7 +73,7 @@ TEST_F(TracersTest, InstructionsOfACallAreDeeperAndItsGasCounts) {
   EXPECT_EQ((*call)["gasCost"], 2'600 + 3 + inside["gas"].get<int>());  // cold, one word of memory
   EXPECT_EQ(after["op"], "RETURNDATASIZE");
   EXPECT_EQ(after["returnData"], "0x" + std::string(63, '0') + "9");
-  EXPECT_EQ(after["memory"], Json({std::string(63, '0') + "9"}));
+  EXPECT_EQ(after["memory"], Json({"0x" + std::string(63, '0') + "9"}));
   EXPECT_FALSE(after.contains("stack"));
   EXPECT_EQ(result["returnValue"], "0x" + std::string(63, '0') + "9");
 }

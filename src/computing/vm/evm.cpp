@@ -26,12 +26,14 @@ struct AccessList {
   }
 };
 
-std::vector<bridge_authorization> recovered(std::span<const Authorization> authorizations) {
+std::vector<bridge_authorization> recovered(std::span<const Authorization> authorizations, const Contracts& contracts,
+                                            Evm& evm) {
   std::vector<bridge_authorization> list;
   for (const Authorization& each : authorizations) {
     const auto authority = authority_of(each);
+    const bool is_valid = authority && (!contracts.may_delegate || contracts.may_delegate(*authority, evm));
     list.push_back({same_bytes<bridge_word>(each.chain_id), same_bytes<bridge_address>(each.address), each.nonce,
-                    same_bytes<bridge_address>(authority.value_or(Address{})), authority.has_value()});
+                    same_bytes<bridge_address>(authority.value_or(Address{})), is_valid});
   }
   return list;
 }
@@ -47,7 +49,9 @@ Outcome outcome_of(const bridge_result& result) {
                   .reason = static_cast<Reason>(result.reason),
                   .gas_used = result.gas_used,
                   .output = to_bytes(BytesView(result.output, result.output_size)),
-                  .text = std::string(result.text, result.text_size)};
+                  .text = std::string(result.text, result.text_size),
+                  .peak_gas = result.peak_gas,
+                  .last_opcode = result.last_opcode};
   if (result.has_created) outcome.created = same_bytes<Address>(result.created);
   return outcome;
 }
@@ -101,7 +105,9 @@ bridge_vm* Evm::push() {
                                .prevrandao = same_bytes<bridge_hash>(block_.prevrandao),
                                .beneficiary = same_bytes<bridge_address>(block_.beneficiary),
                                .base_fee = block_.base_fee,
-                               .excess_blob_gas = block_.excess_blob_gas};
+                               .excess_blob_gas = block_.excess_blob_gas,
+                               .blob_base_fee = block_.blob_base_fee.value_or(0),
+                               .has_blob_base_fee = block_.blob_base_fee.has_value()};
     vms_.emplace_back(bridge_vm_new(&config, &HostTable::callbacks(), this));
     CHECK(vms_.back() != nullptr);
   }
@@ -130,7 +136,7 @@ Result<Outcome> Evm::transact(const Message& message) {
   refusal_ = 0;
   remark_.clear();
   const AccessList access(message.access_list);
-  const auto authorizations = recovered(message.authorizations);
+  const auto authorizations = recovered(message.authorizations, contracts_, *this);
   std::vector<bridge_hash> blobs;
   for (const Hash& blob : message.blobs) blobs.push_back(same_bytes<bridge_hash>(blob));
   bridge_address to{}, created{};
@@ -155,7 +161,8 @@ Result<Outcome> Evm::transact(const Message& message) {
                      .authorization_count = authorizations.size(),
                      .blob_fee_max = same_bytes<bridge_word>(message.blob_fee_max),
                      .blobs = blobs.data(),
-                     .blob_count = blobs.size()};
+                     .blob_count = blobs.size(),
+                     .skips_base_fee = message.skips_base_fee};
   bridge_vm* vm = push();
   return settle(vm, bridge_transact(vm, &tx));
 }

@@ -11,6 +11,7 @@
 
 #include <atomic>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <span>
@@ -40,6 +41,7 @@ struct BlockInfo {
   const std::atomic<bool>* discarded = nullptr;   // true: the run is an Error from its next look at an account on
   bool brief = false;                   // a run that could go another way with more gas is an Error
   bool codeless_hash_is_zero = false;   // EXTCODEHASH of an account that has no code; else the hash of nothing
+  std::optional<std::uint64_t> blob_base_fee;  // replaces the price that follows from excess_blob_gas
 };
 
 struct Callee {
@@ -81,6 +83,11 @@ struct Contracts {
   // Told of each contract that comes to be, before its code runs; within its frame, so that a revert undoes what this
   // does.
   std::function<void(const Address& contract, Evm&)> created = {};
+  // Whether an EIP-7702 authorization of this account is valid. Empty: any account may delegate.
+  std::function<bool(const Address& authority, Evm&)> may_delegate = {};
+  // State overrides of a call, which take precedence over `route`: the number of the Ethereum precompile that runs at
+  // an address, or 0 for the account's own code.
+  std::map<Address, std::uint16_t> overridden = {};
 };
 
 // A transaction as the EVM sees it.
@@ -102,6 +109,7 @@ struct Message {
   std::span<const Authorization> authorizations;
   std::span<const Hash> blobs;  // versioned hashes
   U256 blob_fee_max;            // for a unit of blob gas
+  bool skips_base_fee = false;  // it runs even if `gas_price` is below the base fee
 };
 
 enum class Ending : std::int32_t { success = 0, reverted = 1, halted = 2, rejected = 3 };
@@ -139,6 +147,8 @@ struct Outcome {
   std::optional<Address> created;
   std::string text;          // why, for a person; on success, what a native contract remarked
   std::int32_t refusal = 0;  // with Reason::refused: the number that `permits` gave
+  std::uint64_t peak_gas = 0;    // of a transaction: the gas used before refunds
+  std::uint8_t last_opcode = 0;  // of a transaction that halted
 };
 
 // A native contract that is called back and calls again takes our stack, not only gas.

@@ -206,7 +206,12 @@ const bridge_host& HostTable::callbacks() {
       .warm_precompiles = warm_precompiles,
       .hash = hash,
       .created_address = create_address,
-      .route = [](void* host, const bridge_address* at) { return static_cast<std::int32_t>(route_of(host, at)); },
+      .route = [](void* host, const bridge_address* at) -> std::int32_t {
+        const auto& overridden = static_cast<Evm*>(host)->contracts_.overridden;
+        if (const auto found = overridden.find(address_at(at)); found != overridden.end())
+          return BRIDGE_ROUTE_OVERRIDDEN + found->second;
+        return static_cast<std::int32_t>(route_of(host, at));
+      },
       .native =
           [](void* host, const bridge_callee* callee, bridge_answer* out) {
             Evm& evm = *static_cast<Evm*>(host);

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include "management/light/run_call.hpp"
 
-#include "computing/executor/execute_block.hpp"
+#include "computing/executor/call.hpp"
 #include "computing/executor/overridden_state.hpp"
 #include "management/light/proven_state.hpp"
 
@@ -31,9 +31,9 @@ executor::BlockContext context_after(const Block& block, const GroupConfig& conf
 }
 
 executor::CallRequest request_of(const port::CallContract& call) {
-  const std::uint64_t gas_limit = call.gas_limit == 0 ? kCallGasMax : std::min(call.gas_limit, kCallGasMax);
-  return {call.from,      call.to,          call.value, call.input,    gas_limit,
-          call.gas_price, call.access_list, call.block, call.is_native};
+  executor::CallRequest request = executor::call_request(call);
+  request.gas_cap = kCallGasMax;
+  return request;
 }
 
 Result<CallReply> run_after(ProvenChain& chain, const BlockPtr& block, const port::CallContract& call,

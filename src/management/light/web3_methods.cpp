@@ -46,6 +46,8 @@ Outcome gas_price(const Context& context, Params&) {
   return from_config(context, [](const GroupConfig& config) { return JsonWriter().quantity(config.gas_price).take(); });
 }
 
+Outcome base_fee(const Context&, Params&) { return R"("0x0")"; }
+
 Outcome block_number(const Context& context, Params&) {
   const auto block = context.chain.latest();
   if (!block) return refusal_of(block.error());
@@ -53,13 +55,14 @@ Outcome block_number(const Context& context, Params&) {
 }
 
 // cast reckons its fees from this. It has one block, as fewer than were asked for are allowed, and each reward is the
-// price that the group asks after it.
+// price that the group requires at present.
 Outcome fee_history(const Context& context, Params& params) {
   const port::BlockRef newest = params.block_ref(1, "newest block");
   const std::size_t reward_count = params.numbers(2, "percentiles").size();
   if (!params.ok()) return params.refusal();
   const auto block = context.chain.block(newest);
-  const auto config = block ? context.chain.config_after(**block) : pass(block);
+  const auto latest = block ? context.chain.latest() : pass(block);
+  const auto config = latest ? context.chain.config_after(**latest) : pass(latest);
   if (!config) return refusal_of(config.error());
   const BlockHeader& header = (*block)->header;
   const double ratio = static_cast<double>(header.gas_used) / static_cast<double>((*block)->config.block_gas_limit);
@@ -113,6 +116,27 @@ Outcome get_storage_at(const Context& context, Params& params) {
   });
 }
 
+Outcome get_storage_values(const Context& context, Params& params) {
+  const std::vector<AccessListEntry> accounts = params.slots_by_account(0);
+  const port::BlockRef at = params.block_ref(1, "block");
+  if (!params.ok()) return params.refusal();
+  const auto block = context.chain.block(at);
+  if (!block) return refusal_of(block.error());
+  const ProvenState state(context.chain, *block, context.is_late);
+  JsonWriter json;
+  json.begin_object();
+  for (const auto& [address, slots] : accounts) {
+    json.key(to_hex0x(address)).begin_array();
+    for (const Hash& slot : slots) {
+      const auto word = state.slot(address, slot);
+      if (!word) return refusal_of(word.error());
+      json.hex(*word);
+    }
+    json.end_array();
+  }
+  return json.end_object().take();
+}
+
 void write_nodes(JsonWriter& json, const proof::Nodes& nodes) {
   json.begin_array();
   for (const Bytes& node : nodes) json.hex(node);
@@ -123,6 +147,7 @@ Outcome get_proof(const Context& context, Params& params) {
   const Address address = params.address(0, "address");
   std::vector<Hash> slots;
   for (const proof::SlotClaim& one : params.slots(1)) slots.push_back(one.slot);
+  const std::vector<std::string> keys = params.texts(1, "slots");
   const port::BlockRef at = params.block_ref(2, "block");
   if (!params.ok()) return params.refusal();
   const auto block = context.chain.block(at);
@@ -142,22 +167,19 @@ Outcome get_proof(const Context& context, Params& params) {
       .key("storageProof")
       .begin_array();
   for (std::size_t i = 0; i < slots.size(); ++i) {
-    json.begin_object().key("key").hex(slots[i]).key("value").quantity(U256::from_be(shown->proven.slots[i].second));
+    json.begin_object()
+        .key("key")
+        .raw(web3::proof_key_json(slots[i], keys[i]))
+        .key("value")
+        .quantity(U256::from_be(shown->proven.slots[i].second));
     write_nodes(json.key("proof"), shown->claim.slots[i].nodes);
     json.end_object();
   }
   return json.end_array().end_object().take();
 }
 
-// The rest of (CALL, BLOCK, state overrides, block overrides).
-void read_overrides(Params& params, port::CallContract& call) {
-  web3::add_overrides(params.state_override(2), call);
-  call.block = params.block_override(3);
-}
-
 Outcome eth_call(const Context& context, Params& params) {
-  port::CallContract call = web3::call_at(params);
-  read_overrides(params, call);
+  const port::CallContract call = web3::call_with_overrides(params);
   if (!params.ok()) return params.refusal();
   const auto reply = run_call(context.chain, call, context.is_late);
   if (!reply) return refusal_of(reply.error());
@@ -166,16 +188,12 @@ Outcome eth_call(const Context& context, Params& params) {
 }
 
 Outcome estimate_gas(const Context& context, Params& params) {
-  constexpr std::uint64_t kGasOfDelegation = 25'000;  // EIP-7702, before anything runs
-  port::CallContract call = web3::call_at(params);
-  const std::uint64_t delegation_gas = kGasOfDelegation * call.overrides.size();
-  read_overrides(params, call);
+  port::CallContract call = web3::call_to_estimate(web3::call_with_overrides(params));
   if (!params.ok()) return params.refusal();
-  web3::run_where_sent(call);
   const auto reply = run_estimate(context.chain, std::move(call), context.is_late);
   if (!reply) return refusal_of(reply.error());
   if (reply->status != 0) return std::unexpected(web3::call_error(*reply));
-  return JsonWriter().quantity(reply->gas_used + delegation_gas).take();
+  return JsonWriter().quantity(reply->gas_used).take();
 }
 
 web3::Place place_of(const Included& included) {
@@ -263,11 +281,13 @@ constexpr Method kWeb3Methods[] = {
     {"eth_blockNumber", block_number},
     {"eth_gasPrice", gas_price},
     {"eth_maxPriorityFeePerGas", gas_price},
+    {"eth_baseFee", base_fee},
     {"eth_feeHistory", fee_history},
     {"eth_getBalance", get_balance},
     {"eth_getTransactionCount", get_transaction_count},
     {"eth_getCode", get_code},
     {"eth_getStorageAt", get_storage_at},
+    {"eth_getStorageValues", get_storage_values},
     {"eth_getProof", get_proof},
     {"eth_call", eth_call},
     {"eth_estimateGas", estimate_gas},

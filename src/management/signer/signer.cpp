@@ -29,17 +29,33 @@ constexpr std::chrono::milliseconds kLookAtDevicesEvery{500};
 const std::vector<net::HttpField> kCrossOrigin{{"Access-Control-Allow-Origin", "*"},
                                                {"Access-Control-Allow-Headers", "Authorization, Content-Type"}};
 
+// Fees that the caller leaves out are zero. A gasPrice selects a transaction type that has one.
+Transaction read_fields(rpc::Params& params) {
+  rpc::TransactionParam param = params.transaction(0);
+  port::CallContract& call = param.call;
+  if (!call.authorizations.empty())
+    params.refuse("invalid params: authorizationList: a signer signs no EIP-7702 transactions");
+  Transaction tx{.type = 2, .sender = call.from, .to = call.to, .value = call.value, .gas_limit = call.gas_limit};
+  if (param.gas_price) tx.type = call.access_list.empty() ? 0 : 1;
+  tx.max_priority_fee = param.max_tip.value_or(U256());
+  tx.gas_price = std::max(call.gas_price, tx.max_priority_fee);
+  tx.input = std::move(call.input);
+  tx.access_list = std::move(call.access_list);
+  return tx;
+}
+
 Transaction read_web3(rpc::Params& params) {
-  port::UnsignedTransaction order = params.unsigned_transaction(0);
-  order.fields.chain_id = params.contract_call(0).chain_id;
-  order.fields.nonce = order.nonce.value_or(0);
-  if (!order.nonce || !order.fields.chain_id || order.fields.gas_limit == 0)
+  Transaction tx = read_fields(params);
+  const rpc::TransactionParam param = params.transaction(0);
+  tx.chain_id = param.call.chain_id;
+  tx.nonce = param.nonce.value_or(0);
+  if (!param.nonce || !tx.chain_id || tx.gas_limit == 0)
     params.refuse("the transaction needs nonce, gas and chainId: a signer asks no node");
-  return std::move(order.fields);
+  return tx;
 }
 
 Transaction read_native(rpc::Params& params) {
-  Transaction tx = params.unsigned_transaction(0).fields;
+  Transaction tx = read_fields(params);
   tx.kind = TransactionKind::native;
   tx.chain_text = params.text(1, "chain"), tx.group_text = params.text(2, "group");
   tx.block_limit = params.integer(3, "block limit");

@@ -87,6 +87,10 @@ void Development::handle(port::WaitTransactions request, port::ReplyTo<port::Wai
 }
 
 void Development::handle(port::GetAccount request, port::ReplyTo<port::GetAccount> reply) {
+  if (request.pending) {
+    handle<port::GetAccount>(request, std::move(reply));
+    return;
+  }
   const Address address = request.address;
   chain_->read([&](NodeService& service) {
     service.handle(request, [this, address, reply = std::move(reply)](Result<port::GetAccount::Reply> account) mutable {

@@ -21,9 +21,9 @@ class Development {
   // The node port.
   template <class Request>
   void handle(Request request, port::ReplyTo<Request> reply) {
-    if (port::CallContract* call = call_of(request); call && call->in_next_block)
+    if (needs_strand(request))
       return post([this, request = std::move(request), reply = std::move(reply)]() mutable {
-        chain_->put_chosen_time(*call_of(request));
+        if (port::CallContract* call = call_of(request)) chain_->put_chosen_time(*call);
         chain_->read([&](NodeService& service) { service.handle(std::move(request), std::move(reply)); });
       });
     chain_->read([&](NodeService& service) { service.handle(std::move(request), std::move(reply)); });
@@ -63,6 +63,13 @@ class Development {
     if constexpr (std::is_same_v<Request, port::CallContract>) return &request;
     else if constexpr (requires { request.call.in_next_block; }) return &request.call;
     else return nullptr;
+  }
+  // Whether the request depends on the pool or on the time of the next block.
+  template <class Request>
+  static bool needs_strand(Request& request) {
+    if (const port::CallContract* call = call_of(request)) return call->in_next_block || call->pending;
+    if constexpr (requires { request.pending; }) return request.pending;
+    return false;
   }
   // Clients bound it: each has few requests under way.
   void post(Job job) { jobs_.push_answer(std::move(job)); }

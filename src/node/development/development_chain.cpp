@@ -3,6 +3,7 @@
 #include "node/development/development_chain.hpp"
 
 #include <algorithm>
+#include <thread>
 
 #include "base/check.hpp"
 #include "base/hex.hpp"
@@ -75,7 +76,11 @@ Result<void> DevelopmentChain::begin(std::unique_ptr<kv::KvStore> store) {
   if (!host) return pass(host);
   (*host)->stop();
   GroupHost& open = **host;
-  auto life = std::make_unique<Life>(std::move(*host), NodeService(open, node_name_, plan_.watcher));
+  const auto read_pool = [this] {
+    return PoolSnapshot{std::make_shared<const txpool::Waiting>(pool_->waiting({})),
+                        chosen_time().value_or(threads_.wall_ms())};
+  };
+  auto life = std::make_unique<Life>(std::move(*host), NodeService(open, node_name_, plan_.watcher, read_pool));
   {
     const std::lock_guard lock(life_mutex_);
     life_.swap(life);
@@ -165,6 +170,12 @@ Result<Hash> DevelopmentChain::admit(Transaction transaction) {
   life_->host->bodies().add({&body, 1});
   life_->host->tell_subscribers({&body, 1});
   waiting_.push_back(body);
+  if (!pool_->take_outbid().empty()) forget_those_that_left();
+  if (automatic_ && body->kind == TransactionKind::native) {
+    const BlockNumber head = view()->head().number;
+    pacing_.note(body->block_limit, head, threads_.steady_ms());
+    std::this_thread::sleep_for(std::chrono::milliseconds(pacing_.pause_ms(head, threads_.steady_ms())));
+  }
   if (const auto made = make_due_blocks(); !made) return pass(made);
   return body->hash;
 }
@@ -341,6 +352,7 @@ Result<void> DevelopmentChain::make_block(std::size_t tx_count_max) {
   txpool::DecidedBlock decided{number, {}, summary.nonce_keys};
   for (const std::uint32_t place : executed->block.run) decided.hashes.push_back(sealed[place]);
   pool_->decided(decided, hash, summary.not_run, summary.nonces);
+  pool_->invalidate(summary.invalidations);
   if (summary.next_config) pool_->set_config(*summary.next_config);
   recent_.push_back(std::move(decided));
   if (recent_.size() > config.block_limit_span) recent_.erase(recent_.begin());
@@ -361,7 +373,7 @@ void DevelopmentChain::tell(const ExecutedProposal& block, const tracing::Consol
                      .selector = tx.to ? selector_of(tx.input) : Bytes(),
                      .gas_used = receipt.gas_used,
                      .succeeded = receipt.status == 0,
-                     .console = console.runs().at(i)};
+                     .console = console.runs().at(block.block.run[i])};
     if (!report.succeeded) report.output = receipt.output, report.message = receipt.message;
     plan_.watcher(report);
   }
@@ -373,8 +385,8 @@ Result<void> DevelopmentChain::change(std::span<const port::AccountOverride> acc
   const auto now = view();
   state::Journal journal(now->config().suite, *now, executor::code_cache());
   journal.begin_transaction();
-  for (const auto& [address, balance, nonce, code, whole_storage, slots] : accounts) {
-    CHECK(!whole_storage);
+  for (const auto& [address, balance, nonce, code, whole_storage, slots, moved_to] : accounts) {
+    CHECK(!whole_storage && !moved_to);
     if (balance) journal.set_balance(address, *balance);
     if (nonce) journal.set_nonce(address, *nonce);
     if (code) journal.set_code(address, *code, vm::analyse_code(*code));

@@ -149,7 +149,7 @@ struct TestQueries : TestBlocks {
   QueryResult local() const { return run_query(context, query, chain.state).value(); }
 
   const executor::BlockContext context = chain.context();
-  const Query query{.call = trace_process::Call{.to = contract, .input = to_bytes(U256(1'000).to_be())}};
+  const Query query{.call = executor::CallRequest{.to = contract, .input = to_bytes(U256(1'000).to_be())}};
   std::mutex mutex;
   std::condition_variable posted;
   std::deque<std::move_only_function<void()>> client_jobs;

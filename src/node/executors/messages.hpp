@@ -69,7 +69,7 @@ struct RunPart {  // the result is an executor::PartResult
 struct Query {
   enum class Kind : std::uint8_t { call, estimate, trace };
   Kind kind = Kind::call;
-  std::optional<trace_process::Call> call;
+  std::optional<executor::CallRequest> call;
   std::vector<port::AccountOverride> overrides;
   port::TraceOptions options;
   Hash block;

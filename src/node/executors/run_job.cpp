@@ -33,7 +33,7 @@ Result<QueryResult> run_estimate(const executor::BlockContext& context, const ex
 
 Result<QueryResult> run_upon(const executor::BlockContext& context, const Query& query,
                              const state::StateReader& state) {
-  const auto call = query.call ? std::optional(trace_process::request_of(*query.call)) : std::nullopt;
+  const auto& call = query.call;
   if (query.kind == Query::Kind::trace) return run_trace(context, query, call ? &*call : nullptr, state);
   if (!call) return fail(Code::bad_request, "a query lacks its call");
   if (query.kind == Query::Kind::estimate) return run_estimate(context, *call, state);

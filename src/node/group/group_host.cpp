@@ -231,7 +231,9 @@ void GroupHost::Impl::publish_status() {
   metrics.inbox_size.set(static_cast<double>(inbox.size()));
   metrics.writer_size.set(static_cast<double>(writer->size()));
   metrics.execution_size.set(static_cast<double>(execution->size()));
-  is_behind = status.syncing;
+  // A founder that is back at a block where it was the only sealer knows nobody who has the later blocks.
+  is_behind = status.syncing ||
+              (status.condition == group::Condition::votes_lost && ledger->view()->config().sealers.size() == 1);
   const std::size_t count_max = config.limits.pool.count_max;
   pool_is_full = status.pending >= count_max - count_max / 16;  // a part of it is on its way when it fills
   const std::lock_guard lock(status_mutex);
@@ -322,6 +324,19 @@ void GroupHost::pending_nonce(const Address& sender, std::uint64_t account_nonce
   }));
 }
 
+namespace {
+
+// Only a long list is cached. A short one is cheap, and clients expect it to include what they have just sent.
+std::shared_ptr<const txpool::Waiting> list_pool(const group::GroupCore& core, TtlCache<txpool::Waiting>& cache,
+                                                 TimeMs now_ms) {
+  constexpr std::size_t kUncachedMax = 256;
+  txpool::Waiting all = core.waiting({});
+  if (all.pending.size() + all.queued.size() > kUncachedMax) return cache.keep(std::move(all), now_ms);
+  return std::make_shared<const txpool::Waiting>(std::move(all));
+}
+
+}  // namespace
+
 void GroupHost::waiting(const std::optional<Address>& sender, WaitingReply reply) {
   const auto known = [&impl = *impl_, sender] {
     return sender ? nullptr : impl.all_that_waits.find(impl.runtime.steady_ms());
@@ -332,7 +347,7 @@ void GroupHost::waiting(const std::optional<Address>& sender, WaitingReply reply
       PoolQuestion([&impl = *impl_, known, sender, reply = std::move(reply)](const group::GroupCore& core) mutable {
         if (sender) return reply(std::make_shared<const txpool::Waiting>(core.waiting(sender)));
         auto all = known();  // who asked just before had it made
-        reply(all ? std::move(all) : impl.all_that_waits.keep(core.waiting({}), impl.runtime.steady_ms()));
+        reply(all ? std::move(all) : list_pool(core, impl.all_that_waits, impl.runtime.steady_ms()));
       }));
 }
 

@@ -3,7 +3,6 @@
 #include "node/queries/node_service.hpp"
 
 #include <algorithm>
-#include <map>
 
 #include "codec/tars.hpp"
 #include "node/queries/run_anywhere.hpp"
@@ -74,19 +73,6 @@ Result<std::vector<Transaction>> bodies_of(const BodyStore& bodies, std::span<co
   return out;
 }
 
-// Of one sender by their nonces, at the places where one of them stood.
-void put_nonces_in_order(std::vector<Transaction>& transactions) {
-  std::map<Address, std::vector<std::size_t>> places;
-  for (std::size_t i = 0; i < transactions.size(); ++i)
-    if (transactions[i].kind == TransactionKind::web3) places[transactions[i].sender].push_back(i);
-  for (const auto& [sender, own] : places) {
-    std::vector<Transaction> sorted;
-    for (const std::size_t place : own) sorted.push_back(std::move(transactions[place]));
-    std::ranges::sort(sorted, {}, &Transaction::nonce);
-    for (std::size_t i = 0; i < own.size(); ++i) transactions[own[i]] = std::move(sorted[i]);
-  }
-}
-
 // Of all transactions of a block.
 Result<PointedQuery> trace_of(const ViewPtr& view, BlockNumber number, port::TraceOptions options) {
   const auto header = view->header(number);
@@ -144,8 +130,12 @@ std::shared_ptr<executors::RemoteQueries> remote_queries_of(GroupHost& host) {
 
 }  // namespace
 
-NodeService::NodeService(GroupHost& host, std::string node_name, RunWatcher watcher)
-    : host_(host), node_name_(std::move(node_name)), watcher_(std::move(watcher)), remote_(remote_queries_of(host)) {}
+NodeService::NodeService(GroupHost& host, std::string node_name, RunWatcher watcher, PoolReader read_pool)
+    : host_(host),
+      node_name_(std::move(node_name)),
+      watcher_(std::move(watcher)),
+      read_pool_(std::move(read_pool)),
+      remote_(remote_queries_of(host)) {}
 
 bool NodeService::has_executors() const { return remote_ && remote_->has_executors(); }
 
@@ -183,16 +173,12 @@ port::BlockView pending_block(const LedgerView& view, const BodyStore& bodies, c
   block.header.parent_hash = view.head().ethereum_hash.value_or(view.head().header);
   block.header.timestamp_ms = std::max(view.head().time_ms + 1, now_ms);
   std::uint64_t gas_left = view.config().block_gas_limit;
-  for (const Hash& identity : waiting.pending) {
-    const Body body = bodies.find(identity);
-    if (!body) continue;
-    const bool fits = body->gas_limit <= gas_left && block.size + body->encoded.size() <= txpool::kProposedBytesMax;
-    if (block.transactions.size() == view.config().tx_count_limit || !fits) break;
+  for (const Body& body : pending_transactions(view, bodies, waiting)) {
+    if (body->gas_limit > gas_left) break;
     gas_left -= body->gas_limit;
     block.size += body->encoded.size();
     block.transactions.push_back(*body);
   }
-  put_nonces_in_order(block.transactions);
   for (const Transaction& tx : block.transactions) block.transaction_hashes.push_back(tx.hash);
   block.header.transactions_root = merkle_root(view.config().suite, block.transaction_hashes);
   return block;
@@ -343,6 +329,8 @@ void NodeService::handle(port::GetStatus, port::ReplyTo<port::GetStatus> reply) 
   out.transaction_count = view->head().transaction_count;
   out.failed_transaction_count = view->head().failed_transaction_count;
   out.peers = std::move(status.core.peers);
+  out.non_voting = std::move(status.core.silent);
+  if (out.halted || ordering::is_silent(status.core.condition)) out.non_voting.push_back(host_.config().key.public_key);
   reply(std::move(out));
 }
 

@@ -11,6 +11,7 @@
 #include "access/port/caller.hpp"
 #include "computing/trace_process/process.hpp"
 #include "node/group/group_host.hpp"
+#include "node/queries/pending_state.hpp"
 #include "node/queries/proofs.hpp"
 #include "node/queries/run_report.hpp"
 
@@ -30,10 +31,17 @@ Result<std::vector<ledger::StoredTransaction>> stored_that_ran(const ledger::Led
                                                                const BlockHeader& header);
 Result<std::vector<Transaction>> transactions_that_ran(const ledger::LedgerView& view, const BlockHeader& header);
 
+struct PoolSnapshot {
+  std::shared_ptr<const txpool::Waiting> waiting;  // may be shared with the host's cache
+  TimeMs next_block_ms = 0;
+};
+// Reads a pool that is kept outside the host. It is called on the thread that hands over a request for pending state.
+using PoolReader = std::function<PoolSnapshot()>;
+
 class NodeService {
  public:
   // `watcher` is told of calls; none: nobody is.
-  NodeService(GroupHost& host, std::string node_name, RunWatcher watcher = {});
+  NodeService(GroupHost& host, std::string node_name, RunWatcher watcher = {}, PoolReader read_pool = {});
 
   void handle(port::SubmitTransaction request, port::ReplyTo<port::SubmitTransaction> reply);
   void handle(port::WaitReceipt request, port::ReplyTo<port::WaitReceipt> reply);
@@ -59,6 +67,8 @@ class NodeService {
   void handle(port::GetPendingBlock request, port::ReplyTo<port::GetPendingBlock> reply);
   void handle(port::GetUsage request, port::ReplyTo<port::GetUsage> reply);
   void handle(port::GetProof request, port::ReplyTo<port::GetProof> reply);
+  void handle(port::GetStorageValues request, port::ReplyTo<port::GetStorageValues> reply);
+  void handle(port::GetRetention request, port::ReplyTo<port::GetRetention> reply);
   void handle(port::GetProblems, port::ReplyTo<port::GetProblems> reply) {
     reply(host_.problems());
   }  // the health port
@@ -69,10 +79,18 @@ class NodeService {
   // The transaction of `hash` in the ledger; not_found.
   Result<port::TransactionView> decided(const Hash& hash, const ledger::LedgerView& view) const;
   bool has_executors() const;
+  // Calls `use` in a client job with the state after block `at`, or with the pending state; or with an error.
+  using PointUser = std::move_only_function<void(Result<std::unique_ptr<StatePoint>>)>;
+  void with_point(const port::BlockRef& at, bool pending, PointUser use);
+  // Replies with `query`(point, request), which runs in a client job at the point that the request names.
+  template <class Request, class Value, class Query>
+  void query_in_job(Request request, port::OneReply<Value> reply, Query query);
 
   GroupHost& host_;                  // outlives the service
   const std::string node_name_;
   const RunWatcher watcher_;
+  const PoolReader read_pool_;
+  const std::shared_ptr<PendingState> pending_ = std::make_shared<PendingState>();  // shared with client jobs
   const std::shared_ptr<Prover> prover_ = std::make_shared<Prover>();  // shared with the jobs that prove
   const std::shared_ptr<trace_process::Processes> trace_processes_ =
       std::make_shared<trace_process::Processes>();         // shared with the jobs that trace

@@ -72,6 +72,11 @@ void StatePoint::move_to_next_block(TimeMs now_ms) {
   read_prevrandao();
 }
 
+void StatePoint::apply(std::shared_ptr<const state::StateDiff> diff) {
+  state_ = std::make_shared<const state::Overlay>(state_, std::move(diff));
+  context_.is_over = true;
+}
+
 Result<std::unique_ptr<StatePoint>> StatePoint::before(const ViewPtr& view, BlockNumber block) {
   if (block == 0) return fail(Code::bad_request, "genesis is not traceable");
   const auto head = view->proposal_head(block);

@@ -25,6 +25,8 @@ class StatePoint {
   static Result<std::unique_ptr<StatePoint>> at(const ViewPtr& view, const port::BlockRef& block);
   // The same state, in the block that comes after it.
   void move_to_next_block(TimeMs now_ms);
+  // After move_to_next_block: applies the changes of that block, including those of begin_block.
+  void apply(std::shared_ptr<const state::StateDiff> diff);
   // For running a decided block once more: its own context over the state of its parent. The same errors, and
   // bad_request for genesis.
   static Result<std::unique_ptr<StatePoint>> before(const ViewPtr& view, BlockNumber block);

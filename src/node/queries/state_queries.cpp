@@ -26,9 +26,33 @@ Result<Bytes> value_at(const state::StateReader& state, BytesView key) {
   return *row ? std::move(**row) : Bytes{};
 }
 
-executor::CallRequest call_request(const port::CallContract& call) {
-  return {call.from,      call.to,          call.value, call.input,    call.gas_limit,
-          call.gas_price, call.access_list, call.block, call.is_native};
+Result<port::GetAccount::Reply> read_account(const StatePoint& point, const port::GetAccount& request) {
+  const state::StateReader& state = point.state();
+  const auto account = account_at(state, request.address);
+  if (!account) return pass(account);
+  auto code = !account->code_hash ? Result<Bytes>() : value_at(state, state::code_key(*account->code_hash));
+  if (!code) return pass(code);
+  const auto abi = !account->code_hash ? Result<Bytes>() : value_at(state, state::table_key("abi", request.address));
+  if (!abi) return pass(abi);
+  return port::GetAccount::Reply{account->balance, account->nonce, account->nonce, std::move(*code),
+                                 std::string(as_text(*abi))};
+}
+
+Result<Hash> read_slot(const StatePoint& point, const port::GetStorage& request) {
+  const auto value = value_at(point.state(), state::slot_key(request.address, request.slot));
+  if (!value) return pass(value);
+  return value->size() == Hash::kSize ? Hash::of(*value) : Hash{};
+}
+
+Result<std::vector<Hash>> read_slots(const StatePoint& point, const port::GetStorageValues& request) {
+  std::vector<Hash> values;
+  for (const AccessListEntry& account : request.accounts)
+    for (const Hash& slot : account.slots) {
+      const auto value = read_slot(point, {account.address, slot});
+      if (!value) return pass(value);
+      values.push_back(*value);
+    }
+  return values;
 }
 
 // A client that thinks of another chain would get this one's answer.
@@ -42,7 +66,7 @@ Result<void> check_chain(const port::CallContract& call, const GroupConfig& conf
 template <class T, class Run>
 Result<T> run_upon(const StatePoint& point, const state::StateReader& found, const port::CallContract& call,
                    const Run& run) {
-  const executor::CallRequest request = call_request(call);
+  const executor::CallRequest request = executor::call_request(call);
   if (call.overrides.empty()) return point.unless_unread(run(point, request, found));
   const auto state = executor::OverriddenState::over(found, point.context().config->suite, call.overrides);
   if (!state) return pass(state);
@@ -68,20 +92,23 @@ Result<T> run_at(const GroupHost& host, const ViewPtr& view, const port::CallCon
 
 // Blocks may share a second, and a contract may do more in a new one, as a token with votes does: so the gas of a
 // transaction that will be sent is asked in a new one.
-void put_in_new_second(const GroupHost& host, const ViewPtr& view, port::CallContract& call) {
-  const TimeMs latest_s = view->head().time_ms / 1000;
+void put_in_new_second(const GroupHost& host, port::CallContract& call) {
+  const TimeMs latest_s = host.view()->head().time_ms / 1000;
   if (call.in_next_block && !call.block.timestamp_s && host.wall_ms() / 1000 <= latest_s)
     call.block.timestamp_s = static_cast<std::uint64_t>(latest_s) + 1;
 }
 
-// As run_at, for a transaction that will be sent.
+// Returns a query for NodeService::query_in_job that calls `run` as run_upon does.
 template <class T, class Run>
-Result<T> run_to_send(const GroupHost& host, const ViewPtr& view, port::CallContract& call, const Run& run) {
-  put_in_new_second(host, view, call);
-  return run_at<T>(host, view, call, run);
+auto call_query(const GroupHost& host, Run run) {
+  return [&host, run = std::move(run)](StatePoint& point, const port::CallContract& call) -> Result<T> {
+    if (const auto meant = check_chain(call, host.view()->config()); !meant) return pass(meant);
+    if (call.in_next_block && !call.pending) point.move_to_next_block(host.wall_ms());
+    return run_upon<T>(point, point.state(), call, run);
+  };
 }
 
-// Or between the transactions of a block.
+// As run_upon, between the transactions of a block.
 template <class T, class Run>
 Result<T> run_within_block(const ViewPtr& view, const port::TraceCall& request, const Run& run) {
   const auto number = resolve(*view, request.call.at);
@@ -113,12 +140,10 @@ using QueryKind = executors::Query::Kind;
 FindQuery query_of(const GroupHost& host, QueryKind kind, port::CallContract call, port::TraceOptions options = {}) {
   return [&host, view = host.view(), kind, call = std::move(call),
           options = std::move(options)]() mutable -> Result<PointedQuery> {
-    if (kind == QueryKind::estimate) put_in_new_second(host, view, call);
     auto point = point_of(host, view, call);
     if (!point) return pass(point);
-    return PointedQuery{
-        std::move(*point),
-        {kind, trace_process::message_of(call_request(call)), std::move(call.overrides), std::move(options)}};
+    return PointedQuery{std::move(*point),
+                        {kind, executor::call_request(call), std::move(call.overrides), std::move(options)}};
   };
 }
 
@@ -131,7 +156,7 @@ Result<std::uint64_t> gas_of(const StatePoint&, executors::QueryResult estimate)
   return std::unexpected(Error{static_cast<Code>(estimate.status), std::move(estimate.text)});
 }
 
-void tell(const RunWatcher& watcher, const port::CallContract& call, const CallAnswer& answer,
+void tell(const RunWatcher& watcher, const executor::CallRequest& call, const CallAnswer& answer,
           const tracing::ConsoleTracer& console) {
   const bool was_heard = !console.runs().empty() && !console.runs().back().empty();
   if (!was_heard && answer.status == 0) return;
@@ -146,101 +171,151 @@ void tell(const RunWatcher& watcher, const port::CallContract& call, const CallA
   watcher(report);
 }
 
-}  // namespace
-
 // Most calls read a slot or two. Handing those to another thread and back takes longer than they do.
-void NodeService::handle(port::CallContract request, port::ReplyTo<port::CallContract> reply) {
+Result<CallAnswer> try_brief_call(const GroupHost& host, const RunWatcher& watcher, const port::CallContract& request) {
+  if (request.pending) return fail(Code::not_supported, "it takes longer");
   tracing::ConsoleTracer console;
-  const auto brief =
-      run_at<CallAnswer>(host_, host_.view(), request, [&](const auto& point, const auto& call, const auto& state) {
-        auto result = executor::call_briefly(point.context(), call, state, watcher_ ? &console : nullptr);
+  auto brief =
+      run_at<CallAnswer>(host, host.view(), request, [&](const auto& point, const auto& call, const auto& state) {
+        auto result = executor::call_briefly(point.context(), call, state, watcher ? &console : nullptr);
         return result ? Result<CallAnswer>(answer_of(point, std::move(*result)))
                       : fail(Code::not_supported, "it takes longer");
       });
-  if (brief && watcher_) tell(watcher_, request, *brief, console);
-  if (brief) return reply(*brief);
-  if (!watcher_ && has_executors())
+  if (brief && watcher) tell(watcher, executor::call_request(request), *brief, console);
+  return brief;
+}
+
+// A block's transactions leave the pool when it is decided, and enter the ledger when it is written. This waits for the
+// write, so that each transaction is in one of the two.
+void read_written_pool(GroupHost& host, std::move_only_function<void(Result<PoolSnapshot>)> use) {
+  host.waiting({}, [&host, use = std::move(use)](auto waiting) mutable {
+    if (!waiting) {
+      use(pass(waiting));
+      return;
+    }
+    const port::WaitBlocks written{.above = (*waiting)->decided - 1, .timeout_ms = 2'000};
+    port::ReplyTo<port::WaitBlocks> resume = [pool = PoolSnapshot{std::move(*waiting), host.wall_ms()},
+                                              use = std::move(use)](const Result<std::vector<Hash>>& blocks) mutable {
+      use(blocks ? Result<PoolSnapshot>(std::move(pool)) : pass(blocks));
+    };
+    if (host.view()->head().number > written.above || !host.wait_blocks(written, resume)) resume(std::vector<Hash>());
+  });
+}
+
+}  // namespace
+
+void NodeService::with_point(const port::BlockRef& at, bool pending, PointUser use) {
+  if (!pending) {
+    host_.client_jobs().post(
+        [view = host_.view(), at, use = std::move(use)]() mutable { use(StatePoint::at(view, at)); });
+    return;
+  }
+  const auto run_pool = [&host = host_, state = pending_](PoolSnapshot pool, PointUser use) {
+    host.client_jobs().post([&host, state, pool = std::move(pool), use = std::move(use)]() mutable {
+      const auto view = host.view();
+      use(state->point(view, pending_transactions(*view, host.bodies(), *pool.waiting), pool.next_block_ms));
+    });
+  };
+  if (read_pool_) {
+    run_pool(read_pool_(), std::move(use));
+    return;
+  }
+  read_written_pool(host_, [run_pool, use = std::move(use)](Result<PoolSnapshot> pool) mutable {
+    if (pool) run_pool(std::move(*pool), std::move(use));
+    else use(pass(pool));
+  });
+}
+
+template <class Request, class Value, class Query>
+void NodeService::query_in_job(Request request, port::OneReply<Value> reply, Query query) {
+  const port::BlockRef at = request.at;
+  const bool pending = request.pending;
+  with_point(
+      at, pending,
+      [request = std::move(request), reply = std::move(reply), query = std::move(query)](
+          Result<std::unique_ptr<StatePoint>> point) mutable { reply(point ? query(**point, request) : pass(point)); });
+}
+
+// Executors know a state by its block's header, so requests for the pending state run on the node.
+void NodeService::handle(port::CallContract request, port::ReplyTo<port::CallContract> reply) {
+  if (request.as_transaction) put_in_new_second(host_, request);
+  if (auto brief = try_brief_call(host_, watcher_, request)) return reply(std::move(brief));
+  if (!watcher_ && has_executors() && !request.pending)
     return run_anywhere(*remote_, query_of(host_, QueryKind::call, std::move(request)), std::move(reply),
                         call_answer_of);
-  host_.client_jobs().post([&host = host_, view = host_.view(), watcher = watcher_, request = std::move(request),
-                            reply = std::move(reply)]() mutable {
-    tracing::ConsoleTracer heard;
-    auto answer = run_at<CallAnswer>(host, view, request, [&](const auto& point, const auto& call, const auto& state) {
-      auto result = executor::call(point.context(), call, state, watcher ? &heard : nullptr);
-      return result ? Result<CallAnswer>(answer_of(point, std::move(*result))) : pass(result);
-    });
-    if (answer && watcher) tell(watcher, request, *answer, heard);
-    reply(std::move(answer));
-  });
+  const auto run = [watcher = watcher_](const StatePoint& point, const auto& call,
+                                        const auto& state) -> Result<CallAnswer> {
+    tracing::ConsoleTracer console;
+    auto result = executor::call(point.context(), call, state, watcher ? &console : nullptr);
+    if (!result) return pass(result);
+    CallAnswer answer = answer_of(point, std::move(*result));
+    if (watcher) tell(watcher, call, answer, console);
+    return answer;
+  };
+  query_in_job(std::move(request), std::move(reply), call_query<CallAnswer>(host_, run));
 }
 
 void NodeService::handle(port::EstimateGas request, port::ReplyTo<port::EstimateGas> reply) {
-  if (has_executors())
+  put_in_new_second(host_, request.call);
+  if (has_executors() && !request.call.pending)
     return run_anywhere(*remote_, query_of(host_, QueryKind::estimate, std::move(request.call)), std::move(reply),
                         gas_of);
-  host_.client_jobs().post(
-      [&host = host_, view = host_.view(), request = std::move(request), reply = std::move(reply)]() mutable {
-        reply(run_to_send<std::uint64_t>(host, view, request.call,
-                                         [](const StatePoint& point, const auto& call, const auto& state) {
-                                           return executor::estimate_gas(point.context(), call, state);
-                                         }));
-      });
+  const auto run = [](const StatePoint& point, const auto& call, const auto& state) {
+    return executor::estimate_gas(point.context(), call, state);
+  };
+  query_in_job(std::move(request.call), std::move(reply), call_query<std::uint64_t>(host_, run));
 }
 
 void NodeService::handle(port::TraceCall request, port::ReplyTo<port::TraceCall> reply) {
-  if (has_executors() && !request.transaction_index && !port::has_script(request.options))
+  if (has_executors() && !request.call.pending && !request.transaction_index && !port::has_script(request.options))
     return run_anywhere(*remote_,
                         query_of(host_, QueryKind::trace, std::move(request.call), std::move(request.options)),
                         std::move(reply), json_of);
-  host_.client_jobs().post([&host = host_, processes = trace_processes_, view = host_.view(),
-                            request = std::move(request), reply = std::move(reply)]() mutable {
-    const auto run = [&](const StatePoint& point, const auto& call, const auto& state) {
-      return trace(point, state, {.context = point.context(), .options = request.options, .call = &call}, *processes);
-    };
-    reply(request.transaction_index ? run_within_block<std::string>(view, request, run)
-                                    : run_at<std::string>(host, view, request.call, run));
-  });
-}
-
-void NodeService::handle(port::CreateAccessList request, port::ReplyTo<port::CreateAccessList> reply) {
-  using Answer = port::CreateAccessList::Reply;
+  const auto run = [processes = trace_processes_, options = request.options](const StatePoint& point, const auto& call,
+                                                                             const auto& state) {
+    return trace(point, state, {.context = point.context(), .options = options, .call = &call}, *processes);
+  };
+  if (!request.transaction_index) {
+    query_in_job(std::move(request.call), std::move(reply), call_query<std::string>(host_, run));
+    return;
+  }
   host_.client_jobs().post(
-      [&host = host_, view = host_.view(), request = std::move(request), reply = std::move(reply)]() mutable {
-        reply(run_to_send<Answer>(host, view, request.call,
-                                  [](const StatePoint& point, const auto& call, const auto& state) {
-                                    return create_access_list(point, state, call);
-                                  }));
+      [view = host_.view(), run, request = std::move(request), reply = std::move(reply)]() mutable {
+        reply(run_within_block<std::string>(view, request, run));
       });
 }
 
+void NodeService::handle(port::CreateAccessList request, port::ReplyTo<port::CreateAccessList> reply) {
+  put_in_new_second(host_, request.call);
+  const auto run = [](const StatePoint& point, const auto& call, const auto& state) {
+    return create_access_list(point, state, call);
+  };
+  query_in_job(std::move(request.call), std::move(reply), call_query<port::CreateAccessList::Reply>(host_, run));
+}
+
 void NodeService::handle(port::Simulate request, port::ReplyTo<port::Simulate> reply) {
-  host_.client_jobs().post([view = host_.view(), request = std::move(request), reply = std::move(reply)]() mutable {
-    for (const auto& block : request.blocks)
-      for (const auto& one : block.calls)
-        if (const auto meant = check_chain(one.call, view->config()); !meant) return reply(pass(meant));
-    const auto point = StatePoint::at(view, request.at);
-    if (!point) return reply(pass(point));
-    reply(simulate(**point, request));
-  });
+  const auto view = host_.view();
+  for (const auto& block : request.blocks)
+    for (const auto& one : block.calls)
+      if (const auto meant = check_chain(one.call, view->config()); !meant) return reply(pass(meant));
+  query_in_job(std::move(request), std::move(reply), simulate);
 }
 
 void NodeService::handle(port::GetAccount request, port::ReplyTo<port::GetAccount> reply) {
+  if (request.pending) {
+    query_in_job(request, std::move(reply), read_account);
+    return;
+  }
   const auto point = StatePoint::at(host_.view(), request.at);
-  if (!point) return reply(pass(point));
-  const state::StateReader& state = (*point)->state();
-  const auto account = account_at(state, request.address);
+  auto account = point ? read_account(**point, request) : pass(point);
   if (!account) return reply(pass(account));
-  auto code = !account->code_hash ? Result<Bytes>() : value_at(state, state::code_key(*account->code_hash));
-  if (!code) return reply(pass(code));
-  const auto abi = !account->code_hash ? Result<Bytes>() : value_at(state, state::table_key("abi", request.address));
-  if (!abi) return reply(pass(abi));
-  port::GetAccount::Reply answer{account->balance, account->nonce, account->nonce, std::move(*code),
-                                 std::string(as_text(*abi))};
+  const std::uint64_t account_nonce = account->nonce;
+  port::GetAccount::Reply answer = std::move(*account);
   // Nothing of a contract waits, and nothing that waits belongs to an earlier block. The pool's strand writes short
   // answers only.
   const bool is_latest = std::holds_alternative<std::monostate>(request.at);
   if (!is_latest || answer.code.size() > kDelegationSize) return reply(std::move(answer));
-  host_.pending_nonce(request.address, account->nonce,
+  host_.pending_nonce(request.address, account_nonce,
                       [answer = std::move(answer), reply = std::move(reply)](std::uint64_t nonce) mutable {
                         answer.pending_nonce = nonce;
                         reply(std::move(answer));
@@ -248,11 +323,16 @@ void NodeService::handle(port::GetAccount request, port::ReplyTo<port::GetAccoun
 }
 
 void NodeService::handle(port::GetStorage request, port::ReplyTo<port::GetStorage> reply) {
+  if (request.pending) {
+    query_in_job(request, std::move(reply), read_slot);
+    return;
+  }
   const auto point = StatePoint::at(host_.view(), request.at);
-  if (!point) return reply(pass(point));
-  const auto value = value_at((*point)->state(), state::slot_key(request.address, request.slot));
-  if (!value) return reply(pass(value));
-  reply(value->size() == Hash::kSize ? Hash::of(*value) : Hash{});
+  reply(point ? read_slot(**point, request) : pass(point));
+}
+
+void NodeService::handle(port::GetStorageValues request, port::ReplyTo<port::GetStorageValues> reply) {
+  query_in_job(std::move(request), std::move(reply), read_slots);
 }
 
 }  // namespace hanse::node

@@ -4,7 +4,8 @@
 // service has one `handle(R, ReplyTo<R>)` for each.
 //
 // A request's place in NodePort and its tags are its form on the wire (docs/WIRE.md §9), so both only grow. An older
-// node skips tags that it does not know: a field that changes the answer needs a new request.
+// node skips tags that it does not know: a field that it must not ignore needs a new request, or an entry in
+// is_extended (access/port/remote.cpp).
 #pragma once
 
 #include <tuple>
@@ -95,9 +96,10 @@ struct AccountOverride {
   std::optional<Bytes> code;
   bool whole_storage = false;  // slots that are not named are zero
   std::vector<std::pair<Hash, Hash>> slots;
+  std::optional<Address> move_precompile_to;
   static void fields(auto& self, auto&& field) {
     field(1, self.address), field(2, self.balance), field(3, self.nonce), field(4, self.code);
-    field(5, self.whole_storage), field(6, self.slots);
+    field(5, self.whole_storage), field(6, self.slots), field(7, self.move_precompile_to);
   }
 };
 struct BlockOverride {  // and instead of the block that it runs in
@@ -105,12 +107,14 @@ struct BlockOverride {  // and instead of the block that it runs in
   std::optional<std::uint64_t> timestamp_s, gas_limit, base_fee;
   std::optional<Address> beneficiary;
   std::optional<Hash> prevrandao;
+  std::optional<std::uint64_t> blob_base_fee;
   static void fields(auto& self, auto&& field) {
     field(1, self.number), field(2, self.timestamp_s), field(3, self.gas_limit), field(4, self.base_fee);
-    field(5, self.beneficiary), field(6, self.prevrandao);
+    field(5, self.beneficiary), field(6, self.prevrandao), field(7, self.blob_base_fee);
   }
 };
 // State is asked for after block `at`: not_found for one that is not decided, not_supported where it is no longer kept.
+// With `pending`, the state is the latest one after the executable transactions of the pool have run on it.
 struct CallContract {
   struct Reply {
     std::int32_t status = 0;
@@ -136,10 +140,15 @@ struct CallContract {
   BlockOverride block;
   std::optional<std::uint64_t> chain_id;  // refused where it is not the group's
   bool is_native = false;                 // it fails where a native transaction would
+  std::optional<U256> tip;                // EIP-1559: `gas_price` is then the fee cap
+  std::vector<Authorization> authorizations;
+  bool as_transaction = false;  // the sender's status and permissions are checked
+  bool pending = false;
   static void fields(auto& self, auto&& field) {
     field(1, self.from), field(2, self.to), field(3, self.value), field(4, self.input), field(5, self.gas_limit);
     field(6, self.gas_price), field(7, self.access_list), field(8, self.at), field(9, self.in_next_block);
     field(10, self.overrides), field(11, self.block), field(12, self.chain_id), field(13, self.is_native);
+    field(14, self.tip), field(15, self.authorizations), field(16, self.as_transaction), field(17, self.pending);
   }
 };
 struct EstimateGas {
@@ -161,14 +170,39 @@ struct GetAccount {
   };
   Address address;
   BlockRef at;
-  static void fields(auto& self, auto&& field) { field(1, self.address), field(2, self.at); }
+  bool pending = false;
+  static void fields(auto& self, auto&& field) { field(1, self.address), field(2, self.at), field(3, self.pending); }
 };
 struct GetStorage {
   using Reply = Hash;
   Address address;
   Hash slot;
   BlockRef at;
-  static void fields(auto& self, auto&& field) { field(1, self.address), field(2, self.slot), field(3, self.at); }
+  bool pending = false;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.address), field(2, self.slot), field(3, self.at), field(4, self.pending);
+  }
+};
+struct GetStorageValues {           // reads all slots from the same state
+  using Reply = std::vector<Hash>;  // in the order of the request
+  std::vector<AccessListEntry> accounts;
+  BlockRef at;
+  bool pending = false;
+  static void fields(auto& self, auto&& field) { field(1, self.accounts), field(2, self.at), field(3, self.pending); }
+};
+struct GetRetention {  // the oldest block for which this node serves each kind of data
+  struct Reply {
+    BlockNumber head = 0;
+    Hash head_hash;  // as the Web3 port shows it
+    BlockNumber oldest_body = 0, oldest_state = 0;
+    std::optional<BlockNumber> oldest_proof;                // none: the group has no state trie
+    std::optional<BlockNumber> state_blocks, proof_blocks;  // how many are retained, with the head; none: all
+    static void fields(auto& self, auto&& field) {
+      field(1, self.head), field(2, self.head_hash), field(3, self.oldest_body), field(4, self.oldest_state);
+      field(5, self.oldest_proof), field(6, self.state_blocks), field(7, self.proof_blocks);
+    }
+  };
+  static void fields(auto&, auto&&) {}
 };
 struct GetLogs {  // names blocks as the Web3 port does
   struct Entry { LogEntry log; BlockNumber block_number = 0; Hash block_hash; Hash transaction_hash;
@@ -210,12 +244,13 @@ struct GetStatus {                                        // consensus, sync and
     std::uint64_t transaction_count = 0, failed_transaction_count = 0;
     std::vector<PeerHead> peers;                          // connected members of the group
     BlockNumber first_whole = 0;                          // as that of a peer
+    std::vector<NodeId> non_voting;  // those of this node and its peers that cannot vote at the moment
     static void fields(auto& self, auto&& field) {
       field(1, self.number), field(2, self.block_hash), field(3, self.state_root), field(4, self.epoch);
       field(5, self.view), field(6, self.leader), field(7, self.self), field(8, self.pending);
       field(9, self.syncing), field(10, self.highest_known), field(11, self.halted), field(12, self.halt_reason);
       field(13, self.transaction_count), field(14, self.failed_transaction_count), field(15, self.peers);
-      field(16, self.first_whole);
+      field(16, self.first_whole), field(17, self.non_voting);
     }
   };
   static void fields(auto&, auto&&) {}
@@ -271,7 +306,10 @@ struct Simulate {
     CallContract call;                   // without its own block, state and overrides
     std::optional<std::uint64_t> nonce;  // none: the sender's next
     U256 tip;
-    static void fields(auto& self, auto&& field) { field(1, self.call), field(2, self.nonce), field(3, self.tip); }
+    bool has_gas_limit = false;  // the limit applies even if it is 0
+    static void fields(auto& self, auto&& field) {
+      field(1, self.call), field(2, self.nonce), field(3, self.tip), field(4, self.has_gas_limit);
+    }
   };
   struct Block {
     BlockOverride block;
@@ -286,8 +324,9 @@ struct Simulate {
     BlockView block;                // with transactions, which nobody signed
     BlockOverride instead;          // of what the header says
     std::vector<Receipt> receipts;  // of each call
+    std::vector<std::uint64_t> peak_gas;  // of each call, before refunds
     static void fields(auto& self, auto&& field) {
-      field(1, self.block), field(2, self.instead), field(3, self.receipts);
+      field(1, self.block), field(2, self.instead), field(3, self.receipts), field(4, self.peak_gas);
     }
   };
   struct Reply {
@@ -300,8 +339,10 @@ struct Simulate {
   BlockRef at;
   bool validates = false;       // as transactions: nonces, prices and balances must be right
   bool with_transfers = false;  // value that moves is shown as a log of 0xeeee…
+  bool pending = false;
   static void fields(auto& self, auto&& field) {
     field(1, self.blocks), field(2, self.at), field(3, self.validates), field(4, self.with_transfers);
+    field(5, self.pending);
   }
 };
 
@@ -378,6 +419,6 @@ struct GetProof {
 using NodePort = std::tuple<SubmitTransaction, WaitReceipt, GetTransaction, GetBlock, GetBlockReceipts, GetHead,
                             CallContract, EstimateGas, GetAccount, GetStorage, GetLogs, GetGroupInfo, GetStatus,
                             TraceTransaction, TraceBlock, TraceCall, CreateAccessList, WaitBlocks, WaitTransactions,
-                            GetPool, Simulate, GetPendingBlock, GetUsage, GetProof>;
+                            GetPool, Simulate, GetPendingBlock, GetUsage, GetProof, GetStorageValues, GetRetention>;
 
 }  // namespace hanse::port

@@ -21,6 +21,9 @@ enum class TracerKind : std::uint8_t {
   validation,    // erc7562Tracer
   several,       // muxTracer
   javascript,    // a program that the client wrote
+  output,        // this and the next two are parts of a response of Parity's trace_replayTransaction
+  state_diff,
+  vm_trace,
 };
 
 struct NamedTracer;
@@ -47,6 +50,7 @@ struct TraceOptions {
   // flat_calls
   bool with_parity_errors = false;  // in the words of Parity's nodes
   bool with_precompiles = false;    // also calls of precompiled contracts
+  bool omits_location = false;      // leaves out the block and transaction of each call
   // validation
   std::optional<std::vector<std::uint8_t>>
       ignored_opcodes;  // that are not counted; none: the arithmetic that everything uses
@@ -61,7 +65,7 @@ struct TraceOptions {
     field(5, self.with_return_data), field(6, self.size_max), field(7, self.only_top_call), field(8, self.with_logs);
     field(9, self.as_diff), field(10, self.with_code), field(11, self.with_empty), field(12, self.with_storage);
     field(13, self.with_parity_errors), field(14, self.with_precompiles), field(15, self.ignored_opcodes);
-    field(16, self.tracers), field(17, self.script), field(18, self.script_config);
+    field(16, self.tracers), field(17, self.script), field(18, self.script_config), field(19, self.omits_location);
   }
 };
 

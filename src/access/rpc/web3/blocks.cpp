@@ -41,6 +41,18 @@ void get_block(const Group& group, Params& params, Reply reply) {
   with_whole_block(group.node, block, full, std::move(reply), write);
 }
 
+void get_header(const Group& group, Params& params, Reply reply) {
+  const port::BlockRef block = params.block_ref(0, "block");
+  if (!params.ok()) return reply(params.refusal());
+  const auto write = [](const WholeBlock& whole) {
+    JsonWriter json(kBlockBytesExpected);
+    write_head(json, whole);
+    return json.take();
+  };
+  if (params.is_pending(0)) with_pending_block(group.node, std::move(reply), write);
+  else with_whole_block(group.node, block, false, std::move(reply), write);
+}
+
 void get_block_receipts(const Group& group, Params& params, Reply reply) {
   const port::BlockRef block = params.block_ref(0, "block");
   const bool pending = params.is_pending(0);

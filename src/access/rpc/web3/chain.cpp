@@ -67,6 +67,7 @@ void no(const Group&, Params&, Reply reply) { reply("false"); }
 void zero(const Group&, Params&, Reply reply) { reply("\"0x0\""); }
 void one(const Group&, Params&, Reply reply) { reply("\"0x1\""); }
 void no_address(const Group&, Params&, Reply reply) { reply(JsonWriter().hex(Address()).take()); }
+void empty_list(const Group&, Params&, Reply reply) { reply("[]"); }
 void nothing(const Group&, Params&, Reply reply) { reply("null"); }
 
 void block_number(const Group& group, Params&, Reply reply) {

@@ -81,7 +81,7 @@ void list_calls_of_block(const Group& group, Params& params, Reply reply) {
 void trace_call(const Group& group, Params& params, Reply reply) {
   port::TraceCall request{.call = call_at(params), .options = params.trace_options(2, group.javascript_tracers, true)};
   TraceCallParam upon = params.trace_call_options(2);
-  add_overrides(std::move(upon.accounts), request.call);
+  request.call.overrides = std::move(upon.accounts);
   request.call.block = upon.block;
   request.transaction_index = upon.transaction_index;
   if (!params.ok()) return reply(params.refusal());
@@ -91,7 +91,7 @@ void trace_call(const Group& group, Params& params, Reply reply) {
 void create_access_list(const Group& group, Params& params, Reply reply) {
   port::CreateAccessList request{call_at(params)};
   run_where_sent(request.call);
-  add_overrides(params.state_override(2), request.call);
+  request.call.overrides = params.state_override(2);
   if (!params.ok()) return reply(params.refusal());
   group.node->send(std::move(request), answer_with(std::move(reply), node_error, access_list));
 }

@@ -27,20 +27,14 @@ std::string seconds(std::int64_t value) { return std::to_string(value); }
 
 // ---- signing
 
-// With `gas` where it names none.
 template <class Request>
 void complete(const Group& group, Params& params, Reply reply, std::string (*write)(const typename Request::Reply&)) {
-  port::UnsignedTransaction transaction = params.unsigned_transaction(0);
+  TransactionParam transaction = params.transaction(0);
   if (!params.ok()) return reply(params.refusal());
   const auto send = [development = group.development, write](port::UnsignedTransaction filled, Reply reply) {
     development->send(Request{std::move(filled)}, answer_with(std::move(reply), node_error, write));
   };
-  if (transaction.fields.gas_limit != 0) return send(std::move(transaction), std::move(reply));
-  with_gas_of(group, params.contract_call(0), std::move(reply),
-              [send, transaction = std::move(transaction)](std::uint64_t gas, Reply reply) mutable {
-                transaction.fields.gas_limit = gas;
-                send(std::move(transaction), std::move(reply));
-              });
+  with_defaults(group, std::move(transaction), std::move(reply), send);
 }
 
 void send_transaction(const Group& group, Params& params, Reply reply) {

@@ -6,6 +6,7 @@
 #include "access/rpc/web3/errors.hpp"
 #include "access/rpc/web3/handlers.hpp"
 #include "access/rpc/web3/whole_block.hpp"
+#include "protocol/ethereum_header.hpp"
 
 namespace hanse::rpc::web3 {
 namespace {
@@ -46,16 +47,13 @@ std::vector<U256> rewards_of(std::vector<Receipt> receipts, const std::vector<do
 }
 
 void write_rewards(JsonWriter& json, const FeeHistory& history) {
-  // A block in which nobody paid has zeros. Where that is all there is, who reckons from them would offer too little:
-  // there the answer is what the group asks.
-  const bool anybody_paid =
-      std::ranges::any_of(history.blocks, [](const auto& block) { return !block.rewards.empty(); });
-  const U256 otherwise = anybody_paid ? U256() : history.config.gas_price;
+  // Clients derive their tip from these values, so none is below the price that the group requires at present.
+  const U256& price_min = history.config.gas_price;
   json.key("reward").begin_array();
   for (auto block = history.blocks.rbegin(); block != history.blocks.rend(); ++block) {
     json.begin_array();
     for (std::size_t i = 0; i < history.percentiles.size(); ++i)
-      json.quantity(block->rewards.empty() ? otherwise : block->rewards[i]);
+      json.quantity(block->rewards.empty() ? price_min : std::max(price_min, block->rewards[i]));
     json.end_array();
   }
   json.end_array();
@@ -96,7 +94,9 @@ void end_with(const Error& error, const FeeHistory& history, Reply reply) {
 }
 
 void add_fees(FeeHistory history, const BlockHeader& header, std::vector<U256> rewards, Reply reply) {
-  const auto limit = static_cast<double>(std::max<std::uint64_t>(history.config.block_gas_limit, 1));
+  const auto head = ethereum_head_of(header);
+  const std::uint64_t gas_limit = head ? head->gas_limit : history.config.block_gas_limit;
+  const auto limit = static_cast<double>(std::max<std::uint64_t>(gas_limit, 1));
   history.blocks.push_back({static_cast<double>(header.gas_used) / limit, std::move(rewards)});
   history.oldest = header.number;
   go_on(std::move(history), std::move(reply));

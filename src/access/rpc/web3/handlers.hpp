@@ -32,6 +32,7 @@ void zero(const Group& group, Params& params, Reply reply);        // 0x0
 void one(const Group& group, Params& params, Reply reply);         // 0x1
 void no_address(const Group& group, Params& params, Reply reply);  // the zero address
 void nothing(const Group& group, Params& params, Reply reply);     // null
+void empty_list(const Group& group, Params& params, Reply reply);
 void block_number(const Group& group, Params& params, Reply reply);
 
 // fees.cpp
@@ -43,21 +44,50 @@ void get_balance(const Group& group, Params& params, Reply reply);
 void get_transaction_count(const Group& group, Params& params, Reply reply);
 void get_code(const Group& group, Params& params, Reply reply);
 void get_storage_at(const Group& group, Params& params, Reply reply);
+void get_storage_values(const Group& group, Params& params, Reply reply);
 
 // proofs.cpp
 void get_proof(const Group& group, Params& params, Reply reply);
 void get_whole_proof(const Group& group, Params& params, Reply reply);
+// Returns the JSON of a storage key as eth_getProof echoes it: 32 bytes if the client sent 32, otherwise a quantity.
+std::string proof_key_json(const Hash& slot, std::string_view sent);
 
 // calls.cpp
 void call(const Group& group, Params& params, Reply reply);
 void estimate_gas(const Group& group, Params& params, Reply reply);
-port::CallContract call_at(Params& params);     // (CALL, BLOCK), with the delegations that the call names
-void run_where_sent(port::CallContract& call);  // at the latest block: in the one after it, as a transaction would
-// What the client names itself stands before those.
-void add_overrides(std::vector<port::AccountOverride> overrides, port::CallContract& call);
+port::CallContract call_at(Params& params, std::size_t block_place = 1);  // (CALL, BLOCK)
+port::CallContract call_with_overrides(Params& params);  // (CALL, BLOCK, state overrides, block overrides)
+// Makes the call run as a transaction would: with permission checks, and after the latest block instead of in it.
+void run_where_sent(port::CallContract& call);
+port::CallContract call_to_estimate(port::CallContract call);
 // Goes on with the gas that the call needs; one that fails is answered as eth_estimateGas answers it.
 using GasUser = std::move_only_function<void(std::uint64_t gas, Reply reply)>;
 void with_gas_of(const Group& group, port::CallContract call, Reply reply, GasUser use);
+
+// fill_transaction.cpp
+void fill_transaction(const Group& group, Params& params, Reply reply);
+// Continues with the transaction, in which the type, chain id, fees and gas limit are filled in.
+using TransactionUser = std::move_only_function<void(port::UnsignedTransaction transaction, Reply reply)>;
+void with_defaults(const Group& group, TransactionParam param, Reply reply, TransactionUser use);
+
+// raw_blocks.cpp
+void get_raw_header(const Group& group, Params& params, Reply reply);
+void get_raw_block(const Group& group, Params& params, Reply reply);
+void get_raw_receipts(const Group& group, Params& params, Reply reply);
+
+// capabilities.cpp
+void fork_config(const Group& group, Params& params, Reply reply);
+void capabilities(const Group& group, Params& params, Reply reply);
+
+// replay.cpp
+void replay_call(const Group& group, Params& params, Reply reply);
+void replay_raw_transaction(const Group& group, Params& params, Reply reply);
+void replay_transaction(const Group& group, Params& params, Reply reply);
+void replay_block(const Group& group, Params& params, Reply reply);
+
+// trace_filter.cpp
+void trace_filter(const Group& group, Params& params, Reply reply);
+void trace_get(const Group& group, Params& params, Reply reply);
 
 // transactions.cpp
 void send_raw_transaction(const Group& group, Params& params, Reply reply);
@@ -70,6 +100,7 @@ void get_transaction_in_block(const Group& group, Params& params, Reply reply);
 
 // blocks.cpp
 void get_block(const Group& group, Params& params, Reply reply);
+void get_header(const Group& group, Params& params, Reply reply);
 void get_block_receipts(const Group& group, Params& params, Reply reply);
 void get_block_transaction_count(const Group& group, Params& params, Reply reply);
 void get_uncle_count(const Group& group, Params& params, Reply reply);

@@ -7,14 +7,14 @@ namespace {
 
 using enum Type;
 
-// latest, pending, safe, finalized are all the latest decided block: nothing is shown before it is decided.
+// latest, safe and finalized are all the latest decided block.
 constexpr Param kBlock{"block", block, false}, kNumber{"block", block_number}, kBlockHash{"block hash", hash};
 constexpr Param kAddress{"address", address}, kHash{"transaction hash", hash}, kIndex{"index", quantity};
 constexpr Param kCall{"call", Type::call}, kStateOverrides{"state overrides", state_overrides, false};
 constexpr Param kBlockOverrides{"block overrides", block_overrides, false}, kFilter{"filter", filter};
 constexpr Param kSigned{"signed transaction", data}, kOptions{"options", Type::trace_options, false};
 constexpr Param kFilterId{"filter id", quantity}, kFull{"with transactions", boolean, false};
-constexpr Param kPageSize{"page size", number};
+constexpr Param kPageSize{"page size", number}, kTraceTypeList{"trace types", any};
 
 constexpr Method<Group> kMethods[] = {
     // clang-format off: a table
@@ -25,6 +25,8 @@ constexpr Method<Group> kMethods[] = {
     {"net_peerCount", {}, quantity, net_peer_count, "nodes of the group that are connected"},
     {"eth_protocolVersion", {}, quantity, protocol_version, "0x41, for clients that ask"},
     {"eth_chainId", {}, quantity, chain_id, "the chain id of EIP-155"},
+    {"eth_config", {}, any, fork_config, "the fork id, precompiles and system contracts (EIP-7910)"},
+    {"eth_capabilities", {}, any, capabilities, "the oldest blocks, state and proofs that this node serves"},
     {"eth_syncing", {}, any, syncing, "false, or how far this node is behind"},
     {"eth_accounts", {}, any, accounts, "none: only `hanse dev` holds keys of users"},
     {"eth_blockNumber", {}, quantity, web3::block_number, "number of the latest decided block"},
@@ -39,9 +41,10 @@ constexpr Method<Group> kMethods[] = {
 
     {"eth_gasPrice", {}, quantity, gas_price, "the price that the group asks for, zero by default"},
     {"eth_maxPriorityFeePerGas", {}, quantity, gas_price, "the same: the base fee is zero"},
+    {"eth_baseFee", {}, quantity, zero, "0x0: the whole gas price is a tip"},
     {"eth_blobBaseFee", {}, quantity, one, "0x1, as contracts see it; blobs are not taken"},
     {"eth_feeHistory", {{{"count", quantity}, {"newest block", Type::block_number}, {"percentiles", percentiles, false}}}, any,
-     fee_history, "base fees (zero), shares of gas used, prices that were paid", kNotKept, true},
+     fee_history, "base fees (zero), shares of gas used, prices paid but at least the current gas price", kNotKept, true},
 
     {"eth_getBalance", {{kAddress, kBlock}}, quantity, get_balance, "in wei", kNotKept},
     {"eth_getTransactionCount", {{kAddress, kBlock}}, quantity, get_transaction_count,
@@ -49,6 +52,8 @@ constexpr Method<Group> kMethods[] = {
     {"eth_getCode", {{kAddress, kBlock}}, data, get_code, "code of a contract, 0x if it is none", kNotKept},
     {"eth_getStorageAt", {{kAddress, {"slot", slot}, kBlock}}, hash, get_storage_at,
      "one word of a contract's storage", kNotKept},
+    {"eth_getStorageValues", {{{"slots by address", any}, kBlock}}, any, get_storage_values,
+     "up to 1,024 storage slots from the same state", kNotKept, true},
     {"eth_getProof", {{kAddress, {"slots", any}, kBlock}}, any, get_proof, "an account and its slots, proved against the block's stateRoot (EIP-1186)",
      kNotKept, true},
     {"hanse_getProof", {{{"subject", any}, kBlock, {"first epoch", quantity, false}}}, any, get_whole_proof,
@@ -62,6 +67,8 @@ constexpr Method<Group> kMethods[] = {
     {"eth_createAccessList", {{kCall, kBlock, kStateOverrides}}, any, create_access_list,
      "what the call touches, and the gas that it then needs", kNotKept, true},
 
+    {"eth_fillTransaction", {{kCall}}, any, fill_transaction,
+     "the unsigned transaction with defaults for nonce, fees, gas and chain id", kReverts, true},
     {"eth_sendRawTransaction", {{kSigned}}, hash, send_raw_transaction,
      "answers the hash once the transaction is in the pool", kRefuses},
     {"eth_sendRawTransactionSync", {{kSigned, {"timeout in ms", quantity, false}}}, receipt, send_raw_transaction_sync,
@@ -81,6 +88,12 @@ constexpr Method<Group> kMethods[] = {
      "as it was sent"},
     {"debug_getRawTransaction", {{kHash}}, data, get_raw_transaction, "as it was sent"},
 
+    {"debug_getRawHeader", {{{"block", block}}}, data, get_raw_header, "the header in RLP", kNotKept, true},
+    {"debug_getRawBlock", {{{"block", block}}}, data, get_raw_block, "the block in RLP", kNotKept, true},
+    {"debug_getRawReceipts", {{{"block", block}}}, any, get_raw_receipts, "the receipts as EIP-2718 encodes them", kNotKept, true},
+    {"debug_getBadBlocks", {}, any, empty_list, "an empty list: a node stores only blocks that a quorum certified"},
+    {"eth_getHeaderByNumber", {{kNumber}}, any, get_header, "null if there is none", kNever, true},
+    {"eth_getHeaderByHash", {{kBlockHash}}, any, get_header, "null if there is none", kNever, true},
     {"eth_getBlockByNumber", {{kNumber, kFull}}, block_object, get_block, "null if there is none", kNever, true},
     {"eth_getBlockByHash", {{kBlockHash, kFull}}, block_object, get_block, "null if there is none", kNever,
      true},{"eth_getBlockReceipts", {{{"block", block}}}, receipts, get_block_receipts,
@@ -109,6 +122,17 @@ constexpr Method<Group> kMethods[] = {
     {"trace_transaction", {{kHash}}, any, list_calls_of_transaction,
      "its calls side by side, as Parity's nodes list them; null if it is unknown", kNotKept | kTooMuch, true},
     {"trace_block", {{kNumber}}, any, list_calls_of_block, "the same of all its transactions", kNotKept | kTooMuch, true},
+    {"trace_get", {{kHash, {"trace address", any}}}, any, trace_get, "one call of a transaction, or null", kNotKept | kTooMuch, true},
+    {"trace_filter", {{{"filter", any}}}, any, trace_filter,
+     "the calls in a range of blocks, by sender and recipient", kNotKept | kTooMuch, true},
+    {"trace_call", {{kCall, kTraceTypeList, kBlock}}, any, replay_call,
+     "the output of a call, with any of trace, stateDiff and vmTrace", kNotKept | kTooMuch, true},
+    {"trace_rawTransaction", {{kSigned, kTraceTypeList}}, any, replay_raw_transaction,
+     "as trace_call, for a signed transaction; its nonce is ignored", kTooMuch, true},
+    {"trace_replayTransaction", {{kHash, kTraceTypeList}}, any, replay_transaction,
+     "as trace_call, for a committed transaction", kNotKept | kTooMuch, true},
+    {"trace_replayBlockTransactions", {{{"block", block}, kTraceTypeList}}, any, replay_block,
+     "as trace_call, for each transaction of a block", kNotKept | kTooMuch, true},
 
     {"ots_getApiLevel", {}, number, ots_api_level, "8: the calls of Otterscan that follow"},
     {"erigon_getHeaderByNumber", {{kNumber}}, block_object, ots_header, "a block without its transactions"},

@@ -16,7 +16,8 @@ void write_nodes(JsonWriter& json, const proof::Nodes& nodes) {
 }
 
 // The values are read out of the nodes, as the client will.
-Result<std::string> account_json(const proof::AccountClaim& claim) {
+Result<std::string> account_json(const proof::AccountClaim& claim, const std::vector<std::string>& keys) {
+  if (claim.slots.size() != keys.size()) return fail(Code::internal, "the node proved other slots than were requested");
   constexpr Suite kSuite = Suite::standard;
   const Hash root = claim.nodes.empty() ? proof::empty_root(kSuite) : keccak256(claim.nodes.front());
   const auto account = proof::account_in(kSuite, root, claim.address, claim.nodes);
@@ -26,10 +27,16 @@ Result<std::string> account_json(const proof::AccountClaim& claim) {
   json.key("balance").quantity(account->balance).key("nonce").quantity(account->nonce);
   json.key("codeHash").hex(account->code_hash).key("storageHash").hex(account->storage_root);
   json.key("storageProof").begin_array();
-  for (const auto& [slot, nodes] : claim.slots) {
+  for (std::size_t i = 0; i < keys.size(); ++i) {
+    const auto& [slot, nodes] = claim.slots[i];
     const auto value = proof::slot_in(kSuite, account->storage_root, slot, nodes);
     if (!value) return pass(value);
-    write_nodes(json.begin_object().key("key").hex(slot).key("value").quantity(U256::from_be(*value)).key("proof"),
+    write_nodes(json.begin_object()
+                    .key("key")
+                    .raw(proof_key_json(slot, keys[i]))
+                    .key("value")
+                    .quantity(U256::from_be(*value))
+                    .key("proof"),
                 nodes);
     json.end_object();
   }
@@ -38,17 +45,24 @@ Result<std::string> account_json(const proof::AccountClaim& claim) {
 
 }  // namespace
 
+std::string proof_key_json(const Hash& slot, std::string_view sent) {
+  if (sent.starts_with("0x") || sent.starts_with("0X")) sent.remove_prefix(2);
+  const bool is_whole = (sent.size() + 1) / 2 == Hash::kSize;
+  return is_whole ? JsonWriter().hex(slot).take() : JsonWriter().quantity(U256::from_be(slot)).take();
+}
+
 void get_proof(const Group& group, Params& params, Reply reply) {
   port::GetProof request{.claim = proof::AccountClaim{params.address(0, "address"), {}, params.slots(1)},
                          .at = params.block_ref(2, "block"),
                          .is_claim_alone = true};
   if (!params.ok()) return reply(params.refusal());
-  group.node->send(std::move(request), then(std::move(reply), node_error, [](const proof::Proof& made, Reply reply) {
-                     const auto* claim = std::get_if<proof::AccountClaim>(&made.claim);
-                     auto json =
-                         claim != nullptr ? account_json(*claim) : fail(Code::internal, "no account was proved");
-                     json ? reply(std::move(*json)) : reply(std::unexpected(node_error(json.error())));
-                   }));
+  group.node->send(
+      std::move(request),
+      then(std::move(reply), node_error, [keys = params.texts(1, "slots")](const proof::Proof& made, Reply reply) {
+        const auto* claim = std::get_if<proof::AccountClaim>(&made.claim);
+        auto json = claim != nullptr ? account_json(*claim, keys) : fail(Code::internal, "no account was proved");
+        json ? reply(std::move(*json)) : reply(std::unexpected(node_error(json.error())));
+      }));
 }
 
 void get_whole_proof(const Group& group, Params& params, Reply reply) {

@@ -45,18 +45,28 @@ void write_authorizations(JsonWriter& json, const std::vector<Authorization>& li
   json.end_array();
 }
 
-void write_fees(JsonWriter& json, const Transaction& tx, const Receipt* receipt) {
-  const bool dynamic = envelope_type(tx) >= 2;
-  json.key("gasPrice").quantity(dynamic && receipt ? receipt->effective_gas_price : tx.gas_price);
-  if (dynamic) json.key("maxFeePerGas").quantity(tx.gas_price).key("maxPriorityFeePerGas").quantity(tx.max_priority_fee);
-}
-
 // Zeros for a native transaction: its signature has another form and digest.
 void write_signature(JsonWriter& json, const Transaction& tx) {
   Web3Signature signature;
   if (tx.kind == TransactionKind::web3) signature = web3_signature_of(tx.encoded).value_or(signature);
   json.key("v").quantity(signature.v).key("r").quantity(signature.r).key("s").quantity(signature.s);
   if (envelope_type(tx) >= 1) json.key("yParity").quantity(signature.v);
+}
+
+// Writes the members that do not depend on a block.
+void write_signed_members(JsonWriter& json, const Transaction& tx) {
+  const std::uint8_t type = envelope_type(tx);
+  json.key("hash").hex(tx.hash).key("type").quantity(std::uint64_t{type}).key("from").hex(tx.sender).key("to");
+  write_address_or_null(json, tx.to);
+  json.key("nonce").quantity(tx.nonce).key("value").quantity(tx.value).key("gas").quantity(tx.gas_limit);
+  if (type >= 2)
+    json.key("maxFeePerGas").quantity(tx.gas_price).key("maxPriorityFeePerGas").quantity(tx.max_priority_fee);
+  else json.key("gasPrice").quantity(tx.gas_price);
+  json.key("input").hex(tx.input);
+  if (tx.chain_id) json.key("chainId").quantity(*tx.chain_id);
+  if (type >= 1) write_access_list(json.key("accessList"), tx.access_list);
+  if (type == 4) write_authorizations(json.key("authorizationList"), tx.authorizations);
+  write_signature(json, tx);
 }
 
 // Go's client takes another root than that of an empty trie for a sign that transactions are missing.
@@ -94,9 +104,7 @@ std::optional<Address> contract_of(const Transaction& tx, const Receipt& receipt
 void write_head_members(JsonWriter& json, const WholeBlock& whole, bool with_bloom = true) {
   const auto& [block, receipts, gas_limit, instead, pending] = whole;
   const BlockHeader& header = block.header;
-  const EthereumHead head = ethereum_head_of(header).value_or(
-      EthereumHead{block.hash, header.parent_hash, root_or_empty(header.transactions_root),
-                   root_or_empty(header.receipts_root), gas_limit});
+  const EthereumHead head = shown_head(whole);
   json.key("number").quantity(unsigned_of(header.number));
   if (pending) json.key("hash").null().key("nonce").null().key("miner").null();
   else
@@ -110,7 +118,7 @@ void write_head_members(JsonWriter& json, const WholeBlock& whole, bool with_blo
   json.key("stateRoot").hex(header.state_root).key("transactionsRoot").hex(head.transactions_root);
   json.key("receiptsRoot").hex(head.receipts_root).key("logsBloom");
   with_bloom ? json.hex(bloom_of(receipts)) : json.null();
-  json.key("mixHash").hex(instead.prevrandao.value_or(block.prevrandao.value_or(mix_hash_of(header))));
+  json.key("mixHash").hex(shown_mix_hash(whole));
   json.key("gasLimit").quantity(head.gas_limit).key("gasUsed").quantity(header.gas_used);
   write_constants(json, instead.base_fee.value_or(0));
   write_beacon_fields(json);
@@ -133,6 +141,8 @@ void write_receipt_members(JsonWriter& json, const Transaction& tx, const Receip
   json.key("status").quantity(std::uint64_t{receipt.status == 0}).key("gasUsed").quantity(receipt.gas_used);
   json.key("cumulativeGasUsed").quantity(receipt.cumulative_gas_used);
   json.key("effectiveGasPrice").quantity(receipt.effective_gas_price);
+  if (receipt.status != 0 && !receipt.output.empty()) json.key("revertReason").hex(receipt.output);  // as in Besu
+  if (receipt.status != 0 && !receipt.message.empty()) json.key("failureReason").text(receipt.message);
   if (!with_logs) {
     json.key("logsBloom").null().key("logs").null();
     return;
@@ -144,6 +154,17 @@ void write_receipt_members(JsonWriter& json, const Transaction& tx, const Receip
 }
 
 }  // namespace
+
+EthereumHead shown_head(const WholeBlock& whole) {
+  const BlockHeader& header = whole.block.header;
+  return ethereum_head_of(header).value_or(EthereumHead{whole.block.hash, header.parent_hash,
+                                                        root_or_empty(header.transactions_root),
+                                                        root_or_empty(header.receipts_root), whole.gas_limit});
+}
+
+Hash shown_mix_hash(const WholeBlock& whole) {
+  return whole.instead.prevrandao.value_or(whole.block.prevrandao.value_or(mix_hash_of(whole.block.header)));
+}
 
 Place place_of(const port::BlockView& block) {
   return {web3_hash_of(block.header, block.hash), block.header.number, 0, block.header.timestamp_ms};
@@ -165,18 +186,16 @@ void write_access_list(JsonWriter& json, const std::vector<AccessListEntry>& lis
 }
 
 void write_transaction(JsonWriter& json, const Transaction& tx, const Receipt* receipt, const Place* place) {
-  const std::uint8_t type = envelope_type(tx);
-  json.begin_object().key("hash").hex(tx.hash).key("type").quantity(std::uint64_t{type});
+  write_signed_members(json.begin_object(), tx);
+  if (envelope_type(tx) >= 2) json.key("gasPrice").quantity(receipt ? receipt->effective_gas_price : tx.gas_price);
   write_place(json, place);
-  json.key("from").hex(tx.sender).key("to");
-  write_address_or_null(json, tx.to);
-  json.key("nonce").quantity(tx.nonce).key("value").quantity(tx.value).key("gas").quantity(tx.gas_limit);
-  write_fees(json, tx, receipt);
-  json.key("input").hex(tx.input);
-  if (tx.chain_id) json.key("chainId").quantity(*tx.chain_id);
-  if (type >= 1) write_access_list(json.key("accessList"), tx.access_list);
-  if (type == 4) write_authorizations(json.key("authorizationList"), tx.authorizations);
-  write_signature(json, tx);
+  if (place) json.key("blockTimestamp").quantity(unsigned_of(place->block_time_ms / 1000));
+  else json.key("blockTimestamp").null();
+  json.end_object();
+}
+
+void write_unsigned_transaction(JsonWriter& json, const Transaction& tx) {
+  write_signed_members(json.begin_object(), tx);
   json.end_object();
 }
 

@@ -9,6 +9,7 @@
 
 #include "codec/json_writer.hpp"
 #include "protocol/bloom.hpp"
+#include "protocol/ethereum_header.hpp"
 #include "protocol/ports/node_port.hpp"
 
 namespace hanse::rpc::web3 {
@@ -31,6 +32,8 @@ Place place_of(const Receipt& receipt, const port::TransactionView& view);
 void write_access_list(JsonWriter& json, const std::vector<AccessListEntry>& list);
 // `receipt` is null while it waits in the pool.
 void write_transaction(JsonWriter& json, const Transaction& tx, const Receipt* receipt, const Place* place);
+// Without a block, and without `gasPrice` if the transaction has a fee cap, so that a client can sign it as it is.
+void write_unsigned_transaction(JsonWriter& json, const Transaction& tx);
 void write_receipt(JsonWriter& json, const Transaction& tx, const Receipt& receipt, const Place& place);
 // As Otterscan asks for it: with the time of its block, and null for logs that it does not want.
 void write_dated_receipt(JsonWriter& json, const Transaction& tx, const Receipt& receipt, const Place& place,
@@ -46,6 +49,9 @@ struct WholeBlock {
   port::BlockOverride instead;  // of a simulated one
   bool pending = false;         // not made yet: nobody knows its hash and who makes it
 };
+// The hashes and roots that the block's JSON shows.
+EthereumHead shown_head(const WholeBlock& whole);
+Hash shown_mix_hash(const WholeBlock& whole);
 void write_block(JsonWriter& json, const WholeBlock& whole, bool full);
 void write_head(JsonWriter& json, const WholeBlock& whole);  // without size and transactions
 // Without bloom and transactions, of an object that the caller closes.

@@ -21,7 +21,8 @@ void write_error(JsonWriter& json, const Receipt& receipt) {
   json.end_object();
 }
 
-void write_call(JsonWriter& json, const Receipt& receipt, const port::BlockView& block) {
+void write_call(JsonWriter& json, const Receipt& receipt, const port::BlockView& block,
+                std::span<const std::uint64_t> peak_gas) {
   const bool good = receipt.status == 0;
   const Place place = place_of(block).of(receipt);
   json.begin_object().key("returnData").hex(good ? BytesView(receipt.output) : BytesView());
@@ -30,6 +31,8 @@ void write_call(JsonWriter& json, const Receipt& receipt, const port::BlockView&
     write_log(json, receipt.logs[i], place, block.transaction_hashes[receipt.transaction_index],
               receipt.first_log_index + i);
   json.end_array().key("gasUsed").quantity(receipt.gas_used).key("status").quantity(std::uint64_t{good});
+  if (receipt.transaction_index < peak_gas.size())  // an older node does not report it
+    json.key("maxUsedGas").quantity(peak_gas[receipt.transaction_index]);
   if (!good) write_error(json, receipt);
   json.end_object();
 }
@@ -43,7 +46,7 @@ Outcome simulated(Simulate::Reply& reply, std::uint64_t gas_limit, bool full) {
                            one.instead};
     write_block_members(json.begin_object(), whole, full);
     json.key("calls").begin_array();
-    for (const Receipt& receipt : whole.receipts) write_call(json, receipt, whole.block);
+    for (const Receipt& receipt : whole.receipts) write_call(json, receipt, whole.block, one.peak_gas);
     json.end_array().end_object();
   }
   return json.end_array().take();
@@ -54,6 +57,7 @@ Outcome simulated(Simulate::Reply& reply, std::uint64_t gas_limit, bool full) {
 void simulate(const Group& group, Params& params, Reply reply) {
   SimulationParam param = params.simulation(0);
   param.simulation.at = params.block_ref(1, "block");
+  param.simulation.pending = params.is_pending(1);
   if (!params.ok()) return reply(params.refusal());
   group.node->send(
       port::GetGroupInfo{},

@@ -11,8 +11,8 @@ namespace {
 using Account = port::GetAccount::Reply;
 
 // (address, BLOCK) → what `write` makes of the account.
-void get_account(const Group& group, Params& params, Reply reply, std::string (*write)(const Account&)) {
-  const port::GetAccount request{params.address(0, "address"), params.block_ref(1, "block")};
+void get_account(const Group& group, Params& params, Reply reply, bool pending, std::string (*write)(const Account&)) {
+  const port::GetAccount request{params.address(0, "address"), params.block_ref(1, "block"), pending};
   if (!params.ok()) return reply(params.refusal());
   group.node->send(request, answer_with(std::move(reply), node_error, write));
 }
@@ -20,26 +20,50 @@ void get_account(const Group& group, Params& params, Reply reply, std::string (*
 }  // namespace
 
 void get_balance(const Group& group, Params& params, Reply reply) {
-  get_account(group, params, std::move(reply), [](const Account& account) { return JsonWriter().quantity(account.balance).take(); });
+  get_account(group, params, std::move(reply), params.is_pending(1),
+              [](const Account& account) { return JsonWriter().quantity(account.balance).take(); });
 }
 
 void get_code(const Group& group, Params& params, Reply reply) {
-  get_account(group, params, std::move(reply), [](const Account& account) { return JsonWriter().hex(account.code).take(); });
+  get_account(group, params, std::move(reply), params.is_pending(1),
+              [](const Account& account) { return JsonWriter().hex(account.code).take(); });
 }
 
 void get_transaction_count(const Group& group, Params& params, Reply reply) {
   const BlockParam block = params.block_or_latest(1, "block");
   const bool pending = block == BlockParam(BlockWord::pending);
-  get_account(group, params, std::move(reply),
-              pending ? [](const Account& account) { return JsonWriter().quantity(account.pending_nonce).take(); }
-                      : [](const Account& account) { return JsonWriter().quantity(account.nonce).take(); });
+  // The pool knows the pending nonce without executing anything.
+  get_account(
+      group, params, std::move(reply), false,
+      pending ? [](const Account& account) { return JsonWriter().quantity(account.pending_nonce).take(); }
+              : [](const Account& account) { return JsonWriter().quantity(account.nonce).take(); });
 }
 
 void get_storage_at(const Group& group, Params& params, Reply reply) {
-  const port::GetStorage request{params.address(0, "address"), params.slot(1, "slot"), params.block_ref(2, "block")};
+  const port::GetStorage request{params.address(0, "address"), params.slot(1, "slot"), params.block_ref(2, "block"),
+                                 params.is_pending(2)};
   if (!params.ok()) return reply(params.refusal());
   group.node->send(request, answer_with(std::move(reply), node_error,
                                         [](const Hash& value) { return JsonWriter().hex(value).take(); }));
+}
+
+void get_storage_values(const Group& group, Params& params, Reply reply) {
+  port::GetStorageValues request{params.slots_by_account(0), params.block_ref(1, "block"), params.is_pending(1)};
+  if (!params.ok()) return reply(params.refusal());
+  auto write = [accounts = request.accounts](const std::vector<Hash>& values) -> Outcome {
+    std::span<const Hash> rest = values;
+    JsonWriter json;
+    json.begin_object();
+    for (const auto& [address, slots] : accounts) {
+      if (rest.size() < slots.size()) return refuse(kInternalError, "the node returned too few values");
+      json.key(to_hex0x(address)).begin_array();
+      for (const Hash& value : rest.first(slots.size())) json.hex(value);
+      json.end_array();
+      rest = rest.subspan(slots.size());
+    }
+    return json.end_object().take();
+  };
+  group.node->send(std::move(request), answer_with(std::move(reply), node_error, std::move(write)));
 }
 
 }  // namespace hanse::rpc::web3

@@ -4,6 +4,7 @@
 
 #include "access/rpc/ask_test_node.hpp"
 #include "access/rpc/web3/shapes.hpp"
+#include "protocol/authority.hpp"
 
 namespace hanse::rpc {
 namespace {
@@ -397,15 +398,15 @@ TEST(Web3, FeesAreThoseOfTheGroup) {
   EXPECT_EQ(history["reward"][1], Json({"0x3", "0x3"}));
 }
 
-TEST(Web3, RewardsAreWhatWasPaid) {
+TEST(Web3, RewardsAreWhatWasPaidAndAtLeastTheGasPrice) {
   Asked asked;
-  asked.node.config().gas_price = U256(9);
   asked.node.set_price(0, 3, 10'000), asked.node.set_price(1, 5, 30'000);
   const auto rewards = [&](const char* newest, const Json& percentiles) {
     return asked.web3("eth_feeHistory", {"0x5", newest, percentiles})["result"]["reward"];
   };
   EXPECT_EQ(rewards("latest", {0, 25, 26, 100}), Json({{"0x0", "0x0", "0x0", "0x0"}, {"0x3", "0x3", "0x5", "0x5"}}));
-  EXPECT_EQ(rewards("0x0", {50}), Json::array({Json({"0x9"})})) << "nobody paid yet: what the group asks";
+  asked.node.config().gas_price = U256(4);
+  EXPECT_EQ(rewards("latest", {0, 25, 100}), Json({{"0x4", "0x4", "0x4"}, {"0x4", "0x4", "0x5"}}));
   asked.node.set_price(0, 0, 0);
   EXPECT_EQ(rewards("latest", {0})[1], Json({"0x5"})) << "who was refused paid nothing";
 }
@@ -423,7 +424,7 @@ TEST(Web3, AHistoryOfFeesIsReadInAJob) {
   EXPECT_EQ(Json::parse(answer)["result"]["gasUsedRatio"].size(), 2u);
 }
 
-TEST(Web3, ACallFindsTheDelegationsThatItNames) {
+TEST(Web3, ACallPassesItsAuthorizationsToTheNode) {
   const std::string kAuthority = "0xf39fd6e51aad88f6f4ce6ab8827279cfffb92266";
   const Json kAuthorization = {  // signed by ethers 6.17
       {"address", to_hex0x(test_address(1))}, {"nonce", "0x0"}, {"chainId", "0x4ee8"}, {"yParity", "0x1"},
@@ -431,13 +432,9 @@ TEST(Web3, ACallFindsTheDelegationsThatItNames) {
       {"s", "0x07869c5931c2d4d002aa0f5b681c7f96dad97b1639f5316e0b03917f91742b5b"}};
   Asked asked;
   const Json call = {{"to", kNobody}, {"authorizationList", {kAuthorization}}};
-  EXPECT_EQ(asked.web3("eth_estimateGas", Json::array({call}))["result"], "0xb3b0") << "21,000 and 25,000";
-  ASSERT_EQ(asked.node.called.overrides.size(), 1u);
-  EXPECT_EQ(to_hex0x(asked.node.called.overrides[0].address), kAuthority);
-  EXPECT_EQ(to_hex0x(*asked.node.called.overrides[0].code), "0xef0100" + to_hex(test_address(1)));
-  asked.web3("eth_call", {call, "latest", {{kAuthority, {{"balance", "0x7"}}}}});
-  ASSERT_EQ(asked.node.called.overrides.size(), 1u);
-  EXPECT_EQ(asked.node.called.overrides[0].code->size(), 23u);
+  EXPECT_EQ(asked.web3("eth_estimateGas", Json::array({call}))["result"], "0x5208") << "the node's estimate";
+  ASSERT_EQ(asked.node.called.authorizations.size(), 1u);
+  EXPECT_EQ(to_hex0x(authority_of(asked.node.called.authorizations[0]).value()), kAuthority);
   EXPECT_EQ(asked.web3("eth_call", Json::array({Json{{"authorizationList", "0x"}}}))["error"]["code"], kInvalidParams);
 }
 
