@@ -4,10 +4,15 @@
 
 #include "codec/json_writer.hpp"
 #include "management/cli/chain_files.hpp"
+#include "management/cli/change_journal.hpp"
 #include "management/cli/command.hpp"
 #include "management/cli/node_client.hpp"
+#include "management/cli/node_pair.hpp"
 #include "management/cli/process_control.hpp"
 #include "management/cli/site_addresses.hpp"
+#include "management/cli/site_change.hpp"
+#include "management/cli/site_journal.hpp"
+#include "management/cli/stop_warning.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -42,7 +47,20 @@ std::string started_line(const LocalProcess& process) {
   return process.was_running ? line + "  (ran already)" : line;
 }
 
+// A site must not start from half of a change. A failure here holds up no other site.
+void resume_site_commands(const std::string& folder) {
+  for (const std::string& node : node_folders(folder).value_or(std::vector<std::string>())) {
+    if (const auto recovered = recover_journaled_files(node); !recovered)
+      fmt::print(stderr, "warning: {}\n", recovered.error().text);
+    const std::string site = site_of(node);
+    if (!find_unfinished_command(site)) continue;
+    const auto resumed = run_site_command({site}, "chain start DIR", [] { return Answer(); });
+    if (!resumed) fmt::print(stderr, "warning: {}\n", resumed.error().text);
+  }
+}
+
 Result<Answer> chain_start(const std::string& folder, unsigned wait_s) {
+  resume_site_commands(folder);
   auto processes = processes_in(folder);
   if (!processes) return pass(processes);
   const std::vector<std::string> problems = start_each(*processes, {.within_s = wait_s});
@@ -62,6 +80,7 @@ Result<Answer> chain_start(const std::string& folder, unsigned wait_s) {
 Result<Answer> chain_stop(const std::string& folder) {
   const auto processes = processes_in(folder);
   if (!processes) return pass(processes);
+  warn_of_lost_quorums(*processes, "until the stopped nodes run again");
   const auto outcomes = stop_all(*processes);
   if (!outcomes) return pass(outcomes);
   Report report;
@@ -72,6 +91,10 @@ Result<Answer> chain_stop(const std::string& folder) {
     for (const LocalProcess& other : nodes_of_site(stopped.folder))
       if (other.pid != 0 && other.folder != stopped.folder)
         answer.text += fmt::format("{} still runs, without the services of {}\n", other.folder, stopped.name);
+  for (const LocalProcess& stopped : *processes)
+    if (const auto node = load_node(stopped.folder); node && has_remote_member(node->config))
+      answer.text +=
+          fmt::format("the other member of {}'s pair is on another machine, and was not stopped\n", stopped.name);
   return answer;
 }
 

@@ -8,6 +8,7 @@
 #include "management/cli/chain_files.hpp"
 #include "management/cli/command.hpp"
 #include "management/cli/node_client.hpp"
+#include "management/cli/node_pair.hpp"
 #include "management/cli/node_problems.hpp"
 #include "management/cli/node_process.hpp"
 #include "management/cli/site_health.hpp"
@@ -35,7 +36,8 @@ Row look_at(const std::string& folder, const std::string& group_id) {
   row.config = std::move(*config);
   const auto url = native_url(*row.config);
   const node::GroupFolder* named = find_group(*row.config, group_id);
-  if (!row.pid) {
+  const LocalNode own{process_at(folder, Role::node), *row.config};
+  if (!is_node_running(own)) {
     row.problem = "not running";
   } else if (named != nullptr && named->status != node::GroupStatus::running) {
     row.problem = fmt::format("group {} is {} here: `hanse group {}` brings it back", group_id, name_of(named->status),
@@ -49,8 +51,8 @@ Row look_at(const std::string& folder, const std::string& group_id) {
   } else {
     row.problem = status.error().text;
   }
-  if (row.pid)
-    if (auto problems = ask_problems(row.config->rpc)) row.problems = std::move(*problems);
+  if (const LocalNode active = active_member(own); active.pid != 0)
+    if (auto problems = ask_problems(active.config.rpc)) row.problems = std::move(*problems);
   return row;
 }
 

@@ -9,6 +9,7 @@
 #include "base/text_encoding.hpp"
 #include "crypto/pem_file.hpp"
 #include "management/cli/command.hpp"
+#include "management/cli/node_pair.hpp"
 #include "management/cli/password.hpp"
 #include "node/folder/node_config.hpp"
 
@@ -43,10 +44,26 @@ Result<std::string> console_body(const std::vector<std::string>& arguments) {
   return body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 
+// Only the primary of a pair serves a console.
+Result<node::NodeConfig> find_console_config(const ConsoleOptions& options) {
+  const auto named = load_node(options.folder);
+  if (!named) return pass(named);
+  const LocalNode active = active_member(*named);
+  if (stands_by(active))
+    return fail(Code::refused, "{} is not the primary of its pair: run this command on the primary's machine",
+                active.folder);
+  if (active.config.failover.port)
+    fmt::print(stderr,
+               "note: this is the console of {}. Each member of a pair has its own users, tokens and alert settings: "
+               "repeat changes to them after `hanse site switch`\n",
+               active.config.name);
+  return active.config;
+}
+
 Result<Answer> call_console(const ConsoleOptions& options) {
-  const auto config = node::load_node_config(options.folder);
+  const auto config = find_console_config(options);
   if (!config) return pass(config);
-  const auto token = read_text_file(node::console_token_file(options.folder));
+  const auto token = read_text_file(node::console_token_file(config->folder));
   if (!token && !config->console.enabled)
     return fail(Code::not_supported,
                 "this node has no console: set [console] enabled = yes in its config.ini and restart it");

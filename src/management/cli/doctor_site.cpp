@@ -12,8 +12,10 @@ namespace {
 
 // What a node reports is found by look_at_ports(), and its RPC services only repeat it.
 bool is_news(const NodeProblem& problem, const LocalProcess& process, bool node_runs) {
+  if (problem.name == "interrupted") return false;  // reported with the other journals
   if (problem.name == "not_running") return node_runs;
   if (process.role == Role::node) return problem.group.empty() && problem.name != "health";
+  if (process.role == Role::standby) return true;  // while it leads, only it knows the problems of the groups
   return problem.group.empty() || problem.name == "site_link";
 }
 
@@ -27,6 +29,7 @@ Findings findings_in_site(const ProcessHealth& health, const Examined& owner) {
     if ((is_alone || is_news(one, process, owner.runs)) && std::ranges::count(out, finding) == 0)
       out.push_back(finding);
   }
+  if (process.role == Role::rpc) look_at_origins(health.config.rpc, out);
   if (const auto& link = health.config.link) {
     look_at_mode(link->key_file, out);
     look_at_mode(process.folder + "/site/ca.key", out);

@@ -12,9 +12,12 @@
 #include "management/cli/invitation.hpp"
 #include "management/cli/local_group.hpp"
 #include "management/cli/member_order.hpp"
+#include "management/cli/node_pair.hpp"
 #include "management/cli/node_problems.hpp"
+#include "management/cli/pair_checks.hpp"
 #include "management/cli/proposed_groups.hpp"
 #include "management/cli/site_change.hpp"
+#include "management/cli/site_journal.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -34,8 +37,10 @@ Result<std::vector<LocalNode>> named_among(Result<std::vector<LocalNode>> nodes,
   return nodes;
 }
 
+// A standby's directory stands for its node's, from which it gets its files.
 Result<std::vector<LocalNode>> target_nodes(const GroupTarget& target) {
-  return named_among(load_nodes(target.folder), target);
+  const bool is_standby = role_of_folder(target.folder) == Role::standby;
+  return named_among(load_nodes(is_standby ? site_of(target.folder) : target.folder), target);
 }
 
 // Of a node whose configuration cannot be loaded: it has only the groups that its file names, if any.
@@ -53,8 +58,8 @@ LocalNode node_with_groups_only(const std::string& folder) {
 // Where the process is not as the folder says.
 std::string process_note(const LocalNode& node, const GroupFolder& group) {
   const bool is_wanted = group.status == GroupStatus::running;
-  if (node.pid == 0) return is_wanted ? "once the node is started" : "";
-  const auto report = node::read_groups_report(node.folder);
+  if (!is_node_running(node)) return is_wanted ? "once the node is started" : "";
+  const auto report = node::read_groups_report(active_member(node).folder);
   if (!report) return "";
   const auto found = report->groups.find(group.id);
   const bool is_known = found != report->groups.end();
@@ -86,7 +91,10 @@ Result<GroupStatus> status_after(GroupVerb verb, const LocalNode& node, const Gr
     return fail(Code::refused,
                 "group {} was removed from {}: `hanse group recover` brings it back, and --node names other nodes",
                 group.id, node.name);
-  if (verb == GroupVerb::start) return GroupStatus::running;
+  if (verb == GroupVerb::start) {
+    if (const auto current = check_pair_may_start_group(node, group); !current) return pass(current);
+    return GroupStatus::running;
+  }
   if (runs_group(node.config, group.id) &&
       std::ranges::count(node.config.groups, GroupStatus::running, &GroupFolder::status) == 1)
     return fail(Code::refused, "{} is the last group that {} runs: use `hanse chain stop` or `hanse node remove`",
@@ -151,8 +159,8 @@ Result<std::vector<NodeId>> departures(const GroupTarget& target, GroupMembers m
 Result<void> check_decides(const LocalGroup& group) {
   std::string why;
   for (const LocalNode& node : group.nodes) {
-    if (node.pid == 0 || !runs_group(node.config, group.id)) continue;
-    const auto problems = ask_problems(node.config.rpc).value_or(std::vector<NodeProblem>());
+    if (!is_node_running(node) || !runs_group(node.config, group.id)) continue;
+    const auto problems = ask_problems(active_member(node).config.rpc).value_or(std::vector<NodeProblem>());
     const auto found = std::ranges::find_if(
         problems, [&](const NodeProblem& one) { return one.group == group.id && one.name == "no_quorum"; });
     if (found == problems.end()) return {};
@@ -170,13 +178,18 @@ Result<std::vector<OpenProposal>> take_out_of_group(const GroupTarget& target,
                                                     const std::vector<GroupFolder>& folders) {
   const auto group = find_local_group(target.folder, target.id);
   const auto leaving = node_ids_in(folders);
-  if (!group || !leaving) return group ? pass(leaving) : pass(group);
+  if (!group)
+    return fail(group.error().code,
+                "{}. A node must run the group to leave it; if it has left already, use `hanse group stop`",
+                group.error().text);
+  if (!leaving) return pass(leaving);
   const auto order = departures(target, group->members, *leaving);
   if (!order) return pass(order);
   if (const auto decides = order->empty() ? Result<void>() : check_decides(*group); !decides) return pass(decides);
   std::map<NodeId, std::string> urls;
   for (const LocalNode& node : group->nodes) {
-    const auto url = node.pid != 0 && runs_group(node.config, target.id) ? native_url(node.config) : std::nullopt;
+    const auto url =
+        is_node_running(node) && runs_group(node.config, target.id) ? native_url(node.config) : std::nullopt;
     if (!url) continue;
     if (const auto key = load_key_file(group->part_of(node)->key_file)) urls[key->public_key] = *url;
   }
@@ -209,29 +222,52 @@ Answer undecided_departure(const GroupTarget& target, const std::vector<OpenProp
   return {text, json.end_array().end_object().take()};
 }
 
+// `group leave` writes the journals only after the group has removed the nodes.
+bool resumes_departure(const GroupTarget& target, const std::vector<LocalNode>& nodes) {
+  const auto is_journaled = [&](const LocalNode& node) {
+    return read_site_journal(site_of(node.folder)).value_or(SiteJournal()).command == target.command();
+  };
+  const auto has_left = [&](const LocalNode& node) {
+    return is_journaled(node) || !runs_group(node.config, target.id);
+  };
+  return std::ranges::any_of(nodes, is_journaled) && std::ranges::all_of(nodes, has_left);
+}
+
+std::string steps_after_departure(const GroupTarget& target, const std::vector<LocalNode>& nodes) {
+  std::string text;
+  for (const LocalNode& node : nodes)
+    if (runs_group(node.config, target.id))
+      text += fmt::format(
+          "{0} has left group {1}. It has a standby, so it keeps the group open until you stop both processes, run "
+          "`hanse group stop {2} {1}`, and start them again.\n",
+          node.name, target.id, node.folder);
+  return text +
+         fmt::format(
+             "A governor keeps its vote until `hanse proposal new DIR governor ACCOUNT 0 --group {}` has passed.\n",
+             target.id);
+}
+
 Result<Answer> change_group_status(const GroupTarget& target, GroupVerb verb, std::vector<LocalNode>& nodes) {
   const auto folders = folders_of_group(target, nodes);
   if (!folders) return pass(folders);
+  if (const auto stopped = check_pairs_stopped(nodes); !stopped && verb != GroupVerb::leave) return pass(stopped);
   std::vector<GroupStatus> wanted;
   for (const LocalNode& node : nodes) {  // all of them before the first is changed
     const auto status = status_after(verb, node, (*folders)[wanted.size()]);
     if (!status) return pass(status);
     wanted.push_back(*status);
   }
-  if (verb == GroupVerb::leave) {
+  if (verb == GroupVerb::leave && !resumes_departure(target, nodes)) {
     const auto open = take_out_of_group(target, *folders);
     if (!open) return pass(open);
     if (!open->empty()) return undecided_departure(target, *open);
   }
   auto done = verb == GroupVerb::stop || verb == GroupVerb::remove ? check_may_stop(target, *folders) : Result<void>();
-  for (std::size_t i = 0; done && i < nodes.size(); ++i) done = set_group_status(nodes[i], (*folders)[i], wanted[i]);
-  if (done) done = follow_folders(nodes, target.id);
+  const auto write_status = [&](std::size_t i) { return set_group_status(nodes[i], (*folders)[i], wanted[i]); };
+  if (done) done = apply_group_change(nodes, target.id, target.command(), write_status);
   if (!done) return pass(done);
   Answer answer = list_groups(nodes, target.id, JsonWriter().begin_object());
-  if (verb == GroupVerb::leave)
-    answer.text += fmt::format(
-        "A governor keeps its vote until `hanse proposal new DIR governor ACCOUNT 0 --group {}` has passed.\n",
-        target.id);
+  if (verb == GroupVerb::leave) answer.text += steps_after_departure(target, nodes);
   return answer;
 }
 
@@ -266,6 +302,7 @@ Result<Answer> group_list(const GroupTarget& target) {
 void add_status_verb(Commands& commands, CLI::App& group, GroupVerb verb, const std::string& name,
                      const std::string& description) {
   const auto target = std::make_shared<GroupTarget>();
+  target->verb = name;
   CLI::App& app = commands.add(
       group, name, description, fmt::format("hanse group {} /tmp/chain trade --node node3", name),
       [target, verb](Format) { return change_groups(*target, std::bind_front(change_group_status, *target, verb)); });
@@ -299,12 +336,10 @@ Result<Answer> change_groups(const GroupTarget& target, const GroupAction& actio
     if (const auto follows = check_follows_folder(node); !follows) return pass(follows);
     sites.insert(site_of(node.folder));
   }
-  std::function<Result<Answer>()> run = [&] {
+  return run_site_command(sites, target.command(), [&] {
     auto nodes = target_nodes(target);  // again, under the locks
     return nodes ? action(*nodes) : pass(nodes);
-  };
-  for (const std::string& site : sites) run = [site, inner = std::move(run)] { return with_site_locked(site, inner); };
-  return run();
+  });
 }
 
 Answer list_groups(const std::vector<LocalNode>& nodes, const std::string& id, JsonWriter& object) {

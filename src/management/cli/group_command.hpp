@@ -15,6 +15,10 @@ struct GroupTarget {
   std::vector<std::string> nodes;  // empty: all of the folder
   std::string from, accounts = default_account_folder();
   bool force = false;
+  std::string verb;
+
+  // Returns the command as a site's journal names it. `group join` takes a file in place of the id.
+  std::string command() const { return fmt::format("group {} DIR {}", verb, id.empty() ? "FILE" : id); }
 };
 void add_target_options(CLI::App& app, GroupTarget& target);  // DIR and --node
 void add_signer_options(CLI::App& app, GroupTarget& target);  // --from and --accounts

@@ -13,14 +13,17 @@
 #include "base/config_file.hpp"
 #include "crypto/device_key.hpp"
 #include "crypto/pem_file.hpp"
+#include "management/cli/certificate_files.hpp"
 #include "management/cli/config_text.hpp"
 #include "management/cli/encryption.hpp"
 #include "management/cli/folder_writer.hpp"
 #include "management/cli/governance.hpp"
 #include "management/cli/node_client.hpp"
+#include "management/cli/node_pair.hpp"
 #include "management/cli/node_process.hpp"
 #include "management/cli/organisation.hpp"
 #include "management/cli/site_addresses.hpp"
+#include "management/cli/site_journal.hpp"
 #include "node/folder/memory_budget.hpp"
 
 namespace hanse::cli {
@@ -57,14 +60,21 @@ Result<KeyPair> key_of_suite(Suite suite, const fs::path& own_file, const std::v
   return saved ? Result<KeyPair>(key) : pass(saved);
 }
 
-Result<void> edit_config_of(const std::string& folder, const ConfigEdits& edits) {
-  if (edits.empty()) return {};
+Result<FileWrites> edited_config(const std::string& folder, const ConfigEdits& edits) {
+  if (edits.empty()) return FileWrites();
   std::error_code ignored;
   const std::string file = fs::weakly_canonical(folder + "/config.ini", ignored);
   auto text = read_small_file(file);
   if (text) text = edit_config(*text, file, edits);
   if (!text) return pass(text);
-  return write_small_file(file, *text, static_cast<unsigned>(fs::status(file, ignored).permissions() & fs::perms::all));
+  return FileWrites{{file, *text, static_cast<unsigned>(fs::status(file, ignored).permissions() & fs::perms::all)}};
+}
+
+Result<void> edit_config_of(const std::string& folder, const ConfigEdits& edits) {
+  const auto files = edited_config(folder, edits);
+  if (!files) return pass(files);
+  if (files->empty()) return {};
+  return write_small_file(files->front().path, files->front().text, files->front().mode);
 }
 
 // The last line is written again so that the new one follows it: the web3 port belongs to the first standard group.
@@ -159,6 +169,21 @@ void await_services(const LocalNode& node, const std::string& id) {
   }
 }
 
+Result<void> follow_folders(std::vector<LocalNode>& nodes, const std::string& id) {
+  std::vector<Result<std::string>> tokens;
+  tokens.reserve(nodes.size());
+  for (const LocalNode& one : nodes) tokens.push_back(node::request_groups(one.folder));
+  Result<void> all;
+  for (std::size_t i = 0; i < nodes.size(); ++i) {
+    Result<void> followed;
+    if (nodes[i].pid != 0 && !nodes[i].config.failover.port)
+      followed = tokens[i] ? await_node(nodes[i], id, *tokens[i]) : pass(tokens[i]);
+    if (followed && runs_group(nodes[i].config, id)) await_services(nodes[i], id);
+    if (all) all = std::move(followed);
+  }
+  return all;
+}
+
 }  // namespace
 
 Result<FoundingKeys> founding_keys(const LocalNode& node, Suite suite) {
@@ -237,10 +262,17 @@ Result<void> set_group_status(LocalNode& node, const GroupFolder& group, GroupSt
   auto edits = is_kept ? listing(node.folder, group.id, "groups/" + group.id) : ConfigEdits();
   if (!edits) return pass(edits);
   if (is_kept && !was_kept) edits->push_back(budget_for(node.config, count + 1));
-  auto done = edit_config_of(node.folder, *edits);
-  if (done && status != group.status) done = write_status(group, status);
-  if (done && has_share && !is_kept) done = edit_config_of(node.folder, {budget_for(node.config, count - 1)});
-  if (!done) return done;
+  if (has_share && !is_kept) edits->push_back(budget_for(node.config, count - 1));
+  auto files = edited_config(node.folder, *edits);
+  if (!files) return pass(files);
+  // The budget covers the group at every moment, and changes only once if the command is repeated.
+  if (status != group.status)
+    files->insert(is_kept ? files->end() : files->begin(),
+                  FileWrite{status_file(group), fmt::format("{}\n", name_of(status)), kPublicMode});
+  const std::string site = site_of(node.folder);
+  const auto journal = read_site_journal(site);
+  if (!journal) return pass(journal);
+  if (auto written = write_site_journal(site, *journal, *files); !written) return written;
   auto changed = load_node(node.folder);
   if (!changed) return pass(changed);
   node = std::move(*changed);
@@ -252,10 +284,7 @@ Result<void> check_follows_folder(const LocalNode& node) {
   if (::stat(node.folder.c_str(), &folder) == 0 && folder.st_uid != ::geteuid())
     return fail(Code::refused, "{} belongs to another user, who could not read what this one writes: use sudo -u '#{}'",
                 node.folder, folder.st_uid);
-  const auto runs = [](const LocalProcess& one) { return one.pid != 0; };
-  if (node.config.failover.port && (runs(node) || std::ranges::any_of(standbys_in(node.folder), runs)))
-    return fail(Code::in_use, "{} has a standby, and changes its groups only while both processes are stopped",
-                node.name);
+  if (node.config.failover.port) return {};  // check_pairs_stopped() covers it
   comes_true(kServiceFollowsWithin, [&] { return !running_process(node.folder) || is_serving(node.folder); });
   if (!running_process(node.folder) || node::read_groups_report(node.folder)) return {};
   return fail(
@@ -264,18 +293,29 @@ Result<void> check_follows_folder(const LocalNode& node) {
       node.name);
 }
 
-Result<void> follow_folders(std::vector<LocalNode>& nodes, const std::string& id) {
-  std::vector<Result<std::string>> tokens;
-  tokens.reserve(nodes.size());
-  for (const LocalNode& one : nodes) tokens.push_back(node::request_groups(one.folder));
-  Result<void> all;
+Result<void> check_pairs_stopped(const std::vector<LocalNode>& nodes) {
+  for (const LocalNode& node : nodes)
+    if (node.config.failover.port && is_node_running(node))
+      return fail(Code::in_use, "{} has a standby, and changes its groups only while both processes are stopped",
+                  node.name);
+  return {};
+}
+
+Result<void> apply_group_change(std::vector<LocalNode>& nodes, const std::string& id, const std::string& command,
+                                const std::function<Result<void>(std::size_t index)>& write_files) {
+  for (const LocalNode& node : nodes)
+    if (auto begun = write_site_journal(site_of(node.folder), {.command = command}); !begun) return begun;
   for (std::size_t i = 0; i < nodes.size(); ++i) {
-    Result<void> followed;
-    if (nodes[i].pid != 0) followed = tokens[i] ? await_node(nodes[i], id, *tokens[i]) : pass(tokens[i]);
-    if (followed && runs_group(nodes[i].config, id)) await_services(nodes[i], id);
-    if (all) all = std::move(followed);
+    if (!check_pairs_stopped({nodes[i]})) continue;
+    if (auto written = write_files(i); !written) return written;
+    CertificateReport report;
+    sync_standby(nodes[i].folder, report);
+    for (const std::string& step : report.next) fmt::print(stderr, "next: {}\n", step);
   }
-  return all;
+  auto followed = follow_folders(nodes, id);
+  for (const LocalNode& node : nodes)
+    if (auto removed = remove_site_journal(site_of(node.folder)); !removed) return removed;
+  return followed;
 }
 
 }  // namespace hanse::cli

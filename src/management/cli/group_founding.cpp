@@ -10,10 +10,13 @@
 #include "crypto/pem_file.hpp"
 #include "management/cli/chain_config.hpp"
 #include "management/cli/chain_options.hpp"
+#include "management/cli/execution_check.hpp"
 #include "management/cli/group_command.hpp"
 #include "management/cli/group_proposal.hpp"
 #include "management/cli/invitation.hpp"
 #include "management/cli/local_group.hpp"
+#include "management/cli/node_pair.hpp"
+#include "management/cli/pair_checks.hpp"
 #include "protocol/settings.hpp"
 
 namespace hanse::cli {
@@ -175,7 +178,7 @@ Result<std::unique_ptr<FoundingCommittee>> founding_committee(const Founding& op
                 why.text);
   };
   auto group = find_local_group(options.folder, id);
-  if (!group && first.pid == 0 && holds_all_founders(options.folder, id)) return nullptr;
+  if (!group && !is_node_running(first) && holds_all_founders(options.folder, id)) return nullptr;
   const auto governed = group ? is_governed(*group->client) : pass(group);
   if (!governed) return cannot_ask(governed.error());
   if (!*governed && options.agreed_in.empty()) return nullptr;
@@ -217,13 +220,35 @@ std::string advice_to_outsiders(const std::vector<LocalNode>& nodes, const Group
   return text;
 }
 
+// A pair votes for a group while it runs, and joins the group while it is stopped.
+Result<void> join_nodes(const Founding& options, std::vector<LocalNode>& nodes, const Genesis& genesis) {
+  const std::string& id = genesis.config.group_id;
+  for (const LocalNode& node : nodes) {
+    if (runs_group(node.config, id) && !options.web3) continue;
+    if (const auto stopped = check_pairs_stopped({node}); !stopped)
+      return fail(stopped.error().code,
+                  "{}. Group {} needs no further vote: stop both, run `hanse group join {} {} --no-proposal{}`, and "
+                  "start them again",
+                  stopped.error().text, id, options.folder, options.file, options.web3 ? " --web3" : "");
+    const auto group = group_folder(node, id);
+    if (!group) return pass(group);
+    const node::GroupFolder folder = group->value_or(node::group_in(id, node.folder + "/groups/" + id));
+    if (auto current = check_pair_may_start_group(node, folder); !current) return current;
+  }
+  return apply_group_change(nodes, id, options.command(),
+                            [&](std::size_t i) { return write_joined(nodes[i], genesis, options.web3); });
+}
+
 Result<Answer> agree_and_join(const Founding& options, std::vector<LocalNode>& nodes, const Genesis& genesis,
                               const FoundingCommittee* asked, bool proposes) {
   const std::string& id = genesis.config.group_id;
   const auto agreed = asked ? agree_on(options, *asked, genesis, proposes) : std::optional<NumberedProposal>();
   if (!agreed) return pass(agreed);
   std::string text =
-      fmt::format("{} is the genesis of {}; its digits are {}\n", options.file, id, spoken_digest(genesis));
+      fmt::format("{} is the genesis of {}; its digits are {}\n{}", options.file, id, spoken_digest(genesis),
+                  genesis.config.features.has(Feature::execution_v2)
+                      ? ""
+                      : "It has the execution rules v1, which older releases can run.\n");
   JsonWriter json;
   json.begin_object()
       .key("group")
@@ -249,9 +274,7 @@ Result<Answer> agree_and_join(const Founding& options, std::vector<LocalNode>& n
   } else {
     text += "no committee has voted on it: compare the digits with the members that are elsewhere\n";
   }
-  for (LocalNode& node : nodes)
-    if (const auto written = write_joined(node, genesis, options.web3); !written) return pass(written);
-  if (const auto followed = follow_folders(nodes, id); !followed) return pass(followed);
+  if (const auto joined = join_nodes(options, nodes, genesis); !joined) return pass(joined);
   Answer answer = list_groups(nodes, id, json);
   answer.text = text + answer.text + advice_to_outsiders(nodes, genesis.config);
   return answer;
@@ -261,10 +284,20 @@ std::string written_genesis_file(const Founding& options) {
   return std::filesystem::path(options.folder) / (options.id + ".genesis");
 }
 
+// During an upgrade, a new group gets the rules that all members can run. A repeated command keeps its first choice.
+bool needs_execution_v1(const Founding& options) {
+  if (const auto earlier = Genesis::load(written_genesis_file(options)))
+    return !earlier->config.features.has(Feature::execution_v2);
+  const auto group = find_local_group(options.folder, "");
+  const auto support = group ? query_execution_support(group->url, group->id) : pass(group);
+  return support && !support->outdated.empty();
+}
+
 // The file is written before the proposal, so that a command that is repeated goes on with the same genesis.
 Result<Answer> group_new(const Founding& given, std::vector<LocalNode>& nodes) {
   Founding options = given;
   pass_over_removed(options, nodes);
+  if (!options.plan.has_execution_v2.has_value() && needs_execution_v1(options)) options.plan.has_execution_v2 = false;
   auto genesis = founding_genesis(options, nodes);
   if (!genesis) return pass(genesis);
   options.file = written_genesis_file(options);
@@ -344,7 +377,8 @@ void add_group_founding(Commands& commands, CLI::App& group) {
   const auto add = [&](const std::string& verb, const std::string& description, const std::string& arguments,
                        auto run) {
     CLI::App& app = commands.add(
-        group, verb, description, fmt::format("hanse group {} {}", verb, arguments), [options, run](Format) {
+        group, verb, description, fmt::format("hanse group {} {}", verb, arguments), [options, verb, run](Format) {
+          options->verb = verb;
           auto answer = change_groups(*options, std::bind_front(run, *options));
           return answer && options->waits ? join_once_decided(*options, std::move(*answer)) : answer;
         });

@@ -13,6 +13,7 @@
 #include "codec/json_writer.hpp"
 #include "management/cli/local_node.hpp"
 #include "management/cli/node_client.hpp"
+#include "management/cli/node_pair.hpp"
 #include "management/cli/node_process.hpp"
 #include "node/folder/group_status.hpp"
 #include "protocol/ports/node_port.hpp"
@@ -172,7 +173,7 @@ Result<void> choose_usage_source(UsageOptions& options) {
   const auto nodes = load_nodes(options.folder);
   if (!nodes) return pass(nodes);
   for (const LocalNode& one : *nodes) {
-    if (!running_process(one.folder)) continue;  // another chain may have its port
+    if (!is_node_running(one)) continue;  // another chain may have its port
     options.url = native_url(one.config).value_or("");
     if (!options.url.empty() && answers(options.url, options.group)) return {};
   }

@@ -5,8 +5,10 @@
 #include <csignal>
 
 #include "access/site/service.hpp"
+#include "management/cli/change_journal.hpp"
 #include "management/cli/command.hpp"
 #include "management/cli/node_process.hpp"
+#include "management/cli/pair_checks.hpp"
 #include "management/cli/sd_notify.hpp"
 #include "management/cli/site_folder.hpp"
 #include "node/executors/executor_service.hpp"
@@ -38,6 +40,8 @@ Result<bool> serve_until_stopped(const StopSignals& stop, NodeLock& lock, const 
 
 // A node begins again (false) when a store can go on in no other way.
 Result<bool> run_once(node::NodeConfig& config, const StopSignals& stop, NodeLock& lock) {
+  if (const auto allowed = lock.has_served() ? Result<void>() : check_member_may_start(config); !allowed)
+    return pass(allowed);
   const auto process = node::NodeProcess::start(config);
   if (!process) return pass(process);
   (*process)->answer_group_request();
@@ -90,7 +94,12 @@ Result<Answer> run_folder(Result<Config> config, const std::string& folder) {
   return Answer{};
 }
 
-Result<Answer> node_run(const std::string& folder) { return run_folder(node::load_node_config(folder), folder); }
+Result<Answer> node_run(const std::string& folder) {
+  // An interrupted command may have replaced a key and not yet its certificate.
+  if (const auto recovered = recover_journaled_files(folder); !recovered)
+    fmt::print(stderr, "warning: {}\n", recovered.error().text);
+  return run_folder(node::load_node_config(folder), folder);
+}
 
 Result<Answer> service_run(const std::string& folder, Role role) {
   const auto config = node::load_service_config(folder);

@@ -119,7 +119,10 @@ std::optional<std::string> advance_start(LocalProcess& process, const std::strin
     return pid ? std::nullopt : std::optional(pid.error().text);
   }
   if (!process.was_running && ::waitpid(process.pid, nullptr, WNOHANG) == process.pid) {
-    process.pid = 0;
+    // A process that an interrupted command had launched may have taken the directory's lock first.
+    process.pid = running_process(process.folder).value_or(0);
+    process.was_running = process.pid != 0;
+    if (process.was_running) return std::nullopt;
     return fmt::format("stopped while it started{}{}", end_of_log(process), last_lines(output_file(process.folder)));
   }
   return serves(process) ? std::optional<std::string>("") : std::nullopt;
@@ -196,14 +199,20 @@ Result<void> start_all(std::span<LocalProcess> processes, const StartOptions& op
 
 Result<std::vector<std::string_view>> stop_all(std::span<const LocalProcess> processes) {
   std::vector<std::string_view> outcomes(processes.size(), "not running");
-  std::array order{Role::rpc, Role::gateway, Role::executor, Role::standby, Role::node};
+  const std::array order{Role::rpc, Role::gateway, Role::executor, Role::standby, Role::node};
   // A primary goes last, or the other process would take over.
-  if (std::ranges::any_of(processes, [](const LocalProcess& one) { return one.role == Role::standby && leads(one); }))
-    std::swap(order[3], order[4]);
+  std::vector<Role> stages;
+  for (const LocalProcess& process : processes) {
+    const LocalProcess current = process_at(process.folder, process.role);
+    Role stage = process.role;
+    if (stage == Role::standby && leads(current)) stage = Role::node;
+    else if (stage == Role::node && stands_by(current)) stage = Role::standby;
+    stages.push_back(stage);
+  }
   for (const Role role : order) {
     std::vector<std::size_t> told;
     for (std::size_t i = 0; i < processes.size(); ++i) {
-      const auto pid = processes[i].role == role ? running_process(processes[i].folder) : std::nullopt;
+      const auto pid = stages[i] == role ? running_process(processes[i].folder) : std::nullopt;
       if (!pid) continue;
       if (::kill(*pid, SIGTERM) != 0 && errno == EPERM)
         return fail(Code::refused, "{} runs as another user: sudo kill {}", label_of(processes[i]), *pid);

@@ -2,10 +2,13 @@
 // Copyright the Hanse authors
 // The command line of `hanse site`.
 #include <CLI/CLI.hpp>
+#include <filesystem>
 
+#include "base/config_file.hpp"
 #include "management/cli/chain_options.hpp"
 #include "management/cli/identity_files.hpp"
 #include "management/cli/site_health.hpp"
+#include "management/cli/site_journal.hpp"
 #include "management/cli/site_log.hpp"
 #include "management/cli/site_standby.hpp"
 #include "management/cli/site_upgrade.hpp"
@@ -36,11 +39,38 @@ Result<SiteChange> plan_addition(const SiteOptions& options) {
                           options.plan.first_port);
 }
 
+// Names the command in the site's journal, with the arguments that tell one change from another.
+std::string describe_site_command(std::string_view verb, const SiteOptions& options) {
+  std::string command = fmt::format("site {}{} DIR", verb, options.role.empty() ? "" : " " + options.role);
+  std::error_code ignored;
+  if (!options.name.empty()) command += " " + options.name;
+  if (!options.node_folder.empty())
+    command += " --node " + std::filesystem::weakly_canonical(options.node_folder, ignored).string();
+  if (options.days != kCertificateDays) command += fmt::format(" --days {}", options.days);
+  return command;
+}
+
+// The last step of merging an added node retires its link to the site that has the journal.
+std::string find_journal_site(const std::string& folder, const std::string& command) {
+  std::error_code ignored;
+  for (const auto& retired : std::filesystem::directory_iterator(folder + "/removed", ignored)) {
+    auto link = ConfigFile::load(retired.path() / "home.ini");
+    if (!link) continue;
+    std::string former = site_of(std::filesystem::path(folder) / link->text_or("site", "folder", "."));
+    const SiteJournal journal = read_site_journal(former).value_or(SiteJournal());
+    if (journal.command == command && std::ranges::count(journal.retired_folders, site_of(folder) + "/site") > 0)
+      return former;
+  }
+  return site_of(folder);
+}
+
 void add_site_changes(Commands& commands, CLI::App& noun, const std::shared_ptr<SiteOptions>& options) {
   const auto add = [&](const char* verb, const char* description, const char* example,
                        Result<SiteChange> (*plan)(const SiteOptions&)) -> CLI::App& {
-    return commands.add(noun, verb, description, example, [options, plan](Format) {
-      return with_site_locked(options->folder, [&] { return apply_site_change(plan(*options)); });
+    return commands.add(noun, verb, description, example, [options, verb, plan](Format) {
+      const std::string command = describe_site_command(verb, *options);
+      const std::string site = find_journal_site(options->folder, command);
+      return run_site_command({site}, command, [&] { return apply_site_change(plan(*options), site, command); });
     });
   };
   CLI::App& split = add("split", "turn an Air node into a Pro site with the same keys, data and ports",
@@ -92,8 +122,9 @@ void add_site_changes(Commands& commands, CLI::App& noun, const std::shared_ptr<
 void add_site_failover(Commands& commands, CLI::App& noun, const std::shared_ptr<SiteOptions>& options) {
   CLI::App& change = commands.add(noun, "switch", "let the standby take over; the primary restarts and stands by",
                                   "hanse site switch /tmp/chain/node0", [options](Format) {
-                                    return with_site_locked(
-                                        options->folder, [&] { return site_switch(options->folder, options->start); });
+                                    return run_site_command({site_of(options->folder)}, kSwitchCommand, [&] {
+                                      return site_switch(options->folder, options->start);
+                                    });
                                   });
   change.add_option("SITE", options->folder, "the site's folder, or on a machine of its own the standby's")->required();
 
@@ -121,10 +152,7 @@ void add_site(Commands& commands) {
   CLI::App& upgrade = commands.add(
       noun, "upgrade", "restart standbys, nodes and services one at a time, each once the last is ready",
       "hanse site upgrade /tmp/chain/node0\n  hanse site upgrade /tmp/chain/node0 rpc1 --program ./hanse-new",
-      [options](Format) {
-        return with_site_locked(options->folder,
-                                [&] { return site_upgrade(options->folder, options->names, options->start); });
-      });
+      [options](Format) { return site_upgrade(options->folder, options->names, options->start); });
   upgrade.add_option("DIR", options->folder, kSitesHelp)->required();
   upgrade.add_option("NAME", options->names, "only these processes; without a name all that run");
   upgrade.add_option("--program", options->start.program,

@@ -33,6 +33,13 @@ struct LocalProcess {
   Role role = Role::node;
   pid_t pid = 0;             // 0: does not run
   bool was_running = false;  // when it was looked up
+
+  static void fields(auto& self, auto&& field) {
+    field(1, self.name);
+    field(2, self.folder);
+    field(3, self.role);
+    field(4, self.pid);
+  }
 };
 using Processes = std::vector<LocalProcess>;
 

@@ -8,6 +8,7 @@
 #include "crypto/key_file.hpp"
 #include "crypto/pem_file.hpp"
 #include "management/cli/chain_config.hpp"
+#include "management/cli/node_pair.hpp"
 #include "management/cli/process_control.hpp"
 #include "management/cli/site_authority.hpp"
 #include "management/cli/site_plans.hpp"
@@ -249,6 +250,11 @@ Result<SiteChange> plan_add_service(const std::string& folder, Role role, std::u
   auto service = role == Role::executor && !home.config.site.executor_port ? open_executor_ports(*nodes, ports, change)
                                                                            : model_service(*nodes, role);
   if (!service) return pass(service);
+  if (has_remote_member(home.config) && service->standbys.empty())
+    change.report.next.push_back(
+        fmt::format("the standby is on another machine: put the address of its [site] {}_port into the new service's "
+                    "[site] standbys",
+                    site::name_of(role)));
   take_public_ports(*service, ports);
   const auto process = add_service_folder(home.folder, number, *service, *authority, ports, change);
   if (!process) return pass(process);

@@ -5,11 +5,13 @@
 #include <algorithm>
 #include <ctime>
 #include <future>
+#include <thread>
 
 #include "crypto/x509.hpp"
 #include "management/cli/certificate_files.hpp"
 #include "management/cli/name_list.hpp"
 #include "management/cli/node_process.hpp"
+#include "management/cli/site_journal.hpp"
 #include "management/cli/site_standby.hpp"
 
 namespace hanse::cli {
@@ -70,12 +72,27 @@ void ask_process(ProcessHealth& health) {
   if (!peers.empty()) health.peer_count = static_cast<std::uint64_t>(peers.begin()->second);
 }
 
+// Finds what an edit of config.ini, or an interrupted removal by an older version, leaves behind.
+void add_pair_mismatch(const LocalProcess& standby, std::vector<NodeProblem>& problems) {
+  const auto home = other_member(standby.folder);
+  if (!home || role_of_folder(standby.folder) != Role::standby) return;
+  const std::vector<std::string> certified = certified_names(home->folder);
+  const bool is_revoked = !certified.empty() && std::ranges::count(certified, standby.name) == 0;
+  if (home->config.failover.port && !is_revoked) return;
+  problems.push_back({"", "failover", "error",
+                      is_revoked ? "the standby is half removed: its certificate is revoked"
+                                 : "the standby is half removed: the node's config.ini has no [failover]",
+                      fmt::format("hanse site remove {} {}", home->folder, standby.name)});
+}
+
 ProcessHealth health_of_one(const LocalProcess& process) {
   ProcessHealth health{.process = process};
   if (process.pid == 0)
     health.problems.push_back(
         {"", "not_running", "stopped", "does not run",
          fmt::format("hanse chain start {}", process.role == Role::node ? process.folder : site_of(process.folder))});
+  if (const auto unfinished = find_unfinished_command(process.folder)) health.problems.push_back(*unfinished);
+  if (process.role == Role::standby) add_pair_mismatch(process, health.problems);
   const auto config = load_process_config(process);
   if (!config) {
     health.problems.push_back({"", "config", "error", config.error().text, "put config.ini right"});
@@ -137,6 +154,17 @@ Result<void> check_ready(const LocalProcess& process) {
   const auto found = std::ranges::find_if(*problems, prevents_readiness);
   if (found == problems->end()) return {};
   return fail(Code::unreachable, "{}", found->text);
+}
+
+Result<void> wait_until_ready(const Processes& processes, unsigned within_s) {
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(within_s);
+  for (const LocalProcess& process : processes)
+    for (auto ready = check_ready(process); !ready; ready = check_ready(process)) {
+      if (std::chrono::steady_clock::now() > deadline)
+        return fail(Code::timeout, "{} is not ready after {} s: {}", label_of(process), within_s, ready.error().text);
+      std::this_thread::sleep_for(std::chrono::milliseconds(50));
+    }
+  return {};
 }
 
 // By /problems: the metric is up a moment before a gateway listens and an RPC service knows its groups.

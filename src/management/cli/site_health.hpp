@@ -24,7 +24,7 @@ struct ProcessHealth {
   std::uint64_t peer_count = 0;             // of a node in that group; a gateway's sessions
   std::map<std::string, bool> links;        // whether each is up
   // Those that the process reports have a group. Those found from outside have none: not_running, config, health,
-  // port, certificate, site_link, failover.
+  // port, certificate, site_link, failover, interrupted.
   std::vector<NodeProblem> problems;
 };
 
@@ -32,6 +32,7 @@ struct ProcessHealth {
 std::vector<ProcessHealth> health_of(const Processes& processes);
 Result<void> check_ready(const LocalProcess& process);   // as /readyz; the error says why not
 Result<void> check_linked(const LocalProcess& service);  // to each of its nodes that serves on this machine
+Result<void> wait_until_ready(const Processes& processes, unsigned within_s);  // Errors: timeout
 
 // site_status.cpp
 void write_health(JsonWriter& json, const ProcessHealth& health);

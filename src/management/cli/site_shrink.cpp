@@ -18,7 +18,7 @@ void note_lost_address(const net::HostPort& listener, SiteChange& change) {
 
 // The node takes its first gateway's address, and its settings for clients from `[rpc]` in `rpc_file`, if there is one.
 Result<void> return_to_air(const LocalNode& pro, const std::string& rpc_file, SiteChange& change) {
-  if (pro.config.failover.port)
+  if (pro.config.failover.port || !standbys_in(pro.folder).empty())
     return fail(Code::refused, "{0} has a standby: first `hanse site remove {0} {1}`", pro.folder, kStandbyName);
   const std::vector<net::HostPort> listeners = p2p_listeners(pro.config);
   std::vector<ConfigEdit> edits{{"p2p", "listen_host", listeners.front().host},
@@ -29,7 +29,8 @@ Result<void> return_to_air(const LocalNode& pro, const std::string& rpc_file, Si
   } else {
     auto file = ConfigFile::load(rpc_file);
     if (!file) return pass(file);
-    for (const char* key : {"listen_host", "native_port", "web3_port", "plain", "body_bytes_max"})
+    for (const char* key :
+         {"listen_host", "native_port", "web3_port", "plain", "body_bytes_max", "allowed_origins", "allowed_hosts"})
       if (auto value = file->find("rpc", key)) edits.push_back({"rpc", key, std::move(value)});
     if (file->find("rpc", "ca"))
       return fail(
@@ -82,8 +83,8 @@ Result<void> take_out_node(const std::vector<LocalNode>& nodes, const LocalNode&
 
 Result<void> take_out_service(const std::string& home, const std::string& name, SiteChange& change) {
   const Role role = service_role_in(name).value_or(Role::gateway);
-  const auto has_role = [role](const std::string& one) { return number_in_name(one, role).has_value(); };
-  if (role != Role::executor && std::ranges::count_if(certified_names(home), has_role) == 1)
+  const auto has_role = [&](const std::string& one) { return one != name && number_in_name(one, role).has_value(); };
+  if (role != Role::executor && std::ranges::none_of(certified_names(home), has_role))
     return fail(Code::refused,
                 "{0} is the site's last {1} service: first `hanse site add {1} {2}`, or `hanse site merge {2}`", name,
                 site::name_of(role), home);
@@ -105,12 +106,16 @@ Result<SiteChange> plan_remove(const std::string& folder, const std::string& nam
   if (name == nodes->front().name || name == own)
     return fail(Code::refused, "{} holds the site; `hanse site merge {}` makes it an Air node", name, home);
   const std::vector<std::string> names = certified_names(home);
-  if (std::ranges::count(names, name) == 0)
+  const bool is_certified = std::ranges::count(names, name) > 0;
+  // An interrupted removal by an older version leaves a process whose certificate is already revoked.
+  const bool is_present = std::ranges::count(processes_of_site(home), name, &LocalProcess::name) > 0 ||
+                          (name == kStandbyName && nodes->front().config.failover.port);
+  if (!is_certified && !is_present)
     return fail(Code::not_found, "the site has no process \"{}\", but {}", name, some_of(names));
   const auto authority = SiteAuthority::open(home);
   if (!authority) return pass(authority);
   SiteChange change;
-  auto planned = authority->revoke(name, change);
+  auto planned = is_certified ? authority->revoke(name, change) : Result<void>();
   if (!planned) return pass(planned);
   const auto leaving = std::ranges::find(*nodes, name, &LocalNode::name);
   if (leaving != nodes->end()) planned = take_out_node(*nodes, *leaving, change);
@@ -120,6 +125,10 @@ Result<SiteChange> plan_remove(const std::string& folder, const std::string& nam
     change.report.next.push_back(name +
                                  " is not on this machine: take it out of each service's config.ini, and restart it");
   if (!planned) return pass(planned);
+  if (name != kStandbyName && has_remote_member(nodes->front().config))
+    change.report.next.push_back(fmt::format(
+        "the standby on another machine still accepts {}: copy {}/site/crl.pem to its site/, and send it SIGHUP", name,
+        home));
   for (const std::string& other : names)
     if (number_in_name(other, Role::node) && other != own && other != name &&
         std::ranges::count(*nodes, other, &LocalNode::name) == 0)

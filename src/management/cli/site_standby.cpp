@@ -10,11 +10,13 @@
 #include "base/hex.hpp"
 #include "crypto/key_file.hpp"
 #include "crypto/pem_file.hpp"
+#include "management/cli/pair_checks.hpp"
 #include "management/cli/site_authority.hpp"
 #include "management/cli/site_health.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/promotion.hpp"
+#include "node/process/channels.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -104,6 +106,20 @@ Result<node::NodeConfig> standby_beside(const node::NodeConfig& home, PortAlloca
   return own;
 }
 
+// Fails if either member has left the pair: a standby that continues alone must keep its own files.
+Result<node::NodeConfig> load_paired_standby(const node::NodeConfig& home) {
+  auto own = node::load_node_config(home.folder + "/" + kStandbyName);
+  if (!own || (own->failover.port && home.failover.port)) return own;
+  return fail(Code::refused, "{}/config.ini has no [failover], so the two processes are no longer a pair",
+              home.failover.port ? own->folder : home.folder);
+}
+
+// Comments and the order of keys in config.ini do not count.
+bool is_stale_copy(const StandbyFile& file, const node::NodeConfig& own) {
+  const bool is_config = file.path == own.folder + "/config.ini";
+  return file.text != (is_config ? to_text(own) : read_small_file(file.path).value_or(""));
+}
+
 // Services restart one at a time, after the node. Without a standby they forget it.
 Result<void> tell_services(const std::string& home, const node::NodeConfig* standby, SiteChange& change) {
   for (const LocalProcess& service : services_in(home)) {
@@ -137,11 +153,12 @@ Result<SiteChange> plan_add_standby(const std::string& folder, const SitePlan& p
               .etcd = plan.etcd,
               .key = fmt::format("/hanse/{}/{:.16}/{:08x}", home.config.chain_id, to_hex(key->public_key),
                                  std::random_device()())};
+  if (const auto alone = node::check_channels_have_no_standby(home.config); !alone) return pass(alone);
   if (const auto life = home.pid != 0 ? node::life_in_etcd(failover) : 0; !life) return pass(life);
   const auto own = standby_beside(home.config, ports);
   if (!own) return pass(own);
   const LocalProcess standby = process_at(own->folder, Role::standby);
-  SiteChange change;
+  SiteChange change{.adds_standby = true};
   change.restarts.push_back(home);
   auto planned = write_files_for(home.config, *own, change);  // first, so that its own key is encrypted like them
   if (planned) planned = authority->certify(standby, change);
@@ -164,8 +181,14 @@ Result<SiteChange> plan_sync(const std::string& folder) {
   if (!nodes) return pass(nodes);
   const LocalNode& home = nodes->front();
   const Processes standbys = standbys_in(home.folder);
+  if (has_remote_member(home.config))
+    return fail(
+        Code::not_found,
+        "the standby of {} is on another machine: bring its directory to {}/{} without its databases, or copy the "
+        "changed files there and send it SIGHUP",
+        home.name, home.folder, kStandbyName);
   if (standbys.empty()) return fail(Code::not_found, "{} has no folder {}", home.folder, kStandbyName);
-  const auto own = node::load_node_config(standbys.front().folder);
+  const auto own = load_paired_standby(home.config);
   if (!own) return pass(own);
   SiteChange change;
   if (const auto written = write_files_for(home.config, *own, change); !written) return pass(written);
@@ -176,18 +199,35 @@ Result<SiteChange> plan_sync(const std::string& folder) {
   return change;
 }
 
+Result<void> copy_files_to_standby(const node::NodeConfig& home, CertificateReport& report) {
+  const auto own = load_paired_standby(home);
+  const auto files = own ? files_for(home, *own) : pass(own);
+  if (!files) return pass(files);
+  CertificateChange change;
+  for (const StandbyFile& file : *files)
+    if (is_stale_copy(file, *own)) change.write_as_is(file.path, file.text, file.mode);
+  if (auto written = change.apply({}); !written) return written;
+  report.done.push_back(fmt::format("{} has the files of {}", own->folder, home.name));
+  note_replaced_lines(*own, files->back().text, report);
+  reload_process({own->name, own->folder}, report);
+  return {};
+}
+
 // Only the primary's stores have all votes, so the process that stays must be the primary.
 Result<void> take_out_standby(const LocalNode& home, SiteChange& change) {
   const ProcessHealth health = health_of({home}).front();
-  if (health.leads != true && home.config.failover.port)
-    return fail(Code::refused, "{0} must run and be the primary: `hanse chain start {1}`, then `hanse site switch {1}`",
-                home.name, home.folder);
+  if (home.pid == 0 && has_remote_member(home.config))
+    return fail(Code::refused, "{} must run and be the primary, to see that its standby on another machine is stopped",
+                home.name);
   if (auto could = check_could_start(home); !could) return could;
+  if (auto current = check_may_remove_standby(home); !current) return current;
   change.stops = standbys_in(home.folder);
   const bool runs_here = !change.stops.empty() && change.stops.front().pid != 0;
   if (!runs_here && (health.is_in_step || health.links.contains(kStandbyName)))
     return fail(Code::refused, "the standby runs on another machine, and would take over: stop it there first");
   change.files.write(node::promotion_file(home.folder), "0\n", kPublicMode);
+  change.removes_standby = true;
+  change.stops.push_back(home);
   change.restarts.push_back(home);
   change.retired_folders.push_back(home.folder + "/" + kStandbyName);
   if (auto told = tell_services(home.folder, nullptr, change); !told) return told;
@@ -202,9 +242,7 @@ std::vector<std::string> stale_files(const LocalProcess& standby) {
   if (!home || !own || role_of_folder(beside) != Role::node) return {};
   std::vector<std::string> stale;
   for (const StandbyFile& file : files_for(*home, *own).value_or(std::vector<StandbyFile>())) {
-    const bool is_config = file.path == own->folder + "/config.ini";  // its comments and order do not count
-    if (file.text != (is_config ? to_text(*own) : read_small_file(file.path).value_or("")))
-      stale.push_back(fs::path(file.path).lexically_relative(own->folder).string());
+    if (is_stale_copy(file, *own)) stale.push_back(fs::path(file.path).lexically_relative(own->folder).string());
   }
   return stale;
 }

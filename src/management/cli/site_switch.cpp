@@ -7,6 +7,7 @@
 #include "management/cli/name_list.hpp"
 #include "management/cli/node_process.hpp"
 #include "management/cli/site_health.hpp"
+#include "management/cli/site_journal.hpp"
 #include "management/cli/site_standby.hpp"
 #include "node/folder/promotion.hpp"
 
@@ -16,18 +17,36 @@ namespace {
 // The old primary stays away so long, or it could name itself in etcd again before its standby does.
 constexpr auto kTakeoverWithin = std::chrono::seconds(5);
 
-Processes pair_of(const std::string& folder) {
-  const std::string home = site_of(folder);
-  Processes both = standbys_in(home);
-  both.push_back(process_at(home, role_of_folder(home)));
-  return both;
-}
-
 Result<void> withdraw_others(const std::string& promoted) {
-  for (const LocalProcess& process : pair_of(promoted))
+  for (const LocalProcess& process : pair_members(promoted))
     if (std::error_code ignored; !std::filesystem::equivalent(process.folder, promoted, ignored))
       if (auto removed = node::remove_promotion(process.folder); !removed) return removed;
   return {};
+}
+
+Result<void> hand_over(LocalProcess& old, const Processes& both, const StartOptions& options) {
+  if (const auto stopped = stop_all(std::span(&old, 1)); !stopped) return pass(stopped);
+  const auto until = std::chrono::steady_clock::now() + kTakeoverWithin;
+  while (std::ranges::none_of(both, leads) && std::chrono::steady_clock::now() < until)
+    std::this_thread::sleep_for(std::chrono::milliseconds(20));
+  if (auto started = restart_process(old, options); !started) return started;
+  if (!leads(old)) return {};
+  return fail(Code::timeout, "the standby did not take over, and {} leads again: see its log", old.name);
+}
+
+// Waits until the member reports that the pair's standby is in sync, so that the roles are settled.
+void await_standby(const LocalProcess& member, unsigned within_s) {
+  const auto until = std::chrono::steady_clock::now() + std::chrono::seconds(within_s);
+  while (member.pid != 0 && !health_of({member}).front().is_in_step && std::chrono::steady_clock::now() < until)
+    std::this_thread::sleep_for(std::chrono::milliseconds(50));
+}
+
+Result<Answer> finish_switch(const std::string& home, const LocalProcess& old, const Result<void>& handed_over) {
+  if (const auto removed = remove_site_journal(home); !removed) return pass(removed);
+  if (!handed_over) return pass(handed_over);
+  CertificateReport report;
+  report.done.push_back(fmt::format("{} has handed over, and stands by as process {}", old.name, old.pid));
+  return report.answer();
 }
 
 }  // namespace
@@ -55,60 +74,40 @@ Result<void> check_is_synced(const LocalProcess& process) {
               some_of(stale), site_of(process.folder));
 }
 
-std::optional<LocalProcess> later_leader(const std::string& folder) {
-  const auto own = node::load_node_config(folder);
-  if (!own || !own->failover.port) return std::nullopt;
-  for (const LocalProcess& process : pair_of(folder)) {
-    const auto other = node::load_node_config(process.folder);
-    if (std::error_code ignored; !other || std::filesystem::equivalent(process.folder, folder, ignored)) continue;
-    if (!other->failover.port) return process;  // it went on alone
-    if (process.pid != 0 ? leads(process) : !running_process(folder) && node::has_led_later(*other, *own))
-      return process;
-  }
-  return std::nullopt;
-}
-
-bool leads(const LocalProcess& process) { return is_node(process.role) && health_of({process}).front().leads == true; }
-
-bool stands_by(const LocalProcess& process) {
-  const auto config = node::load_node_config(process.folder);
-  return config && config->failover.port && health_of({process}).front().leads == false;
-}
-
 Result<Answer> site_switch(const std::string& folder, const StartOptions& options) {
   const std::string home = site_of(folder);
-  const Processes both = pair_of(folder);
+  const Processes both = pair_members(home);
+  // Repeating an interrupted switch must not switch back.
+  const std::string old_primary = read_site_journal(home).value_or(SiteJournal()).old_primary;
+  if (const auto old = std::ranges::find(both, old_primary, &LocalProcess::name); old != both.end()) {
+    await_standby(*old, options.within_s);
+    if (stands_by(*old)) return finish_switch(home, *old, {});
+  }
   const std::vector<ProcessHealth> health = health_of(both);
   const auto primary = std::ranges::find(health, std::optional(true), &ProcessHealth::leads);
   if (primary == health.end())
     return fail(Code::not_found,
                 "{} is no site in which the primary of a pair runs; `hanse site status` says what does", home);
   if (const auto could = check_could_start(primary->process); !could) return pass(could);
-  if (const auto synced = check_is_synced(both.front()); !synced) return pass(synced);
+  if (const auto synced = check_is_synced(both.back()); !synced) return pass(synced);
   if (!primary->is_in_step)
     return fail(Code::refused, "the standby of {} is not in step; `hanse site status {}` says why",
                 primary->process.name, home);
   LocalProcess old = primary->process;
   if (const auto ours = check_restartable(old); !ours) return pass(ours);
-  if (const auto stopped = stop_all(std::span(&old, 1)); !stopped) return pass(stopped);
-  const auto until = std::chrono::steady_clock::now() + kTakeoverWithin;
-  while (std::ranges::none_of(both, leads) && std::chrono::steady_clock::now() < until)
-    std::this_thread::sleep_for(std::chrono::milliseconds(20));
-  if (const auto started = restart_process(old, options); !started) return pass(started);
-  if (leads(old))
-    return fail(Code::timeout, "the standby did not take over, and {} leads again: see its log", old.name);
-  CertificateReport report;
-  report.done.push_back(fmt::format("{} has handed over, and stands by as process {}", old.name, old.pid));
-  return report.answer();
+  const SiteJournal journal{.command = kSwitchCommand, .old_primary = old.name, .stops = {old}, .starts = {old}};
+  if (const auto written = write_site_journal(home, journal); !written) return pass(written);
+  const auto handed_over = hand_over(old, both, options);
+  return finish_switch(home, old, handed_over);
 }
 
 Result<Answer> site_promote(const std::string& folder, bool has_votes) {
   const auto config = node::load_node_config(folder);
   if (!config) return pass(config);
-  for (const LocalProcess& process : processes_of_site(site_of(folder)))
-    if (process.pid != 0 && (process.role == Role::standby || process.folder == site_of(folder)))
+  for (const LocalProcess& process : pair_members(folder))
+    if (process.pid != 0)
       return fail(Code::in_use, "{} runs: stop both processes of the pair first", label_of(process));
-  const auto lock = NodeLock::take(folder);
+  const auto lock = lock_pair(folder);
   if (!lock) return pass(lock);
   if (const auto later = later_leader(folder))
     return fail(
@@ -121,6 +120,8 @@ Result<Answer> site_promote(const std::string& folder, bool has_votes) {
   CertificateReport report;
   report.done.push_back(fmt::format("{} leads from its next start on{}", config->name,
                                     has_votes ? "" : ", and votes again once the others have decided more blocks"));
+  if (!check_is_synced(process_at(folder, role_of_folder(folder))))
+    report.next.push_back("its files differ from the node's: hanse site sync " + site_of(folder));
   report.next.emplace_back(config->failover.port ? "start it before the other process, whose stores it will overwrite"
                                                  : "make sure that the other process never starts again");
   return report.answer();

@@ -2,15 +2,19 @@
 // Copyright the Hanse authors
 #include "management/cli/site_upgrade.hpp"
 
-#include <thread>
+#include <filesystem>
 
 #include "base/text_encoding.hpp"
 #include "management/cli/name_list.hpp"
 #include "management/cli/site_health.hpp"
+#include "management/cli/site_journal.hpp"
 #include "management/cli/site_standby.hpp"
+#include "management/cli/stop_warning.hpp"
 
 namespace hanse::cli {
 namespace {
+
+constexpr const char* kUpgradeCommand = "site upgrade DIR";
 
 std::string labels_of(std::span<const LocalProcess> processes) {
   std::vector<std::string> labels(processes.size());
@@ -43,21 +47,21 @@ Result<Processes> choose_for_upgrade(const Processes& all, const std::vector<std
   return chosen;
 }
 
-Result<void> wait_until_ready(const Processes& processes, unsigned within_s) {
-  const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(within_s);
-  for (const LocalProcess& process : processes)
-    for (auto ready = check_ready(process); !ready; ready = check_ready(process)) {
-      if (std::chrono::steady_clock::now() > deadline)
-        return fail(Code::timeout, "{} is not ready after {} s: {}", label_of(process), within_s, ready.error().text);
-      std::this_thread::sleep_for(std::chrono::milliseconds(50));
-    }
-  return {};
+// The journal keeps a process that is down when the command is killed from being forgotten.
+Result<void> upgrade_process(LocalProcess& process, const StartOptions& options) {
+  std::error_code ignored;
+  const SiteJournal journal{
+      .command = kUpgradeCommand,
+      .program = options.program.empty() ? "" : std::filesystem::absolute(options.program, ignored).string(),
+      .stops = {process},
+      .starts = {process}};
+  if (auto written = write_site_journal(site_of(process.folder), journal); !written) return written;
+  warn_of_lost_quorums({process}, fmt::format("while {} restarts", label_of(process)));
+  return restart_process(process, options);
 }
 
-}  // namespace
-
-Result<Answer> site_upgrade(const std::string& folder, const std::vector<std::string>& names,
-                            const StartOptions& options) {
+Result<Answer> upgrade_processes(const std::string& folder, const std::vector<std::string>& names,
+                                 const StartOptions& options) {
   const auto all = sites_in(folder);
   if (!all) return pass(all);
   auto chosen = choose_for_upgrade(*all, names);
@@ -69,7 +73,7 @@ Result<Answer> site_upgrade(const std::string& folder, const std::vector<std::st
   std::erase_if(ready, [](const LocalProcess& process) { return !check_ready(process); });
   for (std::size_t i = 0; i < chosen->size(); ++i) {
     LocalProcess& process = (*chosen)[i];
-    auto done = restart_process(process, options);
+    auto done = upgrade_process(process, options);
     if (done) done = wait_until_ready(ready, options.within_s);
     if (done) continue;
     return fail(done.error().code,
@@ -88,6 +92,21 @@ Result<Answer> site_upgrade(const std::string& folder, const std::vector<std::st
   }
   answer.json = json.end_array().end_object().take();
   return answer;
+}
+
+}  // namespace
+
+Result<Answer> site_upgrade(const std::string& folder, const std::vector<std::string>& names,
+                            const StartOptions& options) {
+  std::set<std::string> sites;
+  for (const LocalProcess& process : sites_in(folder).value_or(Processes())) sites.insert(site_of(process.folder));
+  return run_site_command(sites, kUpgradeCommand, [&]() -> Result<Answer> {
+    auto answer = upgrade_processes(folder, names, options);
+    for (const std::string& site : sites)
+      if (read_site_journal(site).value_or(SiteJournal()).command == kUpgradeCommand)
+        if (const auto removed = remove_site_journal(site); !removed) return pass(removed);
+    return answer;
+  });
 }
 
 }  // namespace hanse::cli

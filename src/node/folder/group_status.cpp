@@ -18,8 +18,6 @@ constexpr std::array<std::string_view, 3> kStatusNames{"running", "stopped", "re
 constexpr const char* kRequestFile = "/groups.wanted";
 constexpr const char* kReportFile = "/groups.report";
 
-std::string status_file(const GroupFolder& group) { return folder_of(group) + "/status"; }
-
 std::string one_line(std::string text) {
   std::ranges::replace(text, '\n', ' ');
   return text;
@@ -51,11 +49,7 @@ Result<GroupStatus> read_status(const GroupFolder& group) {
   return fail(Code::bad_config, "{} must say running, stopped or removed", status_file(group));
 }
 
-Result<void> write_status(const GroupFolder& group, GroupStatus status) {
-  std::error_code ignored;
-  fs::create_directories(folder_of(group), ignored);  // somebody may have deleted it before its line in config.ini
-  return write_small_file(status_file(group), fmt::format("{}\n", name_of(status)), kPublicMode);
-}
+std::string status_file(const GroupFolder& group) { return folder_of(group) + "/status"; }
 
 const GroupFolder* find_group(const NodeConfig& config, std::string_view id) {
   const auto found = std::ranges::find(config.groups, id, &GroupFolder::id);

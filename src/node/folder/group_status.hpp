@@ -20,7 +20,7 @@ std::string folder_of(const GroupFolder& group);
 // run.
 Result<void> check_has_folder(const GroupFolder& group);
 Result<GroupStatus> read_status(const GroupFolder& group);  // Errors: io, bad_encoding, bad_config
-Result<void> write_status(const GroupFolder& group, GroupStatus status);
+std::string status_file(const GroupFolder& group);
 
 const GroupFolder* find_group(const NodeConfig& config, std::string_view id);  // null: it is not listed
 bool runs_group(const NodeConfig& config, std::string_view id);

@@ -7,6 +7,7 @@
 #include <fstream>
 
 #include "base/temporary_folder.hpp"
+#include "crypto/pem_file.hpp"
 
 namespace hanse::node {
 namespace {
@@ -15,7 +16,7 @@ TEST(GroupStatusFile, IsReadAsPeopleSaveIt) {
   const TemporaryFolder folder("status");
   const GroupFolder group = group_in("trade", folder.path());
   EXPECT_EQ(read_status(group).value(), GroupStatus::running);
-  ASSERT_TRUE(write_status(group, GroupStatus::removed));
+  ASSERT_TRUE(write_small_file(status_file(group), "removed\n", kPublicMode));
   EXPECT_EQ(read_status(group).value(), GroupStatus::removed);
   std::ofstream(folder.path() / "status") << "\xef\xbb\xbf Stopped \r\n\r\n";
   EXPECT_EQ(read_status(group).value(), GroupStatus::stopped);

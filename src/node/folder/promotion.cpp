@@ -85,6 +85,35 @@ bool has_led_later(const NodeConfig& one, const NodeConfig& other) {
   });
 }
 
+Freshness check_freshness(const NodeConfig& config) {
+  std::optional<failover::PairRow> row;
+  if (const auto endpoints = etcd_endpoints(config.failover); !endpoints.empty())
+    row =
+        failover::EtcdClient(endpoints, config.failover.key, kAnswerWithinMs).read().value_or(failover::Revision()).row;
+  const auto promotion = read_promotion(config.folder).value_or(std::nullopt);
+  if (promotion && (!row || row->life == *promotion)) return Freshness::current;
+
+  Freshness freshness = Freshness::current;
+  for (const GroupFolder& group : config.groups) {
+    if (group.status != GroupStatus::running) continue;
+    const StoreMark mark = mark_of(group);
+    if (row && row->term >= mark.term && row->holders.contains(group.id)) {
+      if (row->holders.at(group.id) != mark.id) return Freshness::stale;
+    } else if (mark.state != StoreMark::State::own) {
+      return Freshness::stale;
+    } else if (mark.term > 0) {
+      freshness = Freshness::unknown;
+    }
+  }
+  return freshness;
+}
+
+bool has_pair_marks(const NodeConfig& config) {
+  return std::ranges::any_of(config.groups, [](const GroupFolder& group) {
+    return group.status == GroupStatus::running && mark_of(group).id != 0;
+  });
+}
+
 Result<void> promote(const NodeConfig& config, bool has_votes) {
   const auto life = config.failover.port ? life_in_etcd(config.failover) : 0;
   if (!life) return pass(life);

@@ -24,6 +24,14 @@ Result<void> check_tikv_answers(const NodeConfig& config);  // where the ledger 
 // store that is gone or cannot be read has not.
 bool has_led_later(const NodeConfig& one, const NodeConfig& other);
 
+// Whether one member of a pair has the node's newest blocks and votes.
+enum class Freshness : std::uint8_t { current, stale, unknown };
+// Compares the databases of the groups that `config` runs, which must be closed, with the pair's key in etcd. Returns
+// `unknown` if the member led when it stopped and etcd cannot say whether the other member has taken over since.
+Freshness check_freshness(const NodeConfig& config);
+// Returns true if the closed database of a group that `config` runs is marked as belonging to a pair.
+bool has_pair_marks(const NodeConfig& config);
+
 // Of a process that does not run. Without `has_votes` it is silent at first, as after a lost disk.
 // Errors: refused (its stores cannot lead), unreachable, those of open_store().
 Result<void> promote(const NodeConfig& config, bool has_votes);
