@@ -8,7 +8,7 @@ import { connect } from 'node:net';
 import { dirname, join } from 'node:path';
 import { freePorts, hanse, option, post, root, until } from '../chain.mjs';
 
-class Server {
+export class Server {
   constructor(folder, address, words, answers) {
     mkdirSync(folder, { recursive: true });
     Object.assign(this, { address, words, answers, output: openSync(`${folder}.log`, 'a') });
@@ -27,7 +27,7 @@ class Server {
   }
 }
 
-async function startEtcd(folder) {
+export async function startEtcd(folder) {
   const port = await freePorts(22000, 2), [clients, peers] = [port, port + 1].map(one => `http://127.0.0.1:${one}`);
   const unpacked = join(root, 'build/tools/usr/bin/etcd');
   return new Server(folder, `127.0.0.1:${port}`, [existsSync(unpacked) ? unpacked : 'etcd', '--data-dir', folder,

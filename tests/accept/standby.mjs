@@ -1,0 +1,118 @@
+#!/usr/bin/env node
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Commands work while a node's standby leads, has led last or is on another machine, and no edit gives the pair two leaders.
+import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { accept, assert, option, until } from './chain.mjs';
+import { pidOf } from './site/faults.mjs';
+import { Pair, attempt, expectOutput } from './site/pair.mjs';
+
+// Runs `body` while the member's config.ini has no [failover].
+function withoutFailover(folder, body) {
+  const file = join(folder, 'config.ini');
+  const text = readFileSync(file, 'utf8');
+  writeFileSync(file, text.replace(/\[failover\][^[]*/, ''));
+  try { body(); } finally { writeFileSync(file, text); }
+}
+
+async function onlyTheStandbyRuns(site) {
+  const { chain, node } = site;
+  await site.lead('standby0');
+  process.kill(pidOf({ folder: node }), 'SIGKILL');
+  await site.commit();
+  expectOutput(0, /sealer/, 'chain', 'status', node, '--check');
+  expectOutput(0, /--sealer/, 'group', 'key', node);
+  expectOutput(0, /console of node0-standby/, 'console', node, 'alerts');
+  chain.run('group', 'usage', node, 'group0');
+  assert(chain.json('group', 'list', node).groups[0].note === '', 'group list takes the node for stopped');
+  expectOutput(1, /must run and be the primary/, ...site.removeStandby);
+  withoutFailover(node, () => {
+    expectOutput(1, /both could lead/, 'node', 'run', '--dir', node);
+    expectOutput(1, /may have newer blocks/, ...site.removeStandby);
+  });
+  expectOutput(0, /group group0 has no quorum/, 'chain', 'stop', node);
+  withoutFailover(node, () => {
+    expectOutput(1, /both processes could lead/, 'node', 'run', '--dir', site.standby);
+    expectOutput(1, /may have newer blocks/, ...site.removeStandby);
+    expectOutput(1, /has led later/, 'site', 'promote', node, '--votes');
+  });
+}
+
+async function groups(site) {
+  const { chain, node } = site;
+  const genesis = join(chain.dir, 'trade.genesis');
+  const whileStopped = async body => {
+    chain.run('chain', 'stop', node);
+    body();
+    chain.start();
+    await site.ready();
+  };
+  await site.lead('standby0');
+  expectOutput(1, /hanse group join .* --no-proposal/, 'group', 'new', chain.dir, 'trade', '--open');
+  await whileStopped(() => chain.run('group', 'join', chain.dir, genesis, '--no-proposal'));
+  await whileStopped(() => chain.run('group', 'stop', node, 'trade'));
+
+  await site.lead('node0');
+  expectOutput(1, /newest data of the stopped group trade/, ...site.removeStandby);
+  await whileStopped(() => expectOutput(1, /standby0 has the newest data/, 'group', 'start', node, 'trade'));
+  await site.lead('standby0');
+  await whileStopped(() => chain.run('group', 'start', node, 'trade'));
+
+  expectOutput(0, /has left group trade/, 'group', 'leave', node, 'trade');
+  await whileStopped(() => chain.run('group', 'remove', node, 'trade'));
+  expectOutput(0, /sealer/, 'chain', 'status', join(chain.dir, 'node1'), '--group', 'trade', '--check');
+}
+
+async function remoteStandby(site) {
+  const { chain, node } = site;
+  const away = join(chain.dir, '../standby0');
+  await site.lead('standby0');
+  chain.run('chain', 'stop', node);
+  renameSync(site.standby, away);
+  try {
+    chain.run('chain', 'start', away);
+    for (const service of ['gateway0', 'rpc0']) chain.run('chain', 'start', join(node, service));
+    await until('the remote standby serves', 60_000, () => attempt('chain', 'status', node, '--check').status === 0);
+    expectOutput(1, /only while both processes are stopped/, 'group', 'stop', node, 'group0');
+    expectOutput(1, /must run and be the primary/, ...site.removeStandby);
+    expectOutput(0, /STILL USES THE OLD FILES/, 'certificate', 'renew', chain.dir);
+    expectOutput(0, /was not stopped/, 'chain', 'stop', node);
+  } finally {
+    chain.run('chain', 'stop', away);
+    renameSync(away, site.standby);
+  }
+  chain.run('site', 'sync', node);
+}
+
+// An older version deleted the record of the certificate first, and could be killed there.
+async function halfRemoved(site) {
+  await site.lead('node0');
+  rmSync(join(site.node, 'site/issued/standby0.crt'));
+  expectOutput(1, /half removed/, 'site', 'status', site.node);
+  site.chain.run(...site.removeStandby);
+}
+
+// A service fails to restart after the node has joined the new pair. The node must be able to run alone again.
+async function failedAddition(site) {
+  const file = join(site.node, 'rpc0/site/tls.key');
+  const key = readFileSync(file);
+  writeFileSync(file, 'damaged');
+  expectOutput(1, /rpc0/, ...site.addStandby);
+  writeFileSync(file, key);
+}
+
+await accept('standby', { nodes: 2, args: ['--console', 'admin'] }, async chain => {
+  const site = await Pair.prepare(chain);
+  chain.run(...site.split);
+  chain.run(...site.addStandby);
+  chain.start();
+  const stages = { onlyTheStandbyRuns, groups, remoteStandby, halfRemoved, failedAddition };
+  for (const name of option('stages', Object.keys(stages).join(',')).split(',')) {
+    await stages[name](site);
+    chain.start();
+    await site.ready();
+    await site.commit();
+    console.log(`${name}: passed`);
+  }
+});
