@@ -97,7 +97,7 @@ async function signatures(chain) {
 }
 
 const body = (method, ...params) => JSON.stringify({ jsonrpc: '2.0', id: 1, method, params });
-const http = text => `POST / HTTP/1.1\r\nHost: x\r\nContent-Length: ${text.length}\r\n\r\n${text}`;
+const http = text => `POST / HTTP/1.1\r\nHost: localhost\r\nContent-Length: ${text.length}\r\n\r\n${text}`;
 function open(port, from, bytes = '') {
   const socket = connect({ port, host: '127.0.0.1', localAddress: from });
   socket.on('error', () => {}).on('connect', () => bytes && socket.write(bytes)).on('close', () => { socket.gone = true; });

@@ -34,7 +34,8 @@ function alone(program, port, args) {
 
 const start = {
   async hanse() {
-    const chain = await Chain.make();
+    const chain = await Chain.make(), server = chain.form === 'air' ? '' : '/rpc0';
+    for (let i = 0; i < chain.count; i++) chain.configure(`${i}${server}`, 'rpc', 'allowed_origins', 'https://remix.example');
     chain.start();
     return { urls: [0, 1, 2, 3].map(i => chain.web3(i)), end: () => chain.end(), agree: () => chain.agree() };
   },

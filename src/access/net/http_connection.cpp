@@ -171,6 +171,15 @@ void HttpConnection::dispatch() {
   Slot slot{.close_after = !parser_.keep_alive(), .http_1_0 = parser_.is_http_1_0()};
   HttpRequest request = parser_.take();
   shared_.hold_request(request_bytes_, 0);
+  request.has_tls = socket_->has_tls();
+  if (const auto& policy = shared_.config.origin_policy) {
+    if (const auto allowed = check_request(*policy, request); !allowed) {
+      turn_away(allowed.error());
+      refuse(403, allowed.error().text);
+      return;
+    }
+    slot.origin = request.field("Origin");
+  }
   if (shared_.web_socket_handler && request.method == "GET" &&
       equal_ignoring_case(request.field("Upgrade"), "websocket"))
     return upgrade(request);
@@ -178,7 +187,6 @@ void HttpConnection::dispatch() {
   if (slot.close_after) ending_ = true;
   slots_.push_back(std::move(slot));
   request.peer = peer_;
-  request.has_tls = socket_->has_tls();
   const std::uint64_t number = first_slot_number_ + slots_.size() - 1;
   shared_.handler(std::move(request), Answer(weak_from_this(), number));
 }
@@ -232,6 +240,8 @@ void HttpConnection::fill(Slot& slot, HttpResponse response) {
     head.append("Connection: close\r\n");
   else if (slot.http_1_0)
     head.append("Connection: keep-alive\r\n");
+  if (const auto& policy = shared_.config.origin_policy)
+    for (HttpField& field : cors_fields(*policy, slot.origin)) response.fields.push_back(std::move(field));
   for (const HttpField& field : response.fields)
     head.append(field.name).append(": ").append(field.value).append("\r\n");
   head.append("\r\n");

@@ -95,6 +95,7 @@ class HttpConnection : public std::enable_shared_from_this<HttpConnection> {
     bool without_body = false;   // the request was HEAD
     std::string head;            // with the body behind it when that is short
     std::string body;
+    std::string origin = {};  // of the request
     std::size_t bytes() const { return head.size() + body.size(); }
   };
 

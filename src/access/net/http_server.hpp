@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // An HTTP/1.1 server: keep-alive, pipelined requests answered in their order, every size and time bounded. A connection
 // lives on one loop of the pool. A port takes TLS and plain HTTP: the first byte tells which it is. The handler is
-// called there and must not block; it may answer at once or later, from any thread. Routing, CORS and JSON are the
+// called there and must not block; it may answer at once or later, from any thread. Routing and JSON are the
 // handler's affair. Where there is a handler for them, WebSocket sessions are taken on the same port.
 #pragma once
 
@@ -14,6 +14,7 @@
 #include "access/net/http_message.hpp"
 #include "access/net/http_parse.hpp"
 #include "access/net/io.hpp"
+#include "access/net/origin_policy.hpp"
 #include "access/net/tls.hpp"
 #include "access/net/web_socket.hpp"
 #include "base/result.hpp"
@@ -42,6 +43,8 @@ struct HttpServerConfig {
   Plain plain = Plain::all;
   // Told of each client that was not let in, and why; on a loop.
   std::function<void(const std::string& peer, const Error& why)> turned_away;
+  // If set, requests and WebSocket handshakes that it rejects get status 403, and responses get its CORS fields.
+  std::optional<OriginPolicy> origin_policy = {};
 };
 
 // Answers exactly once. Dropped without an answer, it answers 500.

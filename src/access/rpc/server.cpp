@@ -21,18 +21,13 @@ constexpr std::size_t kNativeUnaskedBytesMax = 32u << 20;  // a half for message
 constexpr std::chrono::seconds kDrainWithin{1};            // half of what an HTTP server waits
 constexpr std::uint64_t kRefusalLinesPerSecond = 10;  // more say nothing new, and anybody can cause them
 
-// Any page may call a node: it answers nothing that is secret to the caller, and what changes state is signed. So the
-// origin of a WebSocket session, which browsers leave to the server to judge, does not matter either.
-const net::HttpField kAnyOrigin{"Access-Control-Allow-Origin", "*"};
-
 // What a browser asks before a page's own request. Pages send fields of their own: Authorization, or those of a tracing
 // library. "*" would not stand for the first.
 net::HttpResponse preflight(const net::HttpRequest& request) {
   const std::string_view wanted = request.field("Access-Control-Request-Headers");
   return {.status = 204,
           .content_type = "",
-          .fields = {kAnyOrigin,
-                     {"Access-Control-Allow-Methods", "POST, OPTIONS"},
+          .fields = {{"Access-Control-Allow-Methods", "POST, OPTIONS"},
                      {"Access-Control-Allow-Headers", wanted.empty() ? "Content-Type" : std::string(wanted)},
                      {"Access-Control-Max-Age", "86400"}}};
 }
@@ -42,20 +37,18 @@ net::HttpHandler jsonrpc_handler(JsonRpc facade, std::size_t body_bytes_max) {
     if (request.body.size() > body_bytes_max)  // where messages of a session may be longer
       return reply({.status = 413,
                     .content_type = "text/plain; charset=utf-8",
-                    .fields = {kAnyOrigin},
                     .body = "the request is too long\n"});
     if (request.method == "OPTIONS") return reply(preflight(request));
     if (request.method != "POST") {
       return reply({.status = 405,
                     .content_type = "text/plain; charset=utf-8",
-                    .fields = {kAnyOrigin, {"Allow", "POST, OPTIONS"}},
+                    .fields = {{"Allow", "POST, OPTIONS"}},
                     .body = "JSON-RPC is sent with POST\n"});
     }
     const port::CallId id{std::string(request.field("Hanse-Call")), true};
     const port::CallScope scope(port::is_call_id(id.text) ? &id : nullptr);
-    facade.handle(request.body, [reply = std::move(reply)](std::string body) mutable {
-      reply({.fields = {kAnyOrigin}, .body = std::move(body)});
-    });
+    facade.handle(request.body,
+                  [reply = std::move(reply)](std::string body) mutable { reply({.body = std::move(body)}); });
   };
 }
 
@@ -138,9 +131,14 @@ auto report_refusals(Log log) {
   };
 }
 
-Result<void> set_up_native(const RpcConfig& config, const Log& log, net::HttpServerConfig& http) {
+net::HttpServerConfig jsonrpc_port_config(const RpcConfig& config, const Log& log) {
+  net::OriginPolicy policy = config.allowed;
+  if (policy.hosts) policy.hosts->push_back(config.listen_host);  // local commands connect by this name
+  return {.turned_away = report_refusals(log), .origin_policy = std::move(policy)};
+}
+
+Result<void> set_up_native(const RpcConfig& config, net::HttpServerConfig& http) {
   http.plain = config.plain;
-  http.turned_away = report_refusals(log);
   http.pipeline_count_max = kNativeRequestsMax;
   http.unasked_bytes_max = kNativeUnaskedBytesMax;
   auto tls = read_tls(config);
@@ -181,7 +179,6 @@ Result<std::unique_ptr<Server>> Server::start(RpcConfig config, std::vector<Grou
                          net::HttpHandler handler, net::WebSocketHandler web_socket_handler = {},
                          net::HttpServerConfig http = {}) {
     http.host = config.listen_host, http.port = *port;
-    http.refusal_fields = {kAnyOrigin};  // a page is else not even told that its request was too long
     http.limits.body_bytes_max = &server == &parts->console  ? std::max(kConsoleBodyBytesMax, pages.body_bytes_max)
                                  : &server == &parts->native ? std::max(config.body_bytes_max, fisco::kMessageBytesMax)
                                                              : config.body_bytes_max;
@@ -204,11 +201,12 @@ Result<std::unique_ptr<Server>> Server::start(RpcConfig config, std::vector<Grou
     const auto sessions = [&routes](const net::WebSocket& socket) {
       return routes.find(socket.target()).sessions(socket);
     };
-    if (!serve(config.web3_port, parts->web3, http, sessions)) return std::unexpected(error);
+    if (!serve(config.web3_port, parts->web3, http, sessions, jsonrpc_port_config(config, log)))
+      return std::unexpected(error);
   }
   if (config.native_port) {
-    net::HttpServerConfig http;
-    if (const auto set = set_up_native(config, log, http); !set) return pass(set);
+    net::HttpServerConfig http = jsonrpc_port_config(config, log);
+    if (const auto set = set_up_native(config, http); !set) return pass(set);
     const NativeFacade facade = native_facade(config, groups, amop, metrics, log, std::move(neighbours));
     parts->native_groups = facade.groups;
     if (!serve(config.native_port, parts->native, jsonrpc_handler(facade.http, config.body_bytes_max),

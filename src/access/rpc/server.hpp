@@ -71,6 +71,7 @@ struct RpcConfig {
   std::size_t batch_reply_bytes_max = 25'000'000;
   bool javascript_tracers = false;               // web3: whether debug_trace… runs programs of its clients
   std::uint32_t receipt_timeout_ms = 60'000;     // native sendTransaction: how long it waits for the decided receipt
+  net::OriginPolicy allowed = {};                // web3 and native: browser origins and host names
 };
 
 // As the native port reads its PEM files; none: it is without TLS.

@@ -89,6 +89,8 @@ Result<Genesis> planned_genesis(const ChainPlan& plan, std::size_t index, const 
   config.features = Features::newest();
   // Without tries a group is for releases that know neither.
   if (!plan.has_tries) config.features.bits &= ~(std::uint64_t{1} << std::to_underlying(Feature::privacy_contracts));
+  if (!plan.has_execution_v2.value_or(plan.has_tries))
+    config.features.bits &= ~(std::uint64_t{1} << std::to_underlying(Feature::execution_v2));
   if (plan.native_rules) config.features.set(Feature::native_rules);
   if (plan.has_tries) config.features.set(Feature::state_trie);
   if (plan.has_tries && !plan.native_rules && group.suite == Suite::standard)
@@ -120,6 +122,11 @@ node::NodeConfig planned_config(const ChainPlan& plan, const std::string& folder
   config.rpc.native_port = port(plan.rpc_port);
   if (has_web3(plan)) config.rpc.web3_port = port(plan.web3_port);
   config.rpc.console_port = port(plan.console_port);
+  config.rpc.allowed = net::OriginPolicy::local_only();
+  if (plan.allows_any_origin) {
+    const std::vector<std::string> any{"*"};
+    config.rpc.allowed = {.origins = any, .hosts = any};
+  }
   config.console = plan.console;
   config.storage = plan.storage;
   config.history_blocks = plan.history_blocks;

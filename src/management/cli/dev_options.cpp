@@ -88,6 +88,7 @@ Result<ChainPlan> chain_of(const DevOptions& options, const std::vector<KeyPair>
   plan.web3_chain_id = options.chain_id.value_or(plan.web3_chain_id);
   plan.block_gas_limit = options.gas_limit.value_or(GroupConfig().block_gas_limit);
   if (options.timestamp_s) plan.timestamp_ms = static_cast<TimeMs>(*options.timestamp_s) * 1000;
+  plan.allows_any_origin = true;
   plan.history_blocks = ledger::kWholeHistory;
   if (options.folder.empty()) plan.storage = node::StorageEngine::memory;
   if (plan.node_count > 1) plan.empty_blocks = kEmptyBlocks, plan.empty_block_period_ms = kEmptyBlockPeriodMs;

@@ -22,6 +22,7 @@ struct Finding {
   std::string subject;  // port, peer, clock, disk, limits, certificate, key, genesis, data, version, config, or a
                         // problem that the running node names (protocol/ports/health_port.hpp)
   std::string text, fix;       // one line each
+  bool is_advisory = false;    // a warning that does not change the exit code
 
   bool operator==(const Finding&) const = default;
 };
@@ -51,6 +52,8 @@ void look_at_limits(const Patient& node, Findings& out);
 std::optional<Finding> limit_problem(std::uint64_t open_files_max, std::size_t group_count, bool running);
 // doctor_network.cpp
 void look_at_ports(const Patient& node, Findings& out);
+// Warns if the RPC ports accept every origin or host name only because config.ini lacks the keys.
+void look_at_origins(const rpc::RpcConfig& config, Findings& out);
 void look_at_peers(const Patient& node, Findings& out);
 void look_at_version(const Patient& node, Findings& out);
 

@@ -18,8 +18,29 @@ namespace {
 
 struct LightOptions {
   std::string genesis_file, group;
+  std::vector<std::string> origins, hosts;
   light::LightConfig config{.port = 8645};
 };
+
+// A light client has no configuration file to show that it predates the origin checks, so the genesis decides: releases
+// without those checks could not set this feature.
+bool predates_origin_checks(const Genesis& genesis) { return !genesis.config.features.has(Feature::execution_v2); }
+
+Result<net::OriginPolicy> origin_policy_of(const LightOptions& options) {
+  for (const std::string& origin : options.origins)
+    if (!net::is_origin_pattern(origin))
+      return fail(Code::bad_request,
+                  "--allowed-origins {}: expected * or an origin without a path, such as https://app.example.com",
+                  printable(origin));
+  for (const std::string& host : options.hosts)
+    if (!net::is_host_pattern(host))
+      return fail(Code::bad_request, "--allowed-hosts {}: expected * or a host name without a port", printable(host));
+  if (options.origins.empty() && options.hosts.empty() && predates_origin_checks(options.config.genesis))
+    return net::OriginPolicy();
+  std::vector<std::string> hosts = options.hosts;
+  hosts.push_back(options.config.host);
+  return net::OriginPolicy{.origins = options.origins, .hosts = std::move(hosts)};
+}
 
 Result<Answer> run_light(LightOptions options, Format format) {
   auto genesis = Genesis::load(options.genesis_file);
@@ -34,11 +55,17 @@ Result<Answer> run_light(LightOptions options, Format format) {
   if (!config.is_native && config.genesis.config.suite == Suite::sm)
     return fail(Code::bad_request, "a group of the sm suite has no Web3 port: add --group {}, and name native ports",
                 group);
+  auto policy = origin_policy_of(options);
+  if (!policy) return pass(policy);
+  config.allowed = std::move(*policy);
   std::signal(SIGPIPE, SIG_IGN);
   const StopSignals stop;
   const auto log = Log::open({});
   const auto client = log ? light::LightClient::start(config, log->with("light", group)) : pass(log);
   if (!client) return pass(client);
+  if (!config.allowed.origins)
+    log->with("light", group)
+        .warn("any web page can read the chain through this port; --allowed-hosts localhost prevents that");
   const std::string url = "http://" + net::to_text({config.host, (*client)->port()});
   const std::string fingerprint = proof::fingerprint_of(config.genesis.to_text());
   if (format == Format::json)
@@ -68,6 +95,10 @@ void add_light(Commands& commands) {
   run.add_option("--group", options->group, "the addresses are FISCO BCOS ports, and this is the group");
   run.add_option("--host", config.host, "where to listen")->capture_default_str();
   run.add_option("--port", config.port, "0 takes any that is free")->capture_default_str();
+  run.add_option("--allowed-origins", options->origins, "web pages that may call it, separated by commas; * allows all")
+      ->delimiter(',');
+  run.add_option("--allowed-hosts", options->hosts, "host names that clients may use besides localhost; * allows all")
+      ->delimiter(',');
   run.add_option("--dir", config.folder, "a folder that remembers the changes of members across restarts");
 }
 

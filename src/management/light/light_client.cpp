@@ -15,8 +15,7 @@ constexpr std::size_t kWaitingBytesMax = 64u << 20,
                       kWaitingBytesEach = 64u << 10;  // so at most 1,024 requests; beyond: 503
 constexpr std::chrono::seconds kRequestTimeMax{30};
 
-// As a node's ports: there is no key and no login here that a page could misuse.
-const std::vector<net::HttpField> kAnyPage{{"Access-Control-Allow-Origin", "*"}, {"Access-Control-Allow-Headers", "*"}};
+const net::HttpField kAnyHeaders{"Access-Control-Allow-Headers", "*"};
 
 rpc::Outcome dispatch(const Context& context, std::string_view name, rpc::Params& params) {
   if (context.is_late)
@@ -42,7 +41,7 @@ struct LightClient::Impl {
 };
 
 void LightClient::Impl::handle(net::HttpRequest request, net::HttpReply reply) {
-  if (request.method == "OPTIONS") return reply({.status = 204, .content_type = "", .fields = kAnyPage});
+  if (request.method == "OPTIONS") return reply({.status = 204, .content_type = "", .fields = {kAnyHeaders}});
   if (request.method != "POST")
     return reply({.status = 405,
                   .content_type = "text/plain",
@@ -51,7 +50,6 @@ void LightClient::Impl::handle(net::HttpRequest request, net::HttpReply reply) {
   const std::size_t weight = std::max(request.body.size(), kWaitingBytesEach);
   if (waiting_bytes + weight > kWaitingBytesMax)
     return reply({.status = 503,
-                  .fields = kAnyPage,
                   .body = R"({"jsonrpc":"2.0","id":null,"error":{"code":-32000,"message":"too many requests wait"}})"});
   waiting_bytes += weight;
   const auto is_late = std::make_shared<std::atomic<bool>>(false);  // the timer watches it, and may outlive the request
@@ -63,7 +61,7 @@ void LightClient::Impl::handle(net::HttpRequest request, net::HttpReply reply) {
     const rpc::JsonRpc rpc(
         {.batch_count_max = kBatchCountMax},
         [&](std::string_view name, rpc::Params& params, rpc::Reply done) { done(dispatch(context, name, params)); });
-    rpc.handle(body, [&](std::string answer) { reply({.fields = kAnyPage, .body = std::move(answer)}); });
+    rpc.handle(body, [&](std::string answer) { reply({.body = std::move(answer)}); });
     waiting_bytes -= weight;
   });
 }
@@ -78,7 +76,7 @@ Result<std::unique_ptr<LightClient>> LightClient::start(const LightConfig& confi
   impl->chain.emplace(config.genesis, std::move(*upstreams), config.is_native, log);
   if (!config.folder.empty())
     if (const auto opened = impl->chain->remember_in(config.folder); !opened) return pass(opened);
-  net::HttpServerConfig http{.host = config.host, .port = config.port, .refusal_fields = kAnyPage};
+  net::HttpServerConfig http{.host = config.host, .port = config.port, .origin_policy = config.allowed};
   http.limits.body_bytes_max = 3 * kTransactionBytesMax;
   auto server = net::HttpServer::start(impl->io, std::move(http), std::bind_front(&Impl::handle, impl.get()));
   if (!server) return pass(server);

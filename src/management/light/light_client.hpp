@@ -6,6 +6,7 @@
 
 #include <memory>
 
+#include "access/net/origin_policy.hpp"
 #include "base/log.hpp"
 #include "protocol/genesis.hpp"
 
@@ -18,6 +19,7 @@ struct LightConfig {
   std::string host = "127.0.0.1";
   std::uint16_t port = 0;  // 0: any that is free
   std::string folder;      // where epochs are remembered; empty: nowhere
+  net::OriginPolicy allowed = {};
 };
 
 class LightClient {

@@ -75,6 +75,13 @@ struct List {
     if (all.empty() && !is_written_empty) return std::nullopt;
     return fmt::format("{}", fmt::join(all, ", "));
   }
+  // For a key whose absence means something else than an empty list.
+  Wrong read(const std::string& text, std::optional<std::vector<std::string>>& out) const {
+    return read(text, out.emplace());
+  }
+  std::optional<std::string> write(const std::optional<std::vector<std::string>>& all) const {
+    return all ? write(*all) : std::nullopt;
+  }
   std::string values() const { return fmt::format("{}, separated by commas", items); }
 };
 inline constexpr List kAddresses{"host:port",
@@ -85,6 +92,9 @@ inline constexpr List kNodeIds{"node ids of 128 hex digits",
 
 inline constexpr List kProtocols{"`tls`, `tlcp`, `tls-sm`, or suites of TLCP",
                                  [](const std::string& item) { return net::protocol_named(item).has_value(); }, false};
+inline constexpr List kBrowserOrigins{"`*`, or origins such as `https://app.example.com` without a path",
+                                      net::is_origin_pattern};
+inline constexpr List kHostNames{"`*`, or host names without a port", net::is_host_pattern};
 inline constexpr List kGroupIds{"group ids", [](const std::string&) { return true; }, false};
 
 // One of the names of an enum's values, which stand in the order of the enum.
@@ -210,6 +220,8 @@ void rpc_keys(rpc::RpcConfig& rpc, const Path& path, auto&& key) {
   key("rpc", "key", rpc.key_file, path, "the key of that certificate; without this key that of `[p2p]`");
   key("rpc", "protocols", rpc.protocols, kProtocols, "what FISCO BCOS's clients may speak (`SM.md`); without this key all for which there are certificates");
   key("rpc", "plain", rpc.plain, Choice{"all, loopback, none"}, "which of FISCO BCOS's clients may come without TLS; `loopback` are those on this machine");
+  key("rpc", "allowed_origins", rpc.allowed.origins, kBrowserOrigins, "the web pages that may call the two RPC ports (CORS and WebSocket); empty allows none, and without this key all are allowed");
+  key("rpc", "allowed_hosts", rpc.allowed.hosts, kHostNames, "the names by which clients without TLS may address the two RPC ports, besides IP addresses, `localhost` and `listen_host`; without this key all are allowed");
   key("rpc", "body_bytes_max", rpc.body_bytes_max, Number{1024, 256u << 20, "bytes"}, "the longest request");
   key("rpc", "javascript_tracers", rpc.javascript_tracers, Choice{"no, yes"}, "whether `debug_trace…` runs tracers that clients wrote in JavaScript: at most two at once, each in a process of its own");
 }
