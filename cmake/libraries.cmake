@@ -53,10 +53,22 @@ set_source_files_properties(src/crypto/pkcs11_session.cpp src/crypto/pkcs11_toke
 # For Fabric's protocols and files. Their archives: packages then need no further library.
 find_library(NGHTTP2_ARCHIVE libnghttp2.a REQUIRED)                   # libnghttp2-dev
 find_library(RE2_ARCHIVE libre2.a REQUIRED)                           # libre2-dev
+find_library(PCRE2_ARCHIVE libpcre2-8.a REQUIRED)                     # libpcre2-dev
 find_library(YAML_ARCHIVE libyaml-cpp.a REQUIRED)                     # libyaml-cpp-dev
 add_library(http2 INTERFACE)
 add_library(regular_expressions INTERFACE)
 add_library(yaml INTERFACE)
 target_link_libraries(http2 INTERFACE ${NGHTTP2_ARCHIVE})
-target_link_libraries(regular_expressions INTERFACE ${RE2_ARCHIVE})
+target_link_libraries(regular_expressions INTERFACE ${PCRE2_ARCHIVE} ${RE2_ARCHIVE})
 target_link_libraries(yaml INTERFACE ${YAML_ARCHIVE})
+
+# ICU is linked statically, so that all peers of one release order text alike. Only the root collation's data is kept.
+find_library(ICU_I18N_ARCHIVE libicui18n.a REQUIRED)                  # libicu-dev, which brings icupkg
+find_library(ICU_COMMON_ARCHIVE libicuuc.a REQUIRED)
+find_library(ICU_DATA_ARCHIVE libicudata.a REQUIRED)
+add_custom_command(OUTPUT icu_data.cpp DEPENDS tools/icu_data ${ICU_DATA_ARCHIVE} VERBATIM
+                   COMMAND ${CMAKE_SOURCE_DIR}/tools/icu_data ${CMAKE_AR} ${CMAKE_OBJCOPY} ${ICU_DATA_ARCHIVE}
+                           ${CMAKE_BINARY_DIR}/icu_data.cpp)
+add_library(icu_root_collation STATIC ${CMAKE_BINARY_DIR}/icu_data.cpp)
+add_library(text_collation INTERFACE)
+target_link_libraries(text_collation INTERFACE ${ICU_I18N_ARCHIVE} ${ICU_COMMON_ARCHIVE} icu_root_collation ${CMAKE_DL_LIBS})

@@ -2,7 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Fabric's clients and chaincodes against peers and orderers. Each stage is a file in fabric/.
-//   --stages facts,…
+//   --stages facts,…  --skip upgrade,…
 import { option } from './chain.mjs';
 
-for (const stage of option('stages', 'facts,replay,developer,administrator,abuse,faults,operator,roles,renewal,stored,proofs,console').split(',')) await (await import(`./fabric/${stage}.mjs`)).run();
+const skipped = option('skip', '').split(',');
+const stages = option('stages', 'facts,replay,developer,queries,administrator,abuse,faults,operator,roles,renewal,stored,proofs,console,'
+  + 'processes,collections,tls,updates,interrupted,timeouts,upgrade').split(',');
+for (const stage of stages.filter(name => !skipped.includes(name))) await (await import(`./fabric/${stage}.mjs`)).run();

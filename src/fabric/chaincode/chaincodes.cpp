@@ -17,6 +17,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr TimeMs kDialPatienceMs = 3'000;
+constexpr TimeMs kExitTimeoutMs = 3'000;
 constexpr std::size_t kInstallsMax = 8, kLaunchesMax = 10'000;
 constexpr const char* kAsService =
     "run it as a service, and install a package of type ccaas whose connection.json has its address";
@@ -127,6 +128,8 @@ bool Chaincodes::can_run(const std::string& package_id) const {
 }
 
 void Chaincodes::invoke(const std::string& package_id, Invocation invocation, Completed completed) {
+  const auto installed = packages_.find(package_id);
+  invocation.indexes = installed == packages_.end() ? nullptr : &installed->second.indexes;
   Launch& launched = launches_[package_id];
   const TimeMs now_ms = parts_.runtime.steady_ms();
   if (launched.session && launched.session->is_open())
@@ -144,6 +147,7 @@ Result<void> Chaincodes::launch(const Package& package, Launch& into) {
   into.secret_name = package.id + "-" + to_hex(KeyPair::generate(Suite::standard).secret).substr(0, 32);
   if (is_program(package)) {
     if (!settings_.builds) return fail(Code::not_supported, "[chaincode] build is off in fabric.ini");
+    retire_process(into);
     auto process = ChaincodeProcess::start(
         program_of(package), {settings_.own_address, settings_.msp_id, into.secret_name, path_of(package.id) + ".log"});
     if (process) into.process.emplace(std::move(*process));
@@ -199,9 +203,10 @@ void Chaincodes::serve(const GrpcStreamPtr& stream, const std::string& dialled_f
     Launch& launched = launches_[state->package_id];
     if (is_dialled && !state->session) launched.is_dialling = false;
     if (state->session && launched.session == state->session) {
-      log_.warn("the chaincode {} has gone: {}", state->package_id, status.message);
+      log_.warn("the chaincode {} has gone: {}{}", state->package_id, status.message,
+                launched.process ? "; its output is in " + path_of(state->package_id) + ".log" : "");
       launched.session.reset();
-      if (launched.waiting.empty()) launched.process.reset();
+      if (launched.waiting.empty()) retire_process(launched);
     }
     if (state->session) state->session->end();
     else if (parts_.runtime.steady_ms() - launched.began_ms > kDialPatienceMs)
@@ -227,8 +232,28 @@ void Chaincodes::give_up(const std::string& package_id, const std::string& why) 
     one.completed(fail(Code::unreachable, "could not launch chaincode {}: {}", package_id, why));
 }
 
+// A failing chaincode may close its stream before it prints the cause, so it gets time to exit before it is killed.
+void Chaincodes::retire_process(Launch& launch) {
+  if (!launch.process) return;
+  exiting_.push_back({std::move(*launch.process), parts_.runtime.steady_ms() + kExitTimeoutMs});
+  launch.process.reset();
+}
+
+void Chaincodes::stop_unused(const std::set<std::string>& used) {
+  for (auto& [id, launched] : launches_) {
+    const bool is_started_here = launched.process || launched.client;
+    const bool is_idle = launched.session && launched.session->is_idle() && launched.waiting.empty();
+    if (!is_started_here || !is_idle || used.contains(id)) continue;
+    log_.info("stopping the chaincode {}, which no definition uses", id);
+    launched.secret_name.clear();
+    std::exchange(launched.session, nullptr)->end();
+    retire_process(launched);
+  }
+}
+
 void Chaincodes::tick() {
   const TimeMs now_ms = parts_.runtime.steady_ms();
+  exiting_.remove_if([now_ms](const Exiting& one) { return one.kill_at_ms <= now_ms || one.process.has_ended(); });
   for (auto& [id, launched] : launches_) {
     if (const auto session = launched.session) session->expire(now_ms);
     if (launched.waiting.empty()) continue;

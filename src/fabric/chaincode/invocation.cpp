@@ -9,6 +9,16 @@ namespace {
 
 constexpr std::size_t kResultsAtOnce = 100, kAnswerBytesMax = 96u << 20, kIteratorsMax = 10'000;
 
+// A count of 0 is encoded too, because the Node.js shim takes metadata without any bytes for missing.
+struct PageMetadata {
+  std::optional<std::uint64_t> count;
+  std::string bookmark;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.count);
+    field(2, self.bookmark);
+  }
+};
+
 // Clients could not read a block whose keys are no text.
 Result<void> check_is_text(std::string_view key) {
   if (is_utf8(key)) return {};
@@ -116,18 +126,35 @@ Result<std::string> StateRequests::range(const RangeRequest& request) {
       response.results.empty()
           ? ""
           : simulation.key_after(*scope, decode<KeyValue>(response.results.back().text)->key, request.end_key);
-  response.page = encode(Page{static_cast<std::int32_t>(response.results.size()), bookmark});
+  response.page = encode(PageMetadata{response.results.size(), bookmark});
   return encode(response);
 }
 
-std::string StateRequests::give_results(std::vector<KeyValue> rows, const std::optional<std::string>& bookmark) {
-  if (!bookmark)
-    return begin_iterator([rows = std::move(rows), next = std::size_t{0}]() mutable {
-      return next < rows.size() ? std::optional(encode(rows[next++])) : std::nullopt;
+Result<QueryArguments> StateRequests::begin_rich_query(const QueryRequest& request, const Page& page) {
+  const auto scope = begin_query(request, page);
+  if (!scope) return pass(scope);
+  QueryArguments arguments{
+      .scope = *scope, .query = request.query, .count_max = size_of(page), .bookmark = page.bookmark};
+  if (invocation_.indexes)
+    for (const Index& index : *invocation_.indexes)
+      if (index.scope.collection == scope->collection) arguments.indexes.push_back(index.definition);
+  return arguments;
+}
+
+// A query of a collection records no reads, because its transaction cannot write.
+std::string StateRequests::read_query_row(const Scope& scope, QueryRow row) {
+  if (!scope.is_private()) invocation_.simulation->note_read({scope, row.key}, row.version);
+  return encode(KeyValue{scope.chaincode, std::move(row.key), std::move(row.value)});
+}
+
+std::string StateRequests::finish_rich_query(const Scope& scope, const Page& page, QueryResults results) {
+  if (!is_paginated(page))
+    return begin_iterator([this, scope, rows = std::move(results.rows), next = std::size_t{0}]() mutable {
+      return next < rows.size() ? std::optional(read_query_row(scope, std::move(rows[next++]))) : std::nullopt;
     });
   QueryResponse response{.id = std::to_string(++iterator_count_),
-                         .page = encode(Page{static_cast<std::int32_t>(rows.size()), *bookmark})};
-  for (const KeyValue& row : rows) response.results.push_back({encode(row)});
+                         .page = encode(PageMetadata{results.rows.size(), results.bookmark})};
+  for (QueryRow& row : results.rows) response.results.push_back({read_query_row(scope, std::move(row))});
   return encode(response);
 }
 

@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 // One call of a chaincode within a transaction, and what the chaincode may ask of the ledger meanwhile.
 #pragma once
+#include "fabric/ledger/run_query.hpp"
 #include "fabric/lifecycle/definitions.hpp"
 #include "fabric/wire/envelopes.hpp"
 
@@ -16,6 +17,7 @@ struct Invocation {
   std::string chaincode;
   ChaincodeInput input;
   bool is_nested = false;
+  const std::vector<Index>* indexes = nullptr;  // of the installed package, if there is one; read only on the loop
 
   const std::string& tx_id() const { return proposal->channel.tx_id; }
 };
@@ -37,9 +39,9 @@ class StateRequests {
 
   Result<std::string> answer(ShimType type, std::string_view payload);
 
-  // A rich query runs elsewhere, between these two.
-  Result<Scope> begin_query(const QueryRequest& request, const Page& page);
-  std::string give_results(std::vector<KeyValue> rows, const std::optional<std::string>& bookmark);
+  // A rich query runs elsewhere, between these two. Public rows enter the read set as they are handed out.
+  Result<QueryArguments> begin_rich_query(const QueryRequest& request, const Page& page);
+  std::string finish_rich_query(const Scope& scope, const Page& page, QueryResults results);
 
  private:
   enum class Access : std::uint8_t { hashes, read, write };
@@ -53,6 +55,8 @@ class StateRequests {
   Result<std::string> read(ShimType type, const KeyRequest& request);
   Result<std::string> read_several(const KeysRequest& request);
   Result<void> write(ShimType type, WriteRecord record);
+  Result<Scope> begin_query(const QueryRequest& request, const Page& page);
+  std::string read_query_row(const Scope& scope, QueryRow row);
   Result<std::string> range(const RangeRequest& request);
   std::string begin_iterator(Cursor cursor);
   std::string next_results(const std::string& id);

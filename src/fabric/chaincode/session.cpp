@@ -79,21 +79,21 @@ void Session::query(const Key& key, const RunningPtr& running, std::string_view 
   auto reply = reply_later(key, running, ShimType::get_query_result);
   const auto request = decode<QueryRequest>(payload);
   const auto page = request ? decode<Page>(request->page) : pass(request);
-  const auto scope = page ? running->requests.begin_query(*request, *page) : pass(page);
-  if (!scope) return reply(pass(scope));
-  parts_.queries.post([&parts = parts_, running = running, text = request->query, page = *page, scope = *scope,
-                       reply = std::move(reply)]() mutable {
+  auto arguments = page ? running->requests.begin_rich_query(*request, *page) : pass(page);
+  if (!arguments) {
+    reply(pass(arguments));
+    return;
+  }
+  parts_.queries.post([&parts = parts_, running = running, view = running->invocation.simulation->view(), page = *page,
+                       arguments = std::move(*arguments), reply = std::move(reply)]() mutable {
     const auto is_late = [&] {
       return parts.stop.stop_requested() || parts.runtime.steady_ms() > running->deadline_ms;
     };
-    const auto query = RichQuery::parse(text);
-    auto found =
-        query ? run_query(*running->invocation.channel.view, scope, *query, size_of(page), page.bookmark, is_late)
-              : pass(query);
-    parts.loop.post([running = std::move(running), page, found = std::move(found), reply = std::move(reply)]() mutable {
-      if (!found) return reply(pass(found));
-      reply(running->requests.give_results(std::move(found->rows),
-                                           is_paginated(page) ? std::optional(found->bookmark) : std::nullopt));
+    auto found = run_query(*view, arguments, is_late);
+    parts.loop.post([running = std::move(running), scope = arguments.scope, page, found = std::move(found),
+                     reply = std::move(reply)]() mutable {
+      if (found) reply(running->requests.finish_rich_query(scope, page, std::move(*found)));
+      else reply(pass(found));
     });
   });
 }

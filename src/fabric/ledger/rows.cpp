@@ -56,7 +56,7 @@ std::string history_key(const StateKey& key, const Version& version) {
 }
 
 std::string index_id(const Index& index) {
-  return digest_of(encode(Index{index.scope, index.field_names})).substr(0, 12);
+  return digest_of(row_key(RowTag::index, encode(Index{index.scope, index.definition}))).substr(0, 12);
 }
 
 std::string end_of(std::string prefix) {

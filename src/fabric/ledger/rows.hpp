@@ -4,6 +4,7 @@
 #pragma once
 #include <compare>
 
+#include "fabric/query/index_definition.hpp"
 #include "fabric/wire/transaction.hpp"
 
 namespace hanse::fabric {
@@ -19,10 +20,11 @@ enum class RowTag : std::uint8_t {
   private_write = 0xa4,  // scope, hash of the key, version → KeyWrite
   missing = 0xa5,        // likewise → PrivateRef
   expiry = 0xa6,         // block, then likewise → PrivateRef
-  index = 0xa7,          // its id → Index
-  index_entry = 0xa8,    // its id, collation keys, key → key
+  ascii_index = 0xa7,    // id → Index without ICU collation, which migrate_indexes() converts
+  index_entry = 0xa8,    // index id, collation keys, key → key
   block_number = 0xa9,   // hash → number
   head = 0xaa,           // → LedgerHead
+  index = 0xab,          // id → Index
 };
 
 struct Scope {
@@ -117,11 +119,17 @@ struct TransientRow {
 
 struct Index {
   Scope scope;
-  std::vector<std::string> field_names;
+  IndexDefinition definition;  // its names are not stored: indexes that differ only in those share their entries
   bool is_ready = false;
   std::string built_up_to;
+  std::string collation;  // the collation_version() of its entries
   static void fields(auto& self, auto&& field) {
-    field(1, self.scope), field(2, self.field_names), field(3, self.is_ready), field(4, self.built_up_to);
+    field(1, self.scope);
+    field(2, self.definition.field_names);
+    field(3, self.is_ready);
+    field(4, self.built_up_to);
+    field(5, self.definition.filter);
+    field(6, self.collation);
   }
 };
 

@@ -2,75 +2,180 @@
 // Copyright the Hanse authors
 #include "fabric/ledger/run_query.hpp"
 
+#include <algorithm>
+
 #include "base/hex.hpp"
+#include "fabric/query/plan.hpp"
+#include "fabric/wire/envelopes.hpp"
 
 namespace hanse::fabric {
 namespace {
 
 constexpr std::size_t kResultBytesMax = 256u << 20;
+constexpr const char* kNoBookmark = "nil";
 
-// Where rows come from. If they come in the order of the answer, their place in the scan is their position; else the
-// sorted fields and the key are.
-struct Scan {
-  std::string prefix, first, last;
-  bool is_index = false, is_in_order = false;
+// The database keys that a query reads.
+struct Source {
+  std::string prefix;
+  ScanRange range;
+  bool is_index = false;
+  bool has_positions = false;  // a key without the prefix is the position of its row
 };
 
-Scan choose_scan(const LedgerView& view, const Scope& scope, const RichQuery& query, const std::string& values) {
-  Scan best{values, values, end_of(values), false, !query.is_sorted()};
-  int best_score = 0;
-  for (const Index& index : view.indexes) {
-    const auto range = index.is_ready && index.scope == scope ? query.range_in(index.field_names) : std::nullopt;
-    const bool is_in_order = range && range->gives_order && !query.is_descending();
-    const int score = range ? 1 + 2 * range->selectivity + int{is_in_order} : 0;
-    if (score <= best_score) continue;
-    const std::string prefix = row_key(RowTag::index_entry, index_id(index));
-    best = {prefix, prefix + range->first, prefix + range->last, true, is_in_order}, best_score = score;
+// A position is a byte string that orders the rows of the result. A bookmark names the order, and then a position.
+class QueryRun {
+ public:
+  QueryRun(const LedgerView& view, const QueryArguments& arguments, const RichQuery& query)
+      : view_(view),
+        arguments_(arguments),
+        query_(query),
+        plan_(plan_query(query, arguments.indexes)),
+        values_(row_key(arguments.scope.is_private() ? RowTag::private_state : RowTag::state, arguments.scope)),
+        reader_(view) {}
+
+  Result<QueryResults> run(const std::function<bool()>& is_cancelled) && {
+    if (const auto read = read_bookmark(); !read) return pass(read);
+    if (plan_.index) {
+      auto indexer = Indexer::compile(*plan_.index);
+      if (!indexer) return pass(indexer);
+      indexer_ = std::move(*indexer);
+    }
+    scan(choose_source(), is_cancelled);
+    add_sorted_rows();
+    if (!reader_.status()) return pass(reader_.status());
+    if (!status_) return pass(status_);
+    results_.bookmark = last_position_ ? to_hex(as_bytes(order_id() + *last_position_)) : kNoBookmark;
+    return std::move(results_);
   }
-  return best;
-}
+
+ private:
+  std::string order_id() const {
+    if (!plan_.index && !plan_.needs_sorting) return values_;
+    const Index order{.scope = arguments_.scope,
+                      .definition = {plan_.needs_sorting ? query_.sort : plan_.index->field_names},
+                      .collation = collation_version()};
+    return (plan_.needs_sorting ? "s" : "i") + digest_of(encode(order)).substr(0, 8);
+  }
+
+  Result<void> read_bookmark() {
+    const std::string& bookmark = arguments_.bookmark.empty() ? query_.bookmark : arguments_.bookmark;
+    if (bookmark.empty() || bookmark == kNoBookmark) return {};
+    const auto bytes = from_hex(bookmark);
+    const std::string id = order_id();
+    if (!bytes || !as_text(*bytes).starts_with(id))
+      return fail(Code::bad_request,
+                  "invalid bookmark: it belongs to another query, or an upgrade changed the query's index; request the "
+                  "first page again");
+    last_position_ = std::string(as_text(*bytes).substr(id.size()));
+    return {};
+  }
+
+  Source choose_source() const {
+    if (!plan_.index && !plan_.range.is_unbounded()) return {values_, plan_.range, false, !plan_.needs_sorting};
+    Source source{values_, {}, false, !plan_.index && !plan_.needs_sorting};
+    const std::string planned_id = plan_.index ? index_id({arguments_.scope, *plan_.index}) : "";
+    for (const Index& index : view_.indexes) {
+      if (!index.is_ready || index.scope != arguments_.scope) continue;
+      const std::string id = index_id(index);
+      if (id == planned_id) return {row_key(RowTag::index_entry, id), plan_.range, true, !plan_.needs_sorting};
+      // Another index, such as one from an earlier package, can still avoid a full scan.
+      if (ScanRange range = covering_range(query_.selector, index.definition); !range.is_unbounded())
+        source = {row_key(RowTag::index_entry, id), std::move(range), true, false};
+    }
+    return source;
+  }
+
+  void scan(const Source& source, const std::function<bool()>& is_cancelled) {
+    std::string first = source.prefix + source.range.first;
+    std::string end = source.range.end ? source.prefix + *source.range.end : end_of(source.prefix);
+    if (source.has_positions && last_position_) {
+      if (query_.is_descending) end = std::min(end, source.prefix + *last_position_);
+      else first = std::max(first, source.prefix + *last_position_ + '\0');
+    }
+    reader_.scan(first, end, [&](std::string_view database_key, std::string_view value) {
+      ++results_.examined_count;
+      std::string key(source.is_index ? value : database_key.substr(source.prefix.size()));
+      auto row = source.is_index ? reader_.row<StateRow>(values_ + key) : reader_.decoded<StateRow>(value);
+      auto position = row ? position_of(key, row->value) : std::nullopt;
+      if (row && position && is_ahead(*position)) {
+        // The store scans only forwards.
+        if (source.has_positions && !query_.is_descending)
+          add_row(std::move(*position), std::move(key), std::move(*row));
+        else keep_for_sorting(std::move(*position), std::move(key));
+      }
+      if (is_cancelled()) status_ = fail(Code::timeout, "the query takes too long");
+      return status_ && results_.rows.size() < arguments_.count_max;
+    });
+  }
+
+  // Returns nothing if the row is not part of the result.
+  std::optional<std::string> position_of(const std::string& key, const std::string& value) const {
+    const Json document = to_document(key, value);
+    if (!query_.selector.matches(document)) return std::nullopt;
+    auto entry = indexer_ ? indexer_->entry(document) : key;
+    if (!entry || !plan_.range.contains(*entry)) return std::nullopt;
+    if (plan_.needs_sorting) return sort_position(query_.sort, document);
+    return entry;
+  }
+
+  bool is_ahead(const std::string& position) const {
+    return !last_position_ || (query_.is_descending ? position < *last_position_ : position > *last_position_);
+  }
+
+  void keep_for_sorting(std::string position, std::string key) {
+    sorted_bytes_ += position.size() + key.size();
+    sorted_.emplace(std::move(position), std::move(key));
+    if (sorted_.size() > query_.skip + arguments_.count_max) {
+      const auto dropped = sorted_.extract(query_.is_descending ? sorted_.begin() : std::prev(sorted_.end()));
+      sorted_bytes_ -= dropped.key().size() + dropped.mapped().size();
+    }
+    if (sorted_bytes_ > kResultBytesMax)
+      status_ =
+          fail(Code::too_large, "sorting needs more than 256 MiB: use smaller pages, and bookmarks instead of `skip`");
+  }
+
+  void add_sorted_rows() {
+    while (status_ && !sorted_.empty()) {
+      auto next = sorted_.extract(query_.is_descending ? std::prev(sorted_.end()) : sorted_.begin());
+      if (auto row = reader_.row<StateRow>(values_ + next.mapped()))
+        add_row(std::move(next.key()), std::move(next.mapped()), std::move(*row));
+    }
+  }
+
+  // As in CouchDB, a skipped row advances the bookmark.
+  void add_row(std::string position, std::string key, StateRow row) {
+    last_position_ = std::move(position);
+    if (++match_count_ <= query_.skip) return;
+    if (!query_.fields.empty()) row.value = select_fields(to_document(key, row.value), query_.fields);
+    result_bytes_ += row.value.size();
+    results_.rows.push_back({std::move(key), std::move(row.value), row.version});
+    if (result_bytes_ > kResultBytesMax)
+      status_ = fail(Code::too_large, "the results have more than 256 MiB: use pagination");
+  }
+
+  const LedgerView& view_;
+  const QueryArguments& arguments_;
+  const RichQuery& query_;
+  const QueryPlan plan_;
+  const std::string values_;  // the prefix of the scope's state
+  RowReader reader_;
+  std::optional<Indexer> indexer_;
+  std::optional<std::string> last_position_;
+  std::map<std::string, std::string> sorted_;  // keys by position
+  std::size_t sorted_bytes_ = 0;
+  std::size_t result_bytes_ = 0;
+  std::size_t match_count_ = 0;
+  QueryResults results_;
+  Result<void> status_;
+};
 
 }  // namespace
 
-Result<QueryResults> run_query(const LedgerView& view, const Scope& scope, const RichQuery& query,
-                               std::size_t count_max, const std::string& bookmark,
-                               const std::function<bool()>& gives_up) {
-  const std::string values = row_key(scope.is_private() ? RowTag::private_state : RowTag::state, scope);
-  Scan scan = choose_scan(view, scope, query, values);
-  const std::string kind = scan.is_in_order ? scan.prefix : "sorted";  // a bookmark begins with it
-  const auto marked = from_hex(bookmark == "nil" ? "" : bookmark);     // CouchDB's word for none
-  if (!marked || (!marked->empty() && !as_text(*marked).starts_with(kind)))
-    return fail(Code::bad_request, "the bookmark is not of this query, or an index has been added since");
-  const std::string after(as_text(*marked).substr(marked->empty() ? 0 : kind.size()));
-  if (scan.is_in_order && !after.empty()) scan.first = std::max(scan.first, scan.prefix + after + '\0');
-  const auto is_before = [&](const std::string& a, const std::string& b) {
-    return query.is_descending() ? b < a : a < b;
-  };
-  std::map<std::string, KeyValue, decltype(is_before)> found(is_before);
-  QueryResults results;
-  Result<void> ended;
-  std::size_t bytes = 0;
-  RowReader reader(view);
-  reader.scan(scan.first, scan.last, [&](std::string_view place, std::string_view value) {
-    if (++results.examined_count % 256 == 0 && gives_up())
-      return ended = fail(Code::timeout, "the query takes too long"), false;
-    place.remove_prefix(scan.prefix.size());
-    std::string key(scan.is_index ? value : place);
-    const auto row = scan.is_index ? reader.row<StateRow>(values + key) : reader.decoded<StateRow>(value);
-    auto match = row ? query.match(key, row->value) : std::nullopt;
-    if (!match) return true;
-    std::string position = scan.is_in_order ? std::string(place) : match->order + key;
-    if (!after.empty() && !is_before(after, position)) return true;
-    bytes += match->value.size();
-    found.emplace(std::move(position), KeyValue{scope.chaincode, std::move(key), std::move(match->value)});
-    if (found.size() > count_max) bytes -= found.extract(std::prev(found.end())).mapped().value.size();
-    if (bytes > kResultBytesMax) ended = fail(Code::too_large, "the results have more than 256 MiB: use pagination");
-    return ended && (!scan.is_in_order || found.size() < count_max);
-  });
-  if (!reader.status() || !ended) return pass(ended ? reader.status() : ended);
-  results.bookmark = found.empty() ? bookmark : to_hex(as_bytes(kind + found.rbegin()->first));
-  for (auto& [position, row] : found) results.rows.push_back(std::move(row));
-  return results;
+Result<QueryResults> run_query(const LedgerView& view, const QueryArguments& arguments,
+                               const std::function<bool()>& is_cancelled) {
+  const auto query = RichQuery::parse(arguments.query);
+  if (!query) return pass(query);
+  return QueryRun(view, arguments, *query).run(is_cancelled);
 }
 
 }  // namespace hanse::fabric

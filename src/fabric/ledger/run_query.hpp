@@ -1,22 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A rich query over a view, through the index that narrows it most, or else over all values.
+// Runs a rich query over a view. Rows, order and bookmark follow from the query's plan (query/plan.hpp). Which indexes
+// the view has built changes only how many rows are examined.
 #pragma once
 #include "fabric/ledger/view.hpp"
-#include "fabric/query/rich_query.hpp"
-#include "fabric/wire/shim.hpp"
 
 namespace hanse::fabric {
 
+struct QueryArguments {
+  Scope scope;
+  std::string query;
+  std::vector<IndexDefinition> indexes;  // that the chaincode's package declares for the scope
+  std::size_t count_max = 1;             // at least 1
+  std::string bookmark;                  // if not empty, it replaces the bookmark inside the query
+};
+
+struct QueryRow {
+  std::string key, value;
+  Version version;  // only for public state
+};
+
 struct QueryResults {
-  std::vector<KeyValue> rows;
-  std::string bookmark;  // goes on after them
+  std::vector<QueryRow> rows;
+  std::string bookmark;  // resumes after the rows; "nil" for an empty first page
   std::size_t examined_count = 0;
 };
 
-// Errors: bad_request (the bookmark), too_large (more than 256 MiB), timeout (`gives_up` said so), the store's.
-Result<QueryResults> run_query(const LedgerView& view, const Scope& scope, const RichQuery& query,
-                               std::size_t count_max, const std::string& bookmark,
-                               const std::function<bool()>& gives_up);
+// Errors: bad_request (the query or the bookmark), too_large (more than 256 MiB), timeout (`is_cancelled` returned
+// true), and those of the store.
+Result<QueryResults> run_query(const LedgerView& view, const QueryArguments& arguments,
+                               const std::function<bool()>& is_cancelled);
 
 }  // namespace hanse::fabric

@@ -2,19 +2,25 @@
 // Copyright the Hanse authors
 #include "fabric/ledger/writer.hpp"
 
-#include "fabric/query/rich_query.hpp"
+#include "fabric/query/index.hpp"
 #include "storage/kv/packed_rows.hpp"
 
 namespace hanse::fabric {
-namespace {
 
-std::optional<std::string> entry_key(const Index& index, std::string_view key, const std::optional<StateRow>& row) {
-  const auto entry = row ? index_entry(index.field_names, key, row->value) : std::nullopt;
+std::optional<std::string> LedgerWriter::entry_key(const Index& index, std::string_view key,
+                                                   const std::optional<StateRow>& row) {
+  if (!row) return std::nullopt;
+  const std::string id = index_id(index);
+  auto& indexer = indexers_[id];
+  if (!indexer) {
+    auto compiled = Indexer::compile(index.definition);
+    if (!compiled) return std::nullopt;  // no query can use such an index
+    indexer = std::make_shared<const Indexer>(std::move(*compiled));
+  }
+  const auto entry = indexer->entry(to_document(key, row->value));
   if (!entry) return std::nullopt;
-  return row_key(RowTag::index_entry, index_id(index)).append(*entry).append(1, '\0').append(key);
+  return row_key(RowTag::index_entry, id + *entry);
 }
-
-}  // namespace
 
 template <class T>
 std::optional<T> LedgerWriter::row(const std::string& key) {
@@ -64,7 +70,7 @@ void LedgerWriter::set_hashed(const PrivateRef& ref, std::optional<StateRow> nex
     if (next)
       set_value(RowTag::private_state, {ref.scope, private_key = held->write.key},
                 StateRow{.value = held->write.value});
-  } else if (writes_value && next) {
+  } else if (writes_value) {
     put(row_key(RowTag::missing, ref), encode(ref));
   }
   if (!next) return erase(place);
@@ -108,6 +114,7 @@ void LedgerWriter::drop_transient(std::int64_t before_ms) {
 bool LedgerWriter::build_more(Index index, std::size_t row_count) {
   const std::string prefix = row_key(index.scope.is_private() ? RowTag::private_state : RowTag::state, index.scope);
   index.is_ready = true;
+  index.collation = collation_version();
   reader_.scan(prefix + std::exchange(index.built_up_to, {}), end_of(prefix),
                [&](std::string_view key, std::string_view value) {
                  key.remove_prefix(prefix.size());

@@ -7,6 +7,8 @@
 
 namespace hanse::fabric {
 
+class Indexer;  // fabric/query/index.hpp
+
 class LedgerWriter {
  public:
   explicit LedgerWriter(const LedgerView& view) : view_(view), reader_(view) {}
@@ -35,11 +37,14 @@ class LedgerWriter {
   template <class T>
   std::optional<T> row(const std::string& key);
   void erase_all(const std::string& prefix);
+  std::optional<std::string> entry_key(const Index& index, std::string_view key, const std::optional<StateRow>& row);
   void set_value(RowTag tag, const StateKey& key, const std::optional<StateRow>& next);
 
   const LedgerView& view_;
   RowReader reader_;
   std::map<std::string, std::optional<std::string>> changed_;
+  std::map<std::string, std::shared_ptr<const Indexer>>
+      indexers_;  // by index id; shared_ptr allows the incomplete type
   kv::WriteBatch batch_;
 };
 

@@ -8,7 +8,7 @@
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
 #include "fabric/lifecycle/json_file.hpp"
-#include "fabric/query/rich_query.hpp"
+#include "fabric/query/index.hpp"
 #include "fabric/wire/envelopes.hpp"
 
 namespace hanse::fabric {
@@ -66,6 +66,13 @@ Result<ServiceAddress> service_in(const Files& code, const std::map<std::string,
   return service;
 }
 
+// In CouchDB, a design document has one index of each name.
+bool replaces(const Index& later, const Index& earlier) {
+  const IndexDefinition& named = later.definition;
+  return !named.design_document.empty() && !named.name.empty() && later.scope == earlier.scope &&
+         named.design_document == earlier.definition.design_document && named.name == earlier.definition.name;
+}
+
 Result<std::vector<Index>> indexes_in(const Files& code) {
   constexpr std::string_view kFolder = "META-INF/statedb/couchdb/", kCollections = "collections/";
   std::vector<Index> indexes;
@@ -74,11 +81,14 @@ Result<std::vector<Index>> indexes_in(const Files& code) {
       continue;
     const auto json = parse_json_file(saved, name);
     if (!json) return fail(Code::bad_request, "{}", json.error().text);
-    const auto fields = parse_index(json->dump());
-    if (!fields) return within(printable(name), fields.error());
+    const auto definition = parse_index(json->dump());
+    if (!definition) return within(printable(name), definition.error());
+    if (!Indexer::compile(*definition)) continue;  // Fabric also installs such a package, and creates no index
     std::string_view rest = std::string_view(name).substr(kFolder.size());
     rest = rest.starts_with(kCollections) ? rest.substr(kCollections.size()) : "";
-    indexes.push_back({{"", std::string(rest.substr(0, rest.find('/')))}, *fields});
+    Index index{{"", std::string(rest.substr(0, rest.find('/')))}, *definition};
+    std::erase_if(indexes, [&](const Index& earlier) { return replaces(index, earlier); });
+    indexes.push_back(std::move(index));
   }
   return indexes;
 }

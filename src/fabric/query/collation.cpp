@@ -2,29 +2,48 @@
 // Copyright the Hanse authors
 #include "fabric/query/collation.hpp"
 
-#include <array>
+#include <fmt/format.h>
+#include <unicode/ucol.h>
+#include <unicode/ustring.h>
+
 #include <bit>
+
+#include "base/check.hpp"
 
 namespace hanse::fabric {
 namespace {
 
-constexpr std::string_view kAsciiOrder = " _-,;:!?.'\"()[]{}@*/\\&#%`^+<=>|~$0123456789abcdefghijklmnopqrstuvwxyz";
+// It is never modified, so all threads share it.
+const UCollator* root_collator() {
+  static const UCollator* const collator = [] {
+    UErrorCode status = U_ZERO_ERROR;
+    const UCollator* opened = ucol_open("", &status);
+    CHECK(U_SUCCESS(status));
+    return opened;
+  }();
+  return collator;
+}
 
-// 0 and 1 end the parts of a key.
-constexpr std::array<std::uint8_t, 256> kWeights = [] {
-  std::array<std::uint8_t, 256> weights{};
-  for (unsigned c = 0; c < weights.size(); ++c) weights[c] = static_cast<std::uint8_t>(c < ' ' ? c + 2 : c);
-  for (std::size_t i = 0; i < kAsciiOrder.size(); ++i)
-    weights[static_cast<std::uint8_t>(kAsciiOrder[i])] = static_cast<std::uint8_t>(' ' + 2 + i);
-  for (unsigned c = 'A'; c <= 'Z'; ++c) weights[c] = weights[c - 'A' + 'a'];
-  return weights;
-}();
-
+// An ICU sort key ends with its only zero byte.
 void append_text(std::string& out, std::string_view text) {
-  for (const char c : text) out.push_back(static_cast<char>(kWeights[static_cast<std::uint8_t>(c)]));
-  out.push_back(0);
-  for (const char c : text)
-    if (const char lower = static_cast<char>(c | 0x20); lower >= 'a' && lower <= 'z') out.push_back(c == lower ? 1 : 2);
+  constexpr UChar32 kReplacementCharacter = 0xfffd;
+  const auto byte_count = static_cast<std::int32_t>(text.size());
+  std::u16string units(text.size(), 0);
+  std::int32_t unit_count = 0;
+  UErrorCode status = U_ZERO_ERROR;
+  u_strFromUTF8WithSub(units.data(), byte_count, &unit_count, text.data(), byte_count, kReplacementCharacter, nullptr,
+                       &status);
+  CHECK(U_SUCCESS(status));
+  const std::size_t start = out.size();
+  const auto write_key = [&](std::int32_t capacity) {
+    out.resize(start + capacity);
+    return ucol_getSortKey(root_collator(), units.data(), unit_count, reinterpret_cast<std::uint8_t*>(&out[start]),
+                           capacity);
+  };
+  const std::int32_t usual_size = 2 * byte_count + 8;
+  const std::int32_t size = write_key(usual_size);
+  if (size > usual_size) write_key(size);
+  out.resize(start + size);
 }
 
 // The nearest double, then what a large integer differs from it.
@@ -73,6 +92,12 @@ std::optional<Json> parse_object(std::string_view text) {
   Json value = Json::parse(text, nullptr, false);
   if (!value.is_object()) return std::nullopt;
   return std::optional<Json>(std::in_place, std::move(value));
+}
+
+std::string collation_version() {
+  UVersionInfo version{};
+  ucol_getVersion(root_collator(), version);
+  return fmt::format("icu {}.{}.{}.{}", version[0], version[1], version[2], version[3]);
 }
 
 std::string collation_key(const Json& value) {

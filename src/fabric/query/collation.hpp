@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// CouchDB's order of JSON values, as bytes: null, false, true, numbers, texts, arrays, objects. ASCII is ordered as
-// there ("a" < "A" < "b"); other characters follow it by their code points.
+// CouchDB's order of JSON values, as bytes: null, false, true, numbers, strings, arrays, objects. Strings follow ICU's
+// root collation ("a" < "A" < "b"), under which different bytes can be equal: it ignores most control characters.
 #pragma once
 #include <nlohmann/json.hpp>
 #include <optional>
@@ -17,5 +17,8 @@ std::optional<Json> parse_object(std::string_view text);  // none: no JSON objec
 
 // Keys compare as their values do, and none is the beginning of another.
 std::string collation_key(const Json& value);
+
+// Stored keys can be compared with new ones only while this stays the same.
+std::string collation_version();
 
 }  // namespace hanse::fabric

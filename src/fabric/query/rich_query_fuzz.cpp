@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A query, an index file and a document, a line each: an index that the query would use holds every match in its range.
+// A query, an index file and a document, a line each: a covering range of the index contains every match.
 #include "base/fuzz_target.hpp"
-#include "fabric/query/rich_query.hpp"
+#include "fabric/query/plan.hpp"
 
 FUZZ_TARGET(fabric_query, .per_byte = 8192, .fixed = 64u << 20) {
   using namespace hanse::fabric;
@@ -14,10 +14,15 @@ FUZZ_TARGET(fabric_query, .per_byte = 8192, .fixed = 64u << 20) {
   };
   const auto query = RichQuery::parse(next_line());
   const auto index = parse_index(next_line());
-  const std::string_view document = next_line(), key = rest;
-  if (!query || !query->match(key, document) || !index) return;
-  if (const auto range = query->range_in(*index)) {
-    const auto entry = index_entry(*index, key, document);
-    CHECK(entry && *entry >= range->first && *entry < range->last);
-  }
+  const std::string_view value = next_line();
+  const Json document = to_document(rest, value);
+  if (!query || !query->selector.matches(document)) return;
+  CHECK(select_fields(document, query->fields).starts_with('{'));
+  const auto indexer = index ? Indexer::compile(*index) : hanse::pass(index);
+  if (!indexer) return;
+  const auto entry = indexer->entry(document);
+  const QueryPlan plan = plan_query(*query, {&*index, 1});
+  if (plan.index && !plan.needs_sorting && entry) CHECK(sort_position(query->sort, document));
+  const ScanRange range = covering_range(query->selector, *index);
+  CHECK(range.is_unbounded() || (entry && range.contains(*entry)));
 }

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "fabric/ledger/migrate_indexes.hpp"
 #include "fabric/wire/envelopes.hpp"
 
 namespace hanse::fabric {
@@ -81,6 +82,7 @@ Result<void> write_genesis(const LedgerView& empty, const Block& genesis) {
 
 Result<ChannelState> Committer::open(const std::shared_ptr<kv::KvStore>& store, const Block* genesis,
                                      const std::string& own_msp_id) {
+  if (const auto migrated = migrate_indexes(*store); !migrated) return pass(migrated);
   auto view = LedgerView::of(store);
   if (view && (*view)->head.height == 0) {
     if (!genesis) return fail(Code::not_found, "the store has no block");
@@ -104,6 +106,8 @@ Committer::Committer(ChannelState state, std::string own_msp_id, SignatureCache&
       cache_(cache),
       runtime_(runtime),
       routes_(std::move(routes)) {
+  for (const Index& index : state_.view->indexes)
+    if (!index.is_ready) unbuilt_.push_back(index);
   jobs_.start(runtime, node::StrandKind::execution, [this] { return turn(); });
 }
 
@@ -196,7 +200,7 @@ std::vector<PrivateRef> Committer::lacking() const {
   RowReader reader(*state_.view);
   std::vector<PrivateRef> refs;
   for (const Change& change : judged_->changes) {
-    if (!change.key.scope.is_private() || !change.writes_value || !change.row) continue;
+    if (!change.key.scope.is_private() || !change.writes_value || change.is_purge) continue;
     if (!state_.definitions->find(change.key.scope)->organisations.contains(own_msp_id_)) continue;
     if (PrivateRef ref = judged_->ref_of(change); !reader.bytes(row_key(RowTag::transient, ref)))
       refs.push_back(std::move(ref));

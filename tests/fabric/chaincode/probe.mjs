@@ -29,6 +29,11 @@ function pair(bytes) {
   return [namespace, key, textOf(value)];
 }
 
+function document(bytes) {
+  const { key, value } = decode(queryresult.KV, bytes);
+  return [key, jsonOf(value)];
+}
+
 function modification(bytes) {
   const { txId, value, timestamp, isDelete } = decode(queryresult.KeyModification, bytes);
   return { txId, value: textOf(value), isDelete, timeMs: timestamp.seconds * 1000 + timestamp.nanos / 1e6 };
@@ -57,11 +62,11 @@ class Operations {
 
   async #value(type, Message, fields) { return textOf(await this.#ask(type, encode(Message, fields))); }
 
-  async #page(type, Message, fields, read) {
+  async #page(type, Message, fields, read, listedMax = kListedMax) {
     const { results, hasMore, id, metadata } = decode(peer.QueryResponse, await this.#ask(type, encode(Message, fields)));
     this.#iterator = { id, read, hasMore };
     const rows = results.map(result => read(result.resultbytes)), { fetchedRecordsCount, bookmark } = decode(peer.QueryResponseMetadata, metadata);
-    const shown = rows.length > kListedMax ? { count: rows.length, first: rows[0], last: rows.at(-1) } : { rows };
+    const shown = rows.length > listedMax ? { count: rows.length, first: rows[0], last: rows.at(-1) } : { rows };
     return { ...shown, hasMore, ...(metadata.length > 0 && { fetched: fetchedRecordsCount, bookmark }) };
   }
 
@@ -96,6 +101,11 @@ class Operations {
   // The options are {collection, pageSize, bookmark}.
   range(startkey, endkey, options = {}) {
     return this.#page(Type.GET_STATE_BY_RANGE, peer.GetStateByRange, { startkey, endkey, collection: options.collection, metadata: paging(options) }, pair);
+  }
+
+  query(query, options = {}) {
+    const fields = { query: JSON.stringify(query), collection: options.collection, metadata: paging(options) };
+    return this.#page(Type.GET_QUERY_RESULT, peer.GetQueryResult, fields, document, Infinity);
   }
 
   history(key) { return this.#page(Type.GET_HISTORY_FOR_KEY, peer.GetHistoryForKey, { key }, modification); }

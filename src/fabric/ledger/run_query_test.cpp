@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/ledger/run_query.hpp"
+
+#include <gtest/gtest.h>
+
+#include "fabric/ledger/migrate_indexes.hpp"
+#include "fabric/ledger/writer.hpp"
+#include "fabric/wire/envelopes.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+class RunQuery : public testing::Test {
+ protected:
+  RunQuery() {
+    commit([&](LedgerWriter& writer) {
+      for (const auto& [key, value] : {std::pair{"B", R"({"owner": "zoe", "size": 1, "open": true})"},
+                                       {"a", R"({"owner": "ann", "size": 4, "open": true})"},
+                                       {"c", R"({"owner": "éva", "size": 2, "open": false})"},
+                                       {"d", R"({"owner": "ann", "size": 3, "open": true})"}})
+        writer.set_public({scope_, key}, StateRow{.value = value});
+    });
+  }
+
+  ViewPtr view() const { return LedgerView::of(store_).value(); }
+
+  void commit(const std::function<void(LedgerWriter&)>& change) {
+    const ViewPtr before = view();
+    LedgerWriter writer(*before);
+    change(writer);
+    ASSERT_TRUE(store_->write(std::move(writer).finish().value(), false));
+  }
+
+  void build_indexes(std::size_t row_count) {
+    for (const IndexDefinition& definition : declared_)
+      commit([&](LedgerWriter& writer) { writer.build_more({scope_, definition}, row_count); });
+  }
+
+  Result<QueryResults> page(const std::string& query, std::size_t size, const std::string& bookmark = "") const {
+    return run_query(*view(), {scope_, query, declared_, size, bookmark}, [] { return false; });
+  }
+
+  // Returns the keys and the bookmarks of all pages of one row.
+  std::pair<std::string, std::string> read_pages(const std::string& query) const {
+    std::pair<std::string, std::string> all;
+    QueryResults results = page(query, 1).value();
+    while (!results.rows.empty() && all.first.size() < 10) {
+      all.first += results.rows.front().key;
+      all.second += results.bookmark;
+      results = page(query, 1, results.bookmark).value();
+    }
+    return all;
+  }
+
+  const Scope scope_{"assets"};
+  const std::shared_ptr<kv::KvStore> store_ = kv::open_memory();  // shared with the views
+  std::vector<IndexDefinition> declared_{
+      {{"size"}, "", "bySize"}, {{"owner", "size"}, "", "byOwner"}, {{"size"}, R"({"open":true})", "open"}};
+};
+
+TEST_F(RunQuery, ReturnsTheSamePagesBeforeDuringAndAfterAnIndexBuild) {
+  const std::pair<const char*, const char*> cases[] = {
+      {R"({"selector": {"size": {"$gt": 0}}})", "Bcda"},
+      {R"({"selector": {"$not": {}}})", ""},
+      {R"({"selector": {"size": {"$gt": 0}}, "skip": 1})", "ca"},
+      {R"({"selector": {"size": {"$gt": 0}}, "use_index": "open"})", "Bda"},
+      {R"({"selector": {"size": {"$gt": 0}, "owner": {"$lt": "z"}}})", "dac"},
+      {R"({"selector": {"size": {"$gt": 0}, "owner": {"$lt": "z"}}, "use_index": "bySize"})", "cda"},
+      {R"({"selector": {"size": {"$gt": 0}}, "sort": [{"owner": "desc"}]})", "Bcad"},
+      {R"({"selector": {"size": {"$gt": 1}}, "sort": [{"_id": "desc"}]})", "dca"},
+      {R"({"selector": {"size": {"$gt": 0}}, "sort": ["open", "_id"]})", "cBad"}};
+  std::map<std::string, std::string> first_bookmarks;
+  for (const std::size_t built_count : {0, 2, 100}) {
+    if (built_count > 0) build_indexes(built_count);
+    for (const auto& [query, expected] : cases) {
+      const auto [keys, bookmarks] = read_pages(query);
+      EXPECT_EQ(keys, expected) << query << built_count;
+      EXPECT_EQ(bookmarks, first_bookmarks.try_emplace(query, bookmarks).first->second) << query << built_count;
+    }
+  }
+}
+
+TEST_F(RunQuery, AnIndexOfAnEarlierPackageNarrowsTheScanButNotTheOrder) {
+  build_indexes(100);
+  const std::string query = R"({"selector": {"size": {"$gte": 3}}})";
+  EXPECT_EQ(page(query, 1).value().examined_count, 1u);
+  declared_.clear();
+  EXPECT_EQ(page(query, 10).value().examined_count, 2u);
+  EXPECT_EQ(read_pages(query).first, "ad");
+}
+
+TEST_F(RunQuery, RejectsTheBookmarkOfAnotherOrder) {
+  const std::string bookmark = page(R"({"selector": {}})", 1).value().bookmark;
+  EXPECT_FALSE(page(R"({"selector": {"size": 1}})", 1, bookmark));
+  EXPECT_FALSE(page(R"({"selector": {}, "bookmark": "no hex"})", 1));
+}
+
+TEST_F(RunQuery, IndexesOfAnotherCollationAreRebuilt) {
+  build_indexes(100);
+  ASSERT_TRUE(migrate_indexes(*store_));
+  EXPECT_TRUE(view()->indexes.at(0).is_ready);
+  const std::string old_entry = row_key(RowTag::index_entry, "old entry");
+  commit([&](LedgerWriter& writer) {
+    writer.put(row_key(RowTag::ascii_index, "old"), encode(Index{scope_, {{"owner"}}, true}));
+    writer.put(old_entry, "a");
+  });
+  ASSERT_TRUE(migrate_indexes(*store_));
+  const ViewPtr migrated = view();
+  EXPECT_FALSE(RowReader(*migrated).bytes(old_entry));
+  ASSERT_EQ(migrated->indexes.size(), 4u);
+  for (const Index& index : migrated->indexes) {
+    EXPECT_FALSE(index.is_ready);
+    commit([&](LedgerWriter& writer) { writer.build_more(index, 100); });
+  }
+  ASSERT_TRUE(migrate_indexes(*store_));
+  EXPECT_EQ(page(R"({"selector": {"owner": "éva"}})", 10).value().examined_count, 1u);
+}
+
+}  // namespace
+}  // namespace hanse::fabric
