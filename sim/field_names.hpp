@@ -33,14 +33,17 @@ template <> inline constexpr Names kFieldNames<pbft::ViewChange> = {"list", "dec
 template <> inline constexpr Names kFieldNames<pbft::SignedClaimList> = {"node", "list", "signature"};
 template <> inline constexpr Names kFieldNames<pbft::NewView> = {"epoch", "view", "lists", "decided_proof", "proofs"};
 template <>
-inline constexpr Names kFieldNames<group::SyncStatus> = {"number",   "header", "epoch",      "view",
-                                                         "clock_ms", "silent", "first_whole"};
+inline constexpr Names kFieldNames<group::SyncStatus> = {"number",   "header", "epoch",       "view",
+                                                         "clock_ms", "silent", "first_whole", "supported_features"};
 template <> inline constexpr Names kFieldNames<group::BlockRequest> = {"first", "count"};
 template <> inline constexpr Names kFieldNames<group::BlockReply> = {"blocks"};
 template <> inline constexpr Names kFieldNames<group::ProposalRequest> = {"proposal"};
 template <> inline constexpr Names kFieldNames<group::ProposalReply> = {"proposal"};
 template <> inline constexpr Names kFieldNames<group::BodyRequest> = {"hashes"};
-template <> inline constexpr Names kFieldNames<group::Bodies> = {"transactions", "asked"};
+template <>
+inline constexpr Names kFieldNames<group::Bodies> = {"transactions", "asked", "submitted_ms", "histories"};
+template <>
+inline constexpr Names kFieldNames<TxHistory> = {"hash", "submitted_ms", "replaced"};
 template <> inline constexpr Names kFieldNames<group::StandingRequest> = {"question"};
 template <> inline constexpr Names kFieldNames<group::StandingReply> = {"question", "epoch", "decided", "view"};
 

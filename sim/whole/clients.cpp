@@ -279,7 +279,9 @@ void Clients::submitted(std::size_t number, const Hash& hash, const Result<Hash>
   world_.trace("client {} is refused {}: {}", number, to_hex(hash).substr(0, 8), reply.error().text);
   const Code code = reply.error().code;
   if (client.rogue && code == Code::nonce_used) world_.probes().hit(Probe::rival_refused);
-  if (client.kind == TransactionKind::native && (code == Code::block_limit_failed || code == Code::nonce_used))
+  const bool is_blocked = code == Code::sender_frozen || code == Code::sender_abolished;
+  if (client.kind == TransactionKind::native &&
+      (code == Code::block_limit_failed || code == Code::nonce_used || is_blocked))
     std::erase_if(client.open, [&](const Sent& sent) { return sent.hash == hash; });
 }
 

@@ -101,9 +101,10 @@ void Replay::check_certificate(const Certificate& certificate) {
     violations_.add("certificate", "block {} is certified by {} of {}", certificate.number, signed_by, all);
 }
 
-// One whose nonce was used meanwhile, or that cannot pay, has a receipt that says so, uses no gas and no nonce.
 void Replay::check_once(const Transaction& tx, const Receipt& receipt) {
   const BlockNumber number = receipt.block_number;
+  if (receipt.gas_used == 0)
+    violations_.add("exactly once", "block {} has the invalid transaction {}", number, to_hex(tx.hash).substr(0, 8));
   if (!identities_.insert(tx.identity).second)
     violations_.add("exactly once", "{} runs again in block {}", to_hex(tx.hash).substr(0, 8), number);
   if (tx.kind == TransactionKind::web3) {

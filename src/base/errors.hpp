@@ -59,6 +59,13 @@ enum class Code : std::int32_t {
   sender_is_contract = 10014,
   insufficient_funds = 10015,
   gas_limit_too_high = 10100,  // ours: above the group's tx_gas_limit
+  underpriced = 10101,         // offers less than the group's tx_gas_price
+  nonce_too_high = 10102,
+  sender_frozen = 10103,
+  sender_abolished = 10104,
+  replaced = 10105,  // by another transaction with the same sender and nonce
+  gas_price_too_high = 10106,
+  intrinsic_gas_too_low = 10107,
 };
 
 }  // namespace hanse

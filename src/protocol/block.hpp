@@ -52,7 +52,7 @@ struct HeaderExtra {
   std::uint32_t state_root_scheme = 0;      // 0: write-set root, or kTrieScheme
   Hash next_config;                         // config_hash of the configuration of number + 1
   Hash proposal;                            // proposal hash
-  std::vector<std::uint32_t> not_run;       // places in the proposal that block_gas_limit left out
+  std::vector<std::uint32_t> not_run;       // places in the proposal: invalid, or beyond block_gas_limit
   std::optional<Hash> transactions_trie, receipts_trie;  // their roots, with kTrieScheme
   std::optional<Hash> ethereum_hash, ethereum_parent;    // with Feature::ethereum_header, like the next
   std::uint64_t gas_limit = 0;

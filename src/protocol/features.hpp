@@ -26,6 +26,7 @@ enum class Feature : std::uint8_t {
   state_trie = 13,       // headers commit to Ethereum's tries of the state, transactions and receipts (docs/PROOFS.md)
   ethereum_header = 14,  // the Web3 port and contracts know a block by the hash of its Ethereum header
   privacy_contracts = 15,  // group and ring signatures, Paillier sums, zero-knowledge proofs (docs/PRIVACY.md)
+  execution_v2 = 16,       // blocks skip invalid transactions, governance is free, coins can be minted (docs/POOL.md)
 };
 
 struct NamedFeature {
@@ -50,6 +51,7 @@ constexpr NamedFeature kFeatures[] = {
     {Feature::state_trie, "state_trie", true},
     {Feature::ethereum_header, "ethereum_header", true},
     {Feature::privacy_contracts, "privacy_contracts"},
+    {Feature::execution_v2, "execution_v2"},
 };
 
 struct Features {

@@ -29,6 +29,28 @@ struct TxSummary {
   bool nonce_in_ledger = false;         // native: this nonce was run in the last block_limit_span blocks
   bool balance_too_low = false;         // cannot pay value + gas_limit × gas_price at read_at
   bool sender_is_contract = false;      // EIP-3607
+  bool is_fee_exempt = false;           // it pays no gas, whatever the group's price is
+  std::optional<Code> rejection = {};   // any other reason why it cannot run at read_at
+  U256 balance = {};                    // of the sender
+  U256 value = {};                      // that the transaction transfers
+};
+
+// Gossiped with a web3 transaction, so that all pools choose the same one among equal offers for a nonce.
+struct TxHistory {
+  Hash hash;
+  TimeMs submitted_ms = 0;     // when a client submitted it, by the clock of the node that accepted it; 0: unknown
+  std::vector<Hash> replaced;  // earlier transactions with the same sender and nonce
+
+  static void fields(auto& self, auto&& field) {
+    field(1, self.hash), field(2, self.submitted_ms), field(3, self.replaced);
+  }
+};
+
+// The results of a block that can make waiting transactions invalid.
+struct Invalidations {
+  std::vector<std::pair<Hash, Code>> invalid;      // transactions that the block skipped and that must leave the pool
+  std::vector<std::pair<Address, U256>> balances;  // the new value of each balance that changed
+  std::vector<std::pair<Address, Code>> blocked;   // accounts that were frozen or abolished
 };
 
 // A connected member of the group, and the last block that it says it has.
@@ -37,9 +59,11 @@ struct PeerHead {
   BlockNumber number = 0;
   Hash header;
   BlockNumber first_whole = 0;  // it does not keep the blocks below; 0: it keeps all
+  std::uint64_t supported_features = 0;  // Features::known() of its version; 0: an older version, which does not say
   bool operator==(const PeerHead&) const = default;
   static void fields(auto& self, auto&& field) {
     field(1, self.node), field(2, self.number), field(3, self.header), field(4, self.first_whole);
+    field(5, self.supported_features);
   }
 };
 
@@ -50,11 +74,12 @@ struct ExecutionSummary {
   Hash proposal;
   Hash header;                                           // header hash
   std::uint64_t gas_used = 0;
-  std::vector<Hash> not_run;                             // hashes that block_gas_limit left out
+  std::vector<Hash> not_run;                             // skipped as invalid, or left out by block_gas_limit
   std::vector<std::pair<Address, std::uint64_t>> nonces; // web3 senders of this block: account nonce after it
   std::optional<GroupConfig> next_config;                // set: this block ends the epoch (ConfigChanged)
   std::vector<Hash> nonce_keys;                          // native transactions that ran: TxSummary::nonce_key of each
   std::vector<std::pair<Address, std::uint64_t>> heavy;  // sender and gas of each that used kHeavyGas or more
+  Invalidations invalidations = {};
 };
 
 }  // namespace hanse

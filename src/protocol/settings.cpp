@@ -137,7 +137,8 @@ constexpr std::string_view kVersion = "compatibility_version", kGasPrice = "tx_g
 constexpr std::string_view kTexts[] = {kVersion, kGasPrice, kAuthCheck, kBalanceTransfer};  // neither numbers nor flags
 // Keys that give a group a feature which it was not founded with.
 constexpr NamedFeature kSwitches[] = {{Feature::state_trie, "feature_state_trie"},
-                                      {Feature::privacy_contracts, "feature_privacy_contracts"}};
+                                      {Feature::privacy_contracts, "feature_privacy_contracts"},
+                                      {Feature::execution_v2, "feature_execution_v2"}};
 constexpr std::string_view kVersionAtFirst = "3.16.4";  // whose clients and contracts this ledger serves
 
 // Of a governed group it cannot be switched off, and of another one only its sealers' owners switch it on.

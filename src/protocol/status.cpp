@@ -47,6 +47,13 @@ constexpr std::pair<std::int32_t, std::string_view> kNames[] = {
     {10014, "SenderNoEOA"},
     {10015, "InsufficientFunds"},
     {10100, "GasLimitTooHigh"},
+    {10101, "GasPriceTooLow"},
+    {10102, "NonceTooHigh"},
+    {10103, "AccountFrozen"},
+    {10104, "AccountAbolished"},
+    {10105, "Replaced"},
+    {10106, "GasPriceTooHigh"},
+    {10107, "IntrinsicGasTooLow"},
 };
 
 }  // namespace
@@ -78,8 +85,23 @@ std::string_view refusal_sentence(Code admission) {
     case Code::value_too_long: return "a number in it does not fit into 256 bits";
     case Code::init_code_too_long: return "its init code is longer than allowed";
     case Code::sender_is_contract: return "its sender is a contract; only keys send transactions";
-    case Code::insufficient_funds: return "its sender cannot pay for gas and value";
+    case Code::insufficient_funds:
+      return "its sender cannot pay for gas and value, counting its earlier transactions in the pool";
     case Code::gas_limit_too_high: return "its gas limit is above the group's; see tx_gas_limit";
+    case Code::underpriced:
+      return "transaction gas price below minimum; the price or tip must be at least tx_gas_price (eth_gasPrice)";
+    case Code::gas_price_too_high:
+      return "the gas price does not fit in 128 bits";
+    case Code::nonce_too_high:
+      return "the nonce is too far ahead of the account's; see eth_getTransactionCount";
+    case Code::sender_frozen:
+      return "Account is frozen.";
+    case Code::sender_abolished:
+      return "Account is abolished.";
+    case Code::replaced:
+      return "this transaction was replaced by another one with the same nonce";
+    case Code::intrinsic_gas_too_low:
+      return "the gas limit is below what the transaction costs before it runs";
     default: return status_name(admission);
   }
 }

@@ -36,7 +36,8 @@ Result<void> check_chain_and_group(const GroupConfig& config, const Transaction&
   return {};
 }
 
-// What a web3 transaction costs before it runs, by the rules of Prague and Osaka.
+}  // namespace
+
 std::uint64_t intrinsic_gas(const Transaction& tx) {
   const auto zeros = static_cast<std::uint64_t>(std::ranges::count(tx.input, 0));
   const std::uint64_t tokens = 4 * tx.input.size() - 3 * zeros, base = 21'000;   // EIP-7623: a byte that is not zero counts four
@@ -45,8 +46,6 @@ std::uint64_t intrinsic_gas(const Transaction& tx) {
   for (const AccessListEntry& entry : tx.access_list) gas += 2'400 + 1'900 * entry.slots.size();
   return std::max(gas, base + 10 * tokens);
 }
-
-}  // namespace
 
 Result<Transaction> decode_transaction(Suite suite, TransactionKind kind, BytesView encoded) {
   if (auto good = check_kind(suite, kind, encoded); !good) return pass(good);
@@ -135,7 +134,7 @@ Result<void> check_transaction(const GroupConfig& config, const Transaction& tx)
   if (tx.gas_limit > config.tx_gas_limit)
     return fail(Code::gas_limit_too_high, "the gas limit is {}, this group allows {} a transaction", tx.gas_limit,
                 config.tx_gas_limit);
-  // Its one effect would be a spent nonce. Native clients are used to a receipt that says so.
+  // The pool checks this for native transactions: older leaders propose them, so their bodies must be accepted here.
   if (const std::uint64_t least = intrinsic_gas(tx); tx.kind == TransactionKind::web3 && tx.gas_limit < least)
     return fail(Code::execution_failed, "intrinsic gas too low: gas {}, minimum needed {}", tx.gas_limit, least);
   if (auto uncut = check_is_uncut(tx); !uncut) return uncut;

@@ -118,6 +118,8 @@ Result<Transaction> decode_stored_transaction(Suite suite, EncodedTransaction en
 // limit. (Signature and value: decode_transaction. Nonces, block limit, balance: the pool.)
 // Errors: wrong_chain_id, wrong_group_id, init_code_too_long, gas_limit_too_high.
 Result<void> check_transaction(const GroupConfig& config, const Transaction& tx);
+// Returns the gas that a transaction costs before it runs, by the rules of Prague and Osaka.
+std::uint64_t intrinsic_gas(const Transaction& tx);
 inline std::uint64_t gas_limit_of(const GroupConfig& config, const Transaction& tx) {
   return tx.kind == TransactionKind::native && tx.gas_limit == 0 ? config.tx_gas_limit : tx.gas_limit;
 }

@@ -8,7 +8,6 @@
 #include "base/hex.hpp"
 
 namespace hanse::sdk {
-namespace {
 
 // As long as the random nonces of other FISCO BCOS clients: 128 bits, decimal.
 std::string random_nonce() {
@@ -17,8 +16,6 @@ std::string random_nonce() {
   for (int i = 0; i < 2; ++i) number.limbs[i] = std::uint64_t{source()} << 32 | source();
   return number.to_decimal();
 }
-
-}  // namespace
 
 Result<Account> Account::from_secret(Suite suite, const SecretKey& secret) {
   const auto key = KeyPair::from_secret(suite, secret);
@@ -65,7 +62,7 @@ Bytes sign_native(const Account& account, const NativeOrder& order) {
   Transaction tx;
   tx.kind = TransactionKind::native;
   tx.type = 1;
-  tx.nonce_text = random_nonce();
+  tx.nonce_text = order.nonce.empty() ? random_nonce() : order.nonce;
   tx.block_limit = order.block_limit;
   tx.to = order.to;
   tx.value = order.value;

@@ -45,8 +45,10 @@ struct NativeOrder {
   Bytes input;
   std::uint64_t gas_limit = 0;
   std::string_view abi;                          // of a deployment: kept beside the code
+  std::string nonce = {};                        // empty: a fresh random one
 };
 
-Bytes sign_native(const Account& account, const NativeOrder& order);       // with a fresh random nonce
+std::string random_nonce();
+Bytes sign_native(const Account& account, const NativeOrder& order);
 
 }  // namespace hanse::sdk

@@ -17,6 +17,7 @@
 namespace hanse::sdk {
 
 // An error that the node answered has Code::refused (or execution_reverted, when a contract reverted) and its message.
+// The native port's block_limit_failed and insufficient_funds keep their codes.
 class JsonRpcClient {
  public:
   // The native port waits up to a minute for a receipt; who asks for less need not wait that long.

@@ -28,6 +28,8 @@ Error error_of(const simdjson::dom::object& object) {
     const auto custom = output ? abi::custom_error_text(*output) : std::nullopt;
     if (custom) text += ": " + *custom;
   }
+  for (const Code kept : {Code::block_limit_failed, Code::insufficient_funds})
+    if (code == static_cast<std::int64_t>(kept)) return {kept, std::move(text)};
   return {code == kReverted ? Code::execution_reverted : Code::refused, std::move(text)};
 }
 

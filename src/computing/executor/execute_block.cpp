@@ -70,7 +70,7 @@ struct ParallelRun {
     auto block = in_parts();
     if (!block) return block;
     for (std::size_t index = 0; index < block->receipts.size(); ++index)
-      parallel.gas_history.record(*transactions[index], block->receipts[index].gas_used);
+      parallel.gas_history.record(*transactions[block->run[index]], block->receipts[index].gas_used);
     return block;
   }
 

@@ -28,6 +28,7 @@ struct ExecuteBlock : testing::Test, Chain {
   }
 
   void put(const Assembly& code, const Address& at = kContract) { state.put_code(config.suite, at, code.bytes); }
+  void use_rules_v1() { config.features.bits &= ~(1ull << static_cast<int>(Feature::execution_v2)); }
   Receipt only(Transaction tx) { return append({std::move(tx)}).receipts.at(0); }
 };
 
@@ -188,6 +189,7 @@ TEST_F(ExecuteBlock, TheFirstTransactionRunsWhateverItTakes) {
 }
 
 TEST_F(ExecuteBlock, AWrongNonceIsAFailureThatChangesNothing) {
+  use_rules_v1();
   const auto block = append({web3(kAlice, kBob, 5, {}, 1), web3(kAlice, kBob, 0, {}, 2), web3(kAlice, kBob, 0, {}, 4)});
   EXPECT_EQ(block.receipts[0].status, status(Code::nonce_used));
   EXPECT_EQ(block.receipts[0].gas_used, 0u);
@@ -198,6 +200,7 @@ TEST_F(ExecuteBlock, AWrongNonceIsAFailureThatChangesNothing) {
 }
 
 TEST_F(ExecuteBlock, FailuresThatDependOnTheStateAreReceipts) {
+  use_rules_v1();
   const Receipt refused = only(web3(kBob, kAlice, 0, {}, 1));
   EXPECT_EQ(refused.status, status(TransactionStatus::not_enough_cash));
   EXPECT_EQ(refused.gas_used, 0u) << "the ledger knows by it that the nonce is unused";
@@ -214,6 +217,28 @@ TEST_F(ExecuteBlock, FailuresThatDependOnTheStateAreReceipts) {
   EXPECT_EQ(only(web3(kAlice, kContract, 2)).status, status(TransactionStatus::bad_jump_destination));
   EXPECT_EQ(state.account(kAlice).nonce, 3u);
   EXPECT_EQ(only(web3(kContract, kBob, 1)).status, status(Code::sender_is_contract));
+}
+
+TEST_F(ExecuteBlock, SkipsInvalidTransactions) {
+  const Transaction first = web3(kAlice, kBob, 0, {}, 600'000'000), last = web3(kBob, kAlice, 0);
+  const auto block =
+      execute({first, web3(kAlice, kBob, 1, {}, 600'000'000), web3(kAlice, kBob, 2), web3(kAlice, kBob, 0), last})
+          .value();
+  EXPECT_EQ(block.run, (std::vector<std::uint32_t>{0, 4}));
+  EXPECT_EQ(block.skipped,
+            (decltype(block.skipped){{1, Code::insufficient_funds}, {2, Code::nonce_too_high}, {3, Code::nonce_used}}));
+  const auto without = execute({first, last}).value();
+  EXPECT_EQ(block.receipts, without.receipts);
+  EXPECT_EQ(block.header.state_root, without.header.state_root);
+  EXPECT_EQ(block.header.transactions_root, without.header.transactions_root);
+}
+
+TEST_F(ExecuteBlock, ANativeTransactionWithoutALimitGetsTheGasThatItsSenderCanPayFor) {
+  config.gas_price = 10'000;
+  put(Assembly().raw(Bytes{0xfe}));
+  const auto block = append({web3(kAlice, kBob, 0), native(kAlice, kContract), native(kAlice, kContract)});
+  EXPECT_EQ(block.receipts.at(0).gas_used, 100'000u);
+  EXPECT_EQ(block.skipped, (decltype(block.skipped){{0, Code::underpriced}, {2, Code::insufficient_funds}}));
 }
 
 TEST_F(ExecuteBlock, ANativeTransactionLeavesTheNonceAlone) {
@@ -256,6 +281,7 @@ TEST_F(ExecuteBlock, AGroupWithoutAPriceChargesNothing) {
 }
 
 TEST_F(ExecuteBlock, AGroupWithAPriceChargesWhatIsOffered) {
+  use_rules_v1();
   config.gas_price = 2;
   Transaction legacy = web3(kAlice, kBob, 0);
   legacy.gas_price = 3;
@@ -318,6 +344,7 @@ TEST_F(ExecuteBlock, CodeThatIsMissingIsAnError) {
 }
 
 TEST_F(ExecuteBlock, LargeGasLimitsAreTheGroupsAffair) {
+  use_rules_v1();
   Transaction tx = web3(kAlice, kBob, 0);
   tx.gas_limit = 300'000'000;   // far above the cap of EIP-7825
   EXPECT_EQ(only(tx).status, 0);

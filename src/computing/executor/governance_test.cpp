@@ -53,6 +53,27 @@ TEST_F(Governance, VotesOfOneBlockChangeTheNextConfiguration) {
   EXPECT_EQ(config.tx_count_limit, 7u);
 }
 
+TEST_F(Governance, OnlyTheVotesOfGovernorsAreFree) {
+  config.gas_price = 1;
+  const auto block = append({propose(kAnn, "7"), vote(kStranger, 1), native(kAnn, kBen), vote(kBen, 1)});
+  EXPECT_EQ(block.run, (std::vector<std::uint32_t>{0, 3}));
+  EXPECT_EQ(config.tx_count_limit, 7u);
+}
+
+TEST_F(Governance, VotesCostGasUnderRulesV1) {
+  config.gas_price = 1;
+  config.features.bits &= ~(1ull << static_cast<int>(Feature::execution_v2));
+  EXPECT_EQ(append({propose(kAnn, "7")}).receipts.at(0).status, number_of(TransactionStatus::not_enough_cash));
+}
+
+TEST_F(Governance, SkipsASenderThatWasFrozenInTheSameBlock) {
+  Transaction freeze = to_committee(kAnn, "setAccountStatus(address,uint8)", {U256::from_be(kStranger), U256(1)});
+  freeze.to = built_in(0x10003);
+  const auto block = append({web3(kStranger, kAnn, 0), freeze, web3(kStranger, kAnn, 1), native(kStranger, kAnn)});
+  EXPECT_EQ(block.skipped, (decltype(block.skipped){{2, Code::sender_frozen}, {3, Code::sender_frozen}}));
+  EXPECT_EQ(state.account(kStranger).nonce, 1u);
+}
+
 TEST_F(Governance, VotesOfSeveralBlocksAddUp) {
   append({propose(kAnn, "7")});
   EXPECT_FALSE(append({propose(kBen, "8")}).next_config) << "one about the same is open";

@@ -3,15 +3,38 @@
 #include "computing/executor/make_header.hpp"
 
 #include <initializer_list>
-#include <numeric>
 
 #include "codec/tars.hpp"
+#include "computing/executor/run_transaction.hpp"
 #include "computing/precompiled/precompiled.hpp"
 #include "protocol/ethereum_header.hpp"
 #include "storage/commitment/list_trie.hpp"
 
 namespace hanse::executor {
 namespace {
+
+// Removes the receipts of invalid transactions, and returns the transactions that ran.
+std::vector<const Transaction*> skip_invalid(const GroupConfig& config,
+                                             std::span<const Transaction* const> transactions, ExecutedBlock& block,
+                                             HeaderExtra& extra) {
+  std::vector<const Transaction*> ran;
+  ran.reserve(block.receipts.size());
+  block.run.clear();
+  for (std::uint32_t place = 0; place < transactions.size(); ++place) {
+    if (place >= block.receipts.size()) {
+      extra.not_run.push_back(place);
+    } else if (const auto reason = skip_reason(config, block.receipts[place])) {
+      extra.not_run.push_back(place);
+      block.skipped.emplace_back(place, *reason);
+    } else {
+      block.run.push_back(place);
+      ran.push_back(transactions[place]);
+    }
+  }
+  if (!block.skipped.empty())
+    std::erase_if(block.receipts, [&](const Receipt& receipt) { return skip_reason(config, receipt).has_value(); });
+  return ran;
+}
 
 // Receipts of what ran take their places in the block.
 void place_receipts(BlockNumber number, ExecutedBlock& block) {
@@ -90,18 +113,13 @@ Result<void> make_header(const BlockContext& context, std::span<const Transactio
                          const std::function<state::StateDiff()>& take_diff, ParallelExecution* parallel,
                          ExecutedBlock& block) {
   const GroupConfig& config = *context.config;
-  block.run.resize(block.receipts.size());
-  std::iota(block.run.begin(), block.run.end(), 0u);
-  place_receipts(context.head.number, block);
   HeaderExtra extra{.epoch = context.head.epoch, .first_view = context.head.first_view, .proposal = context.proposal};
+  const auto ran = skip_invalid(config, transactions, block, extra);
+  place_receipts(context.head.number, block);
   Bloom bloom;
-  if (auto added = add_roots(context, transactions.first(block.run.size()), take_diff, parallel, block, extra, bloom);
-      !added)
-    return added;
+  if (auto added = add_roots(context, ran, take_diff, parallel, block, extra, bloom); !added) return added;
   block.next_config = precompiled::next_config(config, *block.diff);
   extra.next_config = config_hash(block.next_config ? *block.next_config : config);
-  for (std::size_t place = block.run.size(); place < transactions.size(); ++place)
-    extra.not_run.push_back(static_cast<std::uint32_t>(place));
   BlockHeader& header = block.header;
   header.number = context.head.number;
   header.parent_hash = context.parent_header;

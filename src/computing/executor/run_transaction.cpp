@@ -8,10 +8,12 @@
 #include "codec/abi.hpp"
 #include "computing/executor/code_caches.hpp"
 #include "computing/precompiled/precompiled.hpp"
+#include "computing/precompiled/sender_rules.hpp"
 #include "computing/vm/tracer.hpp"
 #include "protocol/any_sender.hpp"
 #include "protocol/committee.hpp"
 #include "protocol/created_address.hpp"
+#include "protocol/fees.hpp"
 #include "protocol/rotation.hpp"
 #include "protocol/settings.hpp"
 #include "protocol/status.hpp"
@@ -68,20 +70,60 @@ vm::BlockInfo block_info(const BlockContext& context) {
   return context.config->features.has(Feature::native_rules) ? native_block(context) : ethereum_block(context);
 }
 
-// What the transaction pays for a unit of gas. Base fee is zero, so that an EIP-1559 transaction pays its tip; a native
-// one that names no price pays the group's.
-U256 gas_price_of(const GroupConfig& config, const Transaction& tx) {
-  if (config.gas_price.is_zero() || is_seat_claim(config, tx)) return {};
-  if (tx.kind == TransactionKind::native) return tx.gas_price.is_zero() ? config.gas_price : tx.gas_price;
-  return tx.type < 2 ? tx.gas_price : std::min(tx.gas_price, tx.max_priority_fee);
-}
-
 std::int32_t number_of(Code code) { return static_cast<std::int32_t>(code); }
 using hanse::number_of;
 
 Result<void> store_abi(state::Journal& journal, const Transaction& tx, const Address& contract) {
   if (tx.kind != TransactionKind::native || tx.abi.empty()) return {};
   return journal.set_row("abi", contract, to_bytes(tx.abi));
+}
+
+// A message with the price and gas limit that its sender's state gives it, and the reason if it cannot start.
+struct CheckedMessage {
+  vm::Message message;
+  std::optional<Code> rejection;
+};
+
+CheckedMessage check_message(Workspace& workspace, const GroupConfig& config, const Transaction& tx) {
+  CheckedMessage checked{message_for(config, tx), std::nullopt};
+  vm::Message& message = checked.message;
+  const bool is_claim = is_seat_claim(config, tx);
+  if (!is_claim && config.features.has(Feature::execution_v2) && config.features.has(Feature::governance))
+    checked.rejection = precompiled::sender_rejection(tx.sender, workspace.block.number, workspace.journal);
+  if (checked.rejection || config.gas_price.is_zero()) return checked;
+  if (is_claim || precompiled::is_fee_exempt(config, tx, workspace.journal)) {
+    message.gas_price = {};
+    return checked;
+  }
+  checked.rejection = price_rejection(config, message.gas_price);
+  if (const auto* sender = tx.gas_limit == 0 ? workspace.journal.peek_account(tx.sender) : nullptr)
+    message.gas_limit = affordable_gas_limit(config, tx, sender->balance);
+  return checked;
+}
+
+Code rejection_code(vm::Reason reason) {
+  switch (reason) {
+    case vm::Reason::nonce_too_low:
+      return Code::nonce_used;
+    case vm::Reason::nonce_too_high:
+      return Code::nonce_too_high;
+    case vm::Reason::cannot_pay:
+      return Code::insufficient_funds;
+    case vm::Reason::intrinsic_gas:
+      return Code::intrinsic_gas_too_low;
+    case vm::Reason::sender_has_code:
+      return Code::sender_is_contract;
+    case vm::Reason::init_code_too_long:
+      return Code::init_code_too_long;
+    case vm::Reason::gas_limit_too_high:
+      return Code::gas_limit_too_high;
+    default:
+      return Code::malformed;
+  }
+}
+
+Receipt skipped_receipt(Code reason) {
+  return {.status = number_of(reason), .message = std::string(refusal_sentence(reason))};
 }
 
 }  // namespace
@@ -103,6 +145,7 @@ void put_instead(const GroupConfig& config, const port::BlockOverride& instead, 
   if (instead.base_fee) block.base_fee = *instead.base_fee;
   if (instead.beneficiary) block.beneficiary = *instead.beneficiary;
   if (instead.prevrandao) block.prevrandao = *instead.prevrandao;
+  block.blob_base_fee = instead.blob_base_fee;
 }
 
 vm::Message message_for(const GroupConfig& config, const Transaction& tx) {
@@ -115,7 +158,7 @@ vm::Message message_for(const GroupConfig& config, const Transaction& tx) {
                       .nonce = tx.nonce,
                       .gas_limit = is_native && tx.gas_limit == 0 ? config.tx_gas_limit : tx.gas_limit,
                       .code_size_max = code_size_max(config.features, tx.kind),
-                      .gas_price = gas_price_of(config, tx),
+                      .gas_price = effective_gas_price(config, tx),
                       .value = tx.value,
                       .input = tx.input,
                       .access_list = tx.access_list,
@@ -176,10 +219,12 @@ std::string message_of(const vm::Outcome& outcome) {
 
 Result<Receipt> run_transaction(Workspace& workspace, const GroupConfig& config, const Transaction& tx) {
   Receipt receipt{.version = tx.kind == TransactionKind::native ? tx.type : 1};
-  const vm::Message message = message_for(config, tx);
+  const auto [message, rejection] = check_message(workspace, config, tx);
+  if (const auto& error = workspace.journal.error()) return std::unexpected(*error);
   const U256& gas_price = message.gas_price;
-  const bool fits_u128 = (gas_price.limbs[2] | gas_price.limbs[3]) == 0;   // the EVM's own bound
-  if ((gas_price < config.gas_price && !is_seat_claim(config, tx)) || !fits_u128) {
+  const bool skips_invalid = config.features.has(Feature::execution_v2);
+  if (rejection && skips_invalid) return skipped_receipt(*rejection);
+  if (rejection) {
     receipt.status = number_of(TransactionStatus::not_enough_cash);
     receipt.message = fmt::format("offers {} for a unit of gas; the group asks {}", gas_price.to_decimal(),
                                   config.gas_price.to_decimal());
@@ -188,6 +233,7 @@ Result<Receipt> run_transaction(Workspace& workspace, const GroupConfig& config,
   auto ended = workspace.evm.transact(message);
   if (!ended) return pass(ended);
   vm::Outcome& outcome = *ended;
+  if (outcome.ending == vm::Ending::rejected && skips_invalid) return skipped_receipt(rejection_code(outcome.reason));
   if (tx.kind == TransactionKind::native) refuse_unread(workspace.evm, config, message, outcome);
   receipt.status = status_of(workspace.evm, tx.to, outcome);
   receipt.gas_used = outcome.gas_used;
@@ -203,9 +249,15 @@ Result<Receipt> run_transaction(Workspace& workspace, const GroupConfig& config,
   return receipt;
 }
 
+std::optional<Code> skip_reason(const GroupConfig& config, const Receipt& receipt) {
+  const bool is_admission_code = receipt.status >= number_of(Code::nonce_used);
+  if (!is_admission_code || !config.features.has(Feature::execution_v2)) return std::nullopt;
+  return static_cast<Code>(receipt.status);
+}
+
 Result<Receipt> run_told(Workspace& workspace, const GroupConfig& config, const Transaction& tx, vm::Tracer* tracer) {
   workspace.evm.trace(tracer);
-  if (tracer) tracer->begin(message_for(config, tx), workspace.block, workspace.journal);
+  if (tracer) tracer->begin(check_message(workspace, config, tx).message, workspace.block, workspace.journal);
   auto receipt = run_transaction(workspace, config, tx);
   if (receipt && tracer) tracer->end(receipt->gas_used, receipt->message);
   return receipt;

@@ -29,6 +29,9 @@ vm::Message message_for(const GroupConfig& config, const Transaction& tx);
 Result<Receipt> run_transaction(Workspace& workspace, const GroupConfig& config, const Transaction& tx);
 // The same, told to `tracer`, if there is one.
 Result<Receipt> run_told(Workspace& workspace, const GroupConfig& config, const Transaction& tx, vm::Tracer* tracer);
+// Returns why the transaction with this result of run_transaction is invalid and must be left out of its block. Such a
+// transaction changed no state. Only groups with Feature::execution_v2 skip transactions.
+std::optional<Code> skip_reason(const GroupConfig& config, const Receipt& receipt);
 
 // Diff, roots, places of the receipts and header of a block whose transactions all ran; its receipts are there.
 void complete_block(const BlockContext& context, std::span<const Transaction* const> transactions,

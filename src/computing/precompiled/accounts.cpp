@@ -84,7 +84,22 @@ Result<void> decide(Call& call, const Wish& wish, const Permissions& before) {
   return answer(call, 0);
 }
 
+// A governor's latest request counts: unfreezing takes back its votes to freeze and to abolish, and the reverse.
+Result<void> retract_opposite_votes(Call& call, const Wish& wish) {
+  if (!call.config.features.has(Feature::execution_v2)) return {};
+  for (const AccountStatus status : {AccountStatus::normal, AccountStatus::frozen, AccountStatus::abolished}) {
+    if ((status == AccountStatus::normal) == (wish.status == AccountStatus::normal)) continue;
+    const ProposedChange change = status_change(wish.account, static_cast<std::uint32_t>(status));
+    const auto id = last_proposal_for(call, change.type, wish.account, change.name);
+    if (!id) return pass(id);
+    if (*id == 0) continue;
+    if (auto retracted = retract_vote(call, *id); !retracted) return retracted;
+  }
+  return {};
+}
+
 Result<void> change_status(Call& call, const Wish& wish) {
+  if (auto retracted = retract_opposite_votes(call, wish); !retracted) return retracted;
   const auto before = permissions_of(call, wish.account);
   if (!before) return pass(before);
   const bool is_confirmed = before->frozen_until == 0, is_lifted = wish.status == AccountStatus::normal;

@@ -113,6 +113,39 @@ TEST_P(Accounts, AFreezeThatWasLiftedKeepsNobodyFromAbolishing) {
   EXPECT_EQ(status(), 2);
 }
 
+TEST_P(Accounts, UnfreezingTakesBackTheVoteToFreeze) {
+  EXPECT_EQ(set_status(governor(0), 1), 0);
+  EXPECT_EQ(set_status(governor(0), 0), 0);
+  EXPECT_EQ(code(kProposalManager, "getProposalStatus(uint256)", {U256(1)}), 4) << "withdrawn";
+  EXPECT_EQ(set_status(governor(1), 1), 0);
+  EXPECT_EQ(set_status(governor(1), 0), 0) << "a single governor froze it, so a single one can unfreeze it";
+  EXPECT_EQ(use(), 0);
+}
+
+TEST_P(Accounts, UnfreezingKeepsTheVotesOfOtherGovernors) {
+  govern(5);
+  for (const std::uint16_t number : {0, 1}) set_status(governor(number), 1);
+  EXPECT_EQ(set_status(governor(0), 0), 0);
+  set_status(governor(2), 1);
+  EXPECT_EQ(code(kProposalManager, "getProposalStatus(uint256)", {U256(1)}), 1) << "open";
+  set_status(governor(3), 1);
+  EXPECT_EQ(code(kProposalManager, "getProposalStatus(uint256)", {U256(1)}), 2) << "passed";
+}
+
+TEST_P(Accounts, FreezingTakesBackTheVoteToUnfreeze) {
+  for (const std::uint16_t number : {0, 1}) set_status(governor(number), 1);
+  EXPECT_EQ(set_status(governor(0), 0), kUndecided);
+  EXPECT_EQ(set_status(governor(0), 1), 0);
+  EXPECT_EQ(set_status(governor(1), 0), kUndecided);
+}
+
+TEST_P(Accounts, UnfreezingKeepsTheVoteToFreezeUnderRulesV1) {
+  config.features.bits &= ~(1ull << static_cast<int>(Feature::execution_v2));
+  set_status(governor(0), 1);
+  set_status(governor(0), 0);
+  EXPECT_EQ(code(kProposalManager, "getProposalStatus(uint256)", {U256(1)}), 1) << "open";
+}
+
 TEST_P(Accounts, ASoleGovernorDecidesAlone) {
   govern(1);
   EXPECT_EQ(set_status(governor(0), 1), 0);

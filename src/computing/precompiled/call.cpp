@@ -79,6 +79,26 @@ Result<U256> Call::balance(const Address& address) {
   return found ? Result<U256>((*found)->balance) : pass(found);
 }
 
+Result<void> Call::add_balance(const Address& address, const U256& amount) {
+  if (auto may = may_change(); !may) return may;
+  if (auto paid = charge(kWriteGas); !paid) return paid;
+  auto sum = balance(address);
+  if (!sum) return pass(sum);
+  if (!add_to(*sum, amount)) return fail(Code::refused, "the balance of {} would overflow", to_hex0x(address));
+  journal_.set_balance(address, *sum);
+  return {};
+}
+
+Result<void> Call::subtract_balance(const Address& address, const U256& amount) {
+  if (auto may = may_change(); !may) return may;
+  if (auto paid = charge(kWriteGas); !paid) return paid;
+  auto rest = balance(address);
+  if (!rest) return pass(rest);
+  if (!subtract_from(*rest, amount)) return fail(Code::refused, "the balance of {} is not enough", to_hex0x(address));
+  journal_.set_balance(address, *rest);
+  return {};
+}
+
 Result<bool> Call::create(const Address& address, std::string_view code) {
   if (const auto may = may_change(); !may) return pass(may);
   if (const auto paid = charge(kCreateGas + gas_beyond(code.size(), kWriteByteGas)); !paid) return pass(paid);

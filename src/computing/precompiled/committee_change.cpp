@@ -174,8 +174,16 @@ Result<void> check_permission(Call& call, const ProposedChange& change) {
   return {};
 }
 
+Result<std::int64_t> mint_coins(Call& call, const ProposedChange& change) {
+  const auto amount = U256::from_decimal(change.value);
+  if (!amount || amount->is_zero()) return fail(Code::refused, "the amount must be a positive decimal number of wei");
+  const auto added = call.add_balance(change.account, *amount);
+  return added ? Result<std::int64_t>(0) : pass(added);
+}
+
 Result<std::int64_t> change_permission(Call& call, const ProposedChange& change) {
   using enum ProposalType;
+  if (change.type == mint) return mint_coins(call, change);
   if (change.type == deploy_type) return set_deploy_rule(call, change.weight);
   if (change.type == administrator) return set_admin(call, change.contract, change.account);
   if (change.type == account_status) return set_account_status(call, change.account, change.weight);
@@ -200,7 +208,7 @@ Result<void> rehearse_changes(Call& call, Changes changes) {
 }  // namespace
 
 Result<void> check_changes(Call& call, Changes changes) {
-  if (changes.size() > 1) return rehearse_changes(call, changes);
+  if (changes.size() > 1 || changes.front().type == ProposalType::mint) return rehearse_changes(call, changes);
   const auto committee = changed_committee(call, changes);
   if (!committee) return pass(committee);
   const auto config = changed_config(call, changes);

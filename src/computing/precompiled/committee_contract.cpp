@@ -116,7 +116,7 @@ Result<void> propose_node_removal(Call& call) {
 }
 
 // With the members that its type uses and no others: they say which proposals are about the same.
-Result<ProposedChange> only_used(const ProposedChange& given) {
+Result<ProposedChange> only_used(const GroupConfig& config, const ProposedChange& given) {
   ProposedChange change{.type = given.type};
   switch (given.type) {
     case governor:
@@ -151,6 +151,11 @@ Result<ProposedChange> only_used(const ProposedChange& given) {
     case threshold:
       change.name = in_lower_case(given.name), change.rate = given.rate;
       return change;
+    case mint:
+      if (!config.features.has(Feature::execution_v2)) break;
+      change.account = given.account;
+      change.value = given.value;
+      return change;
     case none:
       break;
   }
@@ -169,7 +174,7 @@ Result<ProposedChange> change_in(Call& call, abi::Reader& list) {
   change.weight = arguments.small();
   change.rate = static_cast<std::uint8_t>(std::min(arguments.small(), 255u));
   change.adds = arguments.flag();
-  return arguments.error() ? std::unexpected(*arguments.error()) : only_used(change);
+  return arguments.error() ? std::unexpected(*arguments.error()) : only_used(call.config, change);
 }
 
 // A governor is not frozen; one that leaves by the same proposal may be.

@@ -39,6 +39,7 @@ std::optional<Subject> subject_of(ProposalType type) {
     case administrator:
       return Subject::contracts;
     case account_status:
+    case mint:
       return Subject::accounts;
     default:
       return std::nullopt;
@@ -71,7 +72,7 @@ bool counts(const CommitteeVote& vote, const Governor& governor, const Committee
 bool needs_two_thirds(ProposalType type) {
   using enum ProposalType;
   return type == governor || type == rates || type == vote_computer || type == node_weight || type == node_removal ||
-         type == threshold;
+         type == threshold || type == mint;
 }
 
 std::vector<ProposedChange> with_seats_as_members(std::vector<ProposedChange> changes) {

@@ -28,7 +28,8 @@ enum class ProposalType : std::uint8_t {
   node_weight = 51,     // name: of the node; weight, adds
   node_removal = 52,    // name
   account_status = 61,  // account; weight, name: the status
-  threshold = 101       // name: of the subject; rate: percent, 0: the least
+  threshold = 101,      // name: of the subject; rate: percent, 0: the least
+  mint = 102            // account; value: wei, in decimal. Needs Feature::execution_v2
 };
 
 struct ProposedChange {
@@ -164,6 +165,9 @@ Result<std::uint64_t> propose(Call& call, std::vector<ProposedChange> changes,
                               BlockNumber voting_blocks = kVotingBlocks);
 Result<void> vote(Call& call, std::uint64_t id, bool agrees);
 Result<void> withdraw(Call& call, std::uint64_t id);
+// Removes the caller's vote in favour of an open proposal, if there is one. A proposal that is left without a vote in
+// favour is withdrawn.
+Result<void> retract_vote(Call& call, std::uint64_t id);
 // Counts once more, for what has changed since the last vote. Whoever calls it decides nothing.
 Result<ProposalStatus> settle(Call& call, std::uint64_t id);
 

@@ -82,6 +82,8 @@ Result<std::string> value_before(Call& call, const ProposedChange& change) {
       auto config = planned_config(call);
       return config ? Result<std::string>(value_in(std::move(*config), change)) : pass(config);
     }
+    case mint:
+      return std::string();
     default:
       return permission_of_change(call, change);
   }
@@ -101,6 +103,7 @@ std::string value_after(const ProposedChange& change) {
     case administrator:
       return to_hex0x(change.account);
     case setting:
+    case mint:
       return change.value;
     case node_removal:
       return {};

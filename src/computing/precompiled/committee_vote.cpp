@@ -246,6 +246,21 @@ Result<void> withdraw(Call& call, std::uint64_t id) {
   return store(call, id, open->proposal);
 }
 
+Result<void> retract_vote(Call& call, std::uint64_t id) {
+  const auto committee = committee_of_caller(call);
+  if (!committee) return pass(committee);
+  auto found = proposal_of(call, id);
+  if (!found) return pass(found);
+  if (!*found || status_at(**found, *committee, call.number) != ProposalStatus::open) return {};
+  CommitteeProposal& proposal = **found;
+  const auto is_in_favour = [&](const CommitteeVote& vote) { return vote.agrees && counts(vote, *committee); };
+  const auto is_own = [&](const CommitteeVote& vote) { return is_in_favour(vote) && vote.voter() == voter_in(call); };
+  if (std::erase_if(proposal.votes, is_own) == 0) return {};
+  if (std::ranges::none_of(proposal.votes, is_in_favour)) proposal.status = ProposalStatus::withdrawn;
+  if (auto recorded = record(call, proposal, *committee); !recorded) return recorded;
+  return store(call, id, proposal);
+}
+
 Result<ProposalStatus> settle(Call& call, std::uint64_t id) {
   const auto committee = committee_of(call);
   if (!committee) return pass(committee);

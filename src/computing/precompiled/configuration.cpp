@@ -6,6 +6,7 @@
 #include "codec/tars.hpp"
 #include "computing/precompiled/members.hpp"
 #include "computing/precompiled/precompiled.hpp"
+#include "protocol/committee.hpp"
 #include "protocol/settings.hpp"
 
 namespace hanse::precompiled {
@@ -30,6 +31,8 @@ GroupConfig decoded(BytesView row) {
 
 // A price that the caller itself cannot pay might be one that nobody can: it would then stand for ever.
 Result<void> check_price(Call& call, const GroupConfig& next) {
+  const bool votes_are_free = call.config.features.has(Feature::execution_v2) && is_committee_contract(call.callee.to);
+  if (votes_are_free && call.callee.depth == 0) return {};
   U256 cost = next.gas_price;
   const auto balance = call.balance(call.callee.from);
   if (!balance) return pass(balance);

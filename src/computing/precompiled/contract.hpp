@@ -44,6 +44,9 @@ class Call {
 
   Result<const state::Journal::AccountState*> account(const Address& address);  // with its code
   Result<U256> balance(const Address& address);
+  // Create and destroy coins. They fail if the balance would overflow or become negative.
+  Result<void> add_balance(const Address& address, const U256& amount);
+  Result<void> subtract_balance(const Address& address, const U256& amount);
   // An account whose code says what it is, and is never run. False: there is something at the address.
   Result<bool> create(const Address& address, std::string_view code);
   // Marks an account of which rows restrict something (permissions.hpp): the gate asks for no others.

@@ -9,6 +9,7 @@
 #include "computing/precompiled/contract.hpp"
 #include "computing/precompiled/permission_gate.hpp"
 #include "computing/precompiled/privacy_contracts.hpp"
+#include "computing/precompiled/sender_rules.hpp"
 #include "computing/precompiled/table_rows.hpp"
 #include "protocol/rotation.hpp"
 
@@ -119,6 +120,10 @@ vm::Contracts contracts(const GroupConfig& config) {
     contracts.created = [](const Address& contract, vm::Evm& evm) {
       record_contract(evm.journal(), contract, evm.origin());
     };
+    if (config.features.has(Feature::execution_v2))
+      contracts.may_delegate = [](const Address& authority, vm::Evm& evm) {
+        return !sender_rejection(authority, evm.block().number, evm.journal());
+      };
   }
   return contracts;
 }

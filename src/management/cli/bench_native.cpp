@@ -10,6 +10,7 @@
 #include "base/hex.hpp"
 #include "codec/abi.hpp"
 #include "management/cli/bench_setup.hpp"
+#include "management/cli/test_accounts.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -49,19 +50,37 @@ Result<Terms> learn(sdk::JsonRpcClient& client, const std::string& group) {
   return Terms{group, parsed["chainID"], suite == 1 ? Suite::sm : Suite::standard, number.get<BlockNumber>() + kBlocksToLive};
 }
 
+// Each user has a key of its own. Where gas has a price, the users share the test accounts, which have coins.
+Result<std::vector<sdk::Account>> native_senders(sdk::JsonRpcClient& client, const Terms& terms) {
+  const auto setting = client.call("getSystemConfigByKey", Json::array({terms.group, "", "tx_gas_price"}).dump());
+  if (!setting) return pass(setting);
+  const Json parsed = Json::parse(*setting, nullptr, false);
+  const bool is_free = !parsed.contains("value") || parsed["value"] == "0x0";
+  std::vector<sdk::Account> senders;
+  for (std::size_t i = 0; i < kUsers; ++i) {
+    const auto account =
+        is_free ? sdk::Account::generate(terms.suite)
+                : sdk::Account::from_hex(terms.suite, kTestAccountSecrets[i % std::size(kTestAccountSecrets)]);
+    if (!account) return pass(account);
+    senders.push_back(*account);
+  }
+  return senders;
+}
+
 }  // namespace
 
 Result<std::vector<SignedTransaction>> prepare_native_load(const std::string& group, const std::vector<std::string>& urls, std::size_t count) {
   sdk::JsonRpcClient client(urls.front());
   const auto terms = learn(client, group);
   if (!terms) return pass(terms);
-  const sdk::Account any = sdk::Account::generate(terms->suite);
+  const auto accounts = native_senders(client, *terms);
+  if (!accounts) return pass(accounts);
+  const std::vector<sdk::Account>& senders = *accounts;
+  const sdk::Account& any = senders.front();
   for (std::size_t i = 0; i < kUsers; ++i) {
     const auto saved = client.call("sendTransaction", signed_call(*terms, any, "userSave(string,uint256)", {user(i), U256(1'000'000'000)}));
     if (!saved) return pass(saved);
   }
-  std::vector<sdk::Account> senders;                 // a key of its own for each user
-  for (std::size_t i = 0; i < kUsers; ++i) senders.push_back(sdk::Account::generate(terms->suite));
   std::vector<SignedTransaction> transactions(count);
   const std::size_t thread_count = core_count();
   std::vector<std::jthread> threads;

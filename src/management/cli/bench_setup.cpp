@@ -84,7 +84,9 @@ Result<BlockNumber> fund_fresh(sdk::Web3Client& client, const std::vector<Sender
   auto nonce = client.next_nonce(rich.address);
   if (!nonce) return pass(nonce);
   U256 each = terms.fee;                             // for its gas, and a wei for each transfer
-  if (!multiply_by(each, kTransferGas * count) || !add_to(each, U256(count))) return fail(Code::bad_config, "the gas price is too high");
+  const std::uint64_t gas = terms.workload == Workload::transfer ? kTransferGas : kTokenTransferGas;
+  if (!multiply_by(each, gas * count) || !add_to(each, U256(count)))
+    return fail(Code::bad_config, "the gas price is too high");
   BlockNumber block = 0;
   for (const Sender& sender : senders | std::views::drop(std::size(kTestAccountSecrets))) {
     const auto receipt = send_and_wait(client, rich, {.chain_id = terms.chain_id, .nonce = (*nonce)++, .to = sender.account.address,
@@ -244,6 +246,8 @@ Result<std::vector<SignedTransaction>> prepare_load(Workload workload, const Rec
     return sign_all(terms, {}, count);
   }
   std::vector<Sender> senders = make_senders(urls.size());
+  if (workload != Workload::transfer && !fee->is_zero())
+    if (const auto funded = fund_fresh(client, senders, terms, count); !funded) return pass(funded);
   const auto block = workload == Workload::transfer ? fund_fresh(client, senders, terms, count)
                      : token                        ? share_token(client, senders, terms, count)
                      : workload == Workload::erc20  ? deploy_token(client, senders, terms)

@@ -55,6 +55,12 @@ void add_state_root_option(CLI::App& app, ChainPlan& plan) {
 void add_genesis_options(CLI::App& app, ChainPlan& plan, bool& open) {
   add_consensus_options(app, plan.consensus);
   add_state_root_option(app, plan);
+  app.add_option_function<std::string>(
+         "--execution", [&plan](const std::string& name) { plan.has_execution_v2 = name == "v2"; },
+         "the execution rules: v2, or v1 if a member runs a release without this option; v1 is the default with "
+         "--state-root write-set")
+      ->transform(CLI::IsMember({"v1", "v2"}, CLI::ignore_case))
+      ->default_str("v2");
   app.add_option("--web3-chain-id", plan.web3_chain_id,
                  "the chain id of Ethereum clients (EIP-155) in the first group; the next has the next number")
       ->capture_default_str();

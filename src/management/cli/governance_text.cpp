@@ -84,6 +84,8 @@ std::string words_of(const ProposedChange& change) {
                          change.name == "abolished" ? "abolished for good" : change.name);
     case threshold:
       return threshold_words(change);
+    case mint:
+      return fmt::format("{} wei are minted for {}", change.value, account);
     case none:
       break;
   }

@@ -24,6 +24,12 @@ std::int64_t number_member(const Json& object, const char* key, std::int64_t oth
   return object.is_object() && object.contains(key) && object[key].is_number_integer() ? object[key].get<std::int64_t>() : otherwise;
 }
 
+struct Attempt {
+  std::string nonce;
+  BlockNumber blocks_to_live = 0;
+  std::uint64_t gas_limit = 0;
+};
+
 class NativeGroupClient : public GroupClient {
  public:
   NativeGroupClient(sdk::JsonRpcClient rpc, std::string group) : rpc_(std::move(rpc)), group_(std::move(group)) {}
@@ -39,31 +45,46 @@ class NativeGroupClient : public GroupClient {
 
   Suite suite() const override { return suite_; }
 
-  // No method tells how far ahead a group lets a block limit lie.
+  // No method of this port returns the group's range of block limits, or a balance. So a rejected transaction is signed
+  // again with lower limits. All attempts have the same nonce, so at most one of them can run.
   Result<Outcome> send(const KeyPair& key, const Order& order) override {
-    for (BlockNumber blocks_to_live = kBlocksToLive;; blocks_to_live /= 4) {
-      auto outcome = send_once(key, order, blocks_to_live);
-      if (outcome || blocks_to_live == 1 || !outcome.error().text.contains("BlockLimitCheckFail")) return outcome;
+    const auto gas_max = allowed_gas();
+    if (!gas_max) return pass(gas_max);
+    Attempt attempt{sdk::random_nonce(), kBlocksToLive, *gas_max};
+    const std::uint64_t gas_min = intrinsic_gas({.to = order.to, .input = order.input});
+    for (;;) {
+      auto outcome = send_once(key, order, attempt);
+      if (outcome) return outcome;
+      const Code code = outcome.error().code;
+      if (code == Code::block_limit_failed && attempt.blocks_to_live > 1) attempt.blocks_to_live /= 4;
+      else if (code != Code::insufficient_funds) return outcome;
+      else if (attempt.gas_limit == *gas_max) attempt.gas_limit = 0;  // with execution_v2: all that the sender can pay
+      else if (attempt.gas_limit == 0) attempt.gas_limit = *gas_max / 2;
+      else if (attempt.gas_limit > gas_min) attempt.gas_limit = std::max(attempt.gas_limit / 2, gas_min);
+      else
+        return fail(code,
+                    "insufficient funds: {} cannot pay for gas and value. Send coins to it, or choose another account "
+                    "with --from",
+                    to_hex0x(address_of(suite_, key.public_key)));
     }
   }
 
-  Result<Outcome> send_once(const KeyPair& key, const Order& order, BlockNumber blocks_to_live) {
+  Result<Outcome> send_once(const KeyPair& key, const Order& order, const Attempt& attempt) {
     const auto account = sdk::Account::from_key(suite_, key);
     if (!account) return pass(account);
     const auto head = ask("getBlockNumber", Json::array({""}));
     if (!head) return pass(head);
-    const auto gas_limit = allowed_gas();
-    if (!gas_limit) return pass(gas_limit);
     const BlockNumber number = head->is_number_integer() ? head->get<BlockNumber>() : 0;
     const auto signed_form = signed_with(key, [&] {
       return sdk::sign_native(*account, {.chain_id = chain_id_,
                                          .group_id = group_,
-                                         .block_limit = number + blocks_to_live,
+                                         .block_limit = number + attempt.blocks_to_live,
                                          .to = order.to,
                                          .value = order.value,
                                          .input = order.input,
-                                         .gas_limit = *gas_limit,
-                                         .abi = order.abi});
+                                         .gas_limit = attempt.gas_limit,
+                                         .abi = order.abi,
+                                         .nonce = attempt.nonce});
     });
     if (!signed_form) return pass(signed_form);
     const auto receipt = ask("sendTransaction", Json::array({"", to_hex0x(*signed_form), false}));

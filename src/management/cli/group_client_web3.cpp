@@ -7,6 +7,7 @@
 #include "base/hex.hpp"
 #include "codec/json_writer.hpp"
 #include "crypto/device_key.hpp"
+#include "management/cli/governance.hpp"
 #include "management/cli/group_client.hpp"
 
 namespace hanse::cli {
@@ -33,13 +34,15 @@ class Web3GroupClient : public GroupClient {
             ? call({.to = order.to, .value = order.value, .input = order.input, .from = account->address})
             : Bytes();
     if (!expected) return pass(expected);
+    const auto gas_limit = with_margin(*gas, account->address, order, *price);
+    if (!gas_limit) return pass(gas_limit);
     const auto signed_form = signed_with(key, [&] {
       return sdk::sign_web3(*account, {.chain_id = chain_id_,
                                        .nonce = *nonce,
                                        .to = order.to,
                                        .value = order.value,
                                        .input = order.input,
-                                       .gas_limit = *gas + *gas / 4,
+                                       .gas_limit = *gas_limit,
                                        .fee = *price});
     });
     if (!signed_form) return pass(signed_form);
@@ -79,6 +82,17 @@ class Web3GroupClient : public GroupClient {
   }
 
  private:
+  // Adds a quarter to an estimate, unless the sender cannot pay for that or the group's tx_gas_limit forbids it.
+  Result<std::uint64_t> with_margin(std::uint64_t estimate, const Address& sender, const Order& order, U256 price) {
+    std::uint64_t gas = estimate + estimate / 4;
+    const auto allowed = U256::from_decimal(ask_setting(*this, "tx_gas_limit").value_or(""));
+    if (allowed && *allowed < U256(gas)) gas = std::max(estimate, allowed->limbs[0]);
+    if (price.is_zero()) return gas;
+    const auto balance = client_.balance(sender);
+    if (!balance) return pass(balance);
+    return multiply_by(price, gas) && add_to(price, order.value) && price <= *balance ? gas : estimate;
+  }
+
   // Ethereum's receipts have no output. None: the node keeps no state to trace it in, and what the call answered just
   // before it was sent is all there is.
   std::optional<Bytes> traced_output(const Hash& hash) {

@@ -28,6 +28,9 @@ Result<void> change_openly(GroupClient& group, const MemberOrder& order, const S
                                         : find_account(signers.accounts, signers.from, group.suite());
   if (!key) return pass(key);
   const auto sent = group.send(*key, {.to = built_in(0x1003), .input = input_for(group.suite(), order)});
+  if (!sent && sent.error().code == Code::insufficient_funds && signers.from.empty())
+    return fail(Code::insufficient_funds, "gas has a price in group {}: choose an account that has coins with --from",
+                order.group);
   if (!sent) return pass(sent);
   if (!sent->succeeded) return fail(Code::refused, "group {}: {}", order.group, sent->message);
   if (const auto why = refusal_in(sent->output)) return fail(Code::refused, "group {}: {}", order.group, *why);

@@ -105,6 +105,13 @@ Result<void> read_account_status(Words values, ProposedChange& change) {
   return fail(Code::bad_request, "an account is normal, frozen or abolished, not \"{}\"", values[1]);
 }
 
+Result<void> read_mint(Words values, ProposedChange& change) {
+  const auto amount = values[1].starts_with("0x") ? U256::from_quantity(values[1]) : U256::from_decimal(values[1]);
+  if (!amount) return fail(Code::bad_request, "\"{}\" is not an amount in wei: {}", values[1], amount.error().text);
+  change.value = amount->to_decimal();
+  return read_account(values[0], change.account);
+}
+
 struct Kind {
   std::string_view name;
   ProposalType type;
@@ -124,6 +131,7 @@ constexpr Kind kKinds[] = {
     {"deployer", deploy_right, 2, "ADDRESS 1 (0 takes the right)", read_deploy_right},
     {"admin", administrator, 2, "CONTRACT ADDRESS", read_administrator},
     {"account", account_status, 2, "ADDRESS normal|frozen|abolished", read_account_status},
+    {"mint", mint, 2, "ADDRESS WEI (creates coins)", read_mint},
     {"vote-computer", vote_computer, 1, "CONTRACT", read_vote_computer},
     {"committee-rules", governor, 1, "NUMBER (gives an older committee what newer ones can do)", read_rules},
 };

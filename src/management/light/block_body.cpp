@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "management/light/block_body.hpp"
 
+#include "computing/precompiled/sender_rules.hpp"
 #include "protocol/created_address.hpp"
 #include "protocol/ethereum_header.hpp"
 #include "protocol/status.hpp"
@@ -23,6 +24,7 @@ Transaction as_its_leaf_has_it(Transaction tx) {
 // As the executor charges it. One that was refused before it ran used no gas, and has no price.
 U256 price_paid(const GroupConfig& config, const Transaction& tx, const Receipt& receipt) {
   if (config.gas_price.is_zero() || receipt.gas_used == 0) return {};
+  if (precompiled::is_governance_call(config, tx)) return {};  // not proven: it depends on the committee
   return tx.type < 2 ? tx.gas_price : std::min(tx.gas_price, tx.max_priority_fee);
 }
 
@@ -82,7 +84,8 @@ void complete_receipts(const Block& block, Body& body) {
 }
 
 bool is_price_proven(const Block& block, const Transaction& tx) {
-  return tx.kind == TransactionKind::web3 || block.config.gas_price.is_zero();
+  if (block.config.gas_price.is_zero()) return true;
+  return tx.kind == TransactionKind::web3 && !precompiled::is_governance_call(block.config, tx);
 }
 
 }  // namespace hanse::light

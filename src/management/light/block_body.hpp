@@ -22,7 +22,8 @@ Result<Body> check_body(const Block& block, Body claimed);
 // Fills in the place, gas, price and contract of each receipt. `body` is the block's, or a beginning of it.
 void complete_receipts(const Block& block, Body& body);
 
-// False for a native transaction that paid: its leaf lacks the price that it offered.
+// False for a native transaction that paid: its leaf lacks the price that it offered. Also false for a
+// governance call, which is free if a governor sent it.
 bool is_price_proven(const Block& block, const Transaction& tx);
 
 }  // namespace hanse::light

@@ -21,6 +21,7 @@
 #include "node/queries/node_service.hpp"
 #include "node/runtime/threads.hpp"
 #include "protocol/ports/development_port.hpp"
+#include "scheduling/group/block_pacing.hpp"
 #include "scheduling/txpool/txpool.hpp"
 
 namespace hanse::tracing {
@@ -114,6 +115,7 @@ class DevelopmentChain {
   mutable std::shared_mutex life_mutex_;  // life_, for readers; this thread alone replaces it
   std::unique_ptr<Life> life_;
 
+  group::BlockPacing pacing_;
   std::unique_ptr<txpool::TxPool> pool_;
   std::vector<Body> waiting_;                 // in the pool, by age
   std::vector<txpool::DecidedBlock> recent_;  // as far back as the pool looks

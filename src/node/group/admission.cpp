@@ -48,6 +48,9 @@ std::size_t bytes_in(std::span<const EncodedTransaction> transactions) {
 std::size_t bytes_in(const AdmissionJob& job) {
   std::size_t bytes = 0;
   for_each_list(job, [&](auto list) { bytes += bytes_in(list); });
+  if (const auto* peer = std::get_if<AdmitFromPeer>(&job))
+    for (const TxHistory& history : peer->bodies.histories)
+      bytes += sizeof(history) + history.replaced.size() * Hash::kSize;
   if (const auto* blocks = std::get_if<AdmitBlocks>(&job))
     for (const CertifiedBlock& block : blocks->reply.blocks) bytes += block.proposal.payload.size();
   return bytes;
@@ -278,8 +281,9 @@ void Admission::finish(AdmitFromPeer& job, std::span<Item> items) {
   }
   bodies_.add(bodies);
   if (!summaries.empty())
-    routes_.to_core(
-        group::TransactionsAdmitted{std::move(summaries), job.from, job.bodies.asked, saturation_.is_saturated()});
+    routes_.to_core(group::TransactionsAdmitted{std::move(summaries), job.from, job.bodies.asked,
+                                                saturation_.is_saturated(), job.bodies.submitted_ms,
+                                                std::move(job.bodies.histories)});
 }
 
 void Admission::finish(AdmitBlocks& job, std::span<Item> items) {

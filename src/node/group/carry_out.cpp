@@ -98,7 +98,7 @@ void GroupHost::Impl::leave(Outgoing outgoing) {
 }
 
 // Bodies need not wait for the disk: they promise nothing.
-void GroupHost::Impl::on(group::Gossip& effect) { peers.gossip(effect.hashes); }
+void GroupHost::Impl::on(group::Gossip& effect) { peers.gossip(effect); }
 void GroupHost::Impl::on(group::ServeBlocks& effect) { peers.serve_blocks(effect); }
 
 // The payload is written apart from the record, once for all records and the block that may come of it.

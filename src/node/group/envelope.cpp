@@ -4,6 +4,7 @@
 
 #include "codec/tars.hpp"
 #include "scheduling/group/payload.hpp"
+#include "scheduling/txpool/replacement.hpp"
 #include "scheduling/txpool/txpool.hpp"
 
 namespace hanse::node {
@@ -39,7 +40,11 @@ struct BorrowedTransaction {   // as EncodedTransaction
 struct BorrowedBodies {        // as group::Bodies
   std::vector<BorrowedTransaction> transactions;
   bool asked = false;
-  static void fields(auto& self, auto&& field) { field(1, self.transactions), field(2, self.asked); }
+  TimeMs submitted_ms = 0;
+  std::vector<TxHistory> histories;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.transactions), field(2, self.asked), field(3, self.submitted_ms), field(4, self.histories);
+  }
 };
 
 template <class Value>
@@ -57,6 +62,9 @@ Result<void> check_bounds(const group::BodyRequest& message) {
   return check_count(message.hashes.size(), kBodiesCountMax, "hashes");
 }
 Result<void> check_bounds(const group::Bodies& message) {
+  if (auto good = check_count(message.histories.size(), message.transactions.size(), "histories"); !good) return good;
+  for (const TxHistory& history : message.histories)
+    if (auto good = check_count(history.replaced.size(), txpool::kReplacedMax, "replaced hashes"); !good) return good;
   return check_count(message.transactions.size(), kBodiesCountMax, "transactions");
 }
 Result<void> check_bounds(const group::BlockReply& message) {
@@ -107,8 +115,9 @@ Bytes encode_peer(const group::PeerMessage& message) {
 
 Bytes encode_signed_headers(const SignedHeaders& headers) { return framed(kSignedHeaders, headers); }
 
-Bytes encode_bodies(std::span<const std::shared_ptr<const Transaction>> transactions, bool asked) {
-  BorrowedBodies bodies{{}, asked};
+Bytes encode_bodies(std::span<const std::shared_ptr<const Transaction>> transactions, bool asked, TimeMs submitted_ms,
+                    std::vector<TxHistory> histories) {
+  BorrowedBodies bodies{{}, asked, submitted_ms, std::move(histories)};
   bodies.transactions.reserve(transactions.size());
   for (const auto& tx : transactions) bodies.transactions.push_back({tx->kind, tx->encoded, tx->sender});
   const auto kind = static_cast<std::uint8_t>(kFirstPeer + group::PeerMessage(group::Bodies{}).index());

@@ -46,7 +46,8 @@ Bytes encode_peer(const group::PeerMessage& message);
 Bytes encode_signed_headers(const SignedHeaders& headers);
 
 // Bodies without the copies that a Bodies value would need.
-Bytes encode_bodies(std::span<const std::shared_ptr<const Transaction>> transactions, bool asked);
+Bytes encode_bodies(std::span<const std::shared_ptr<const Transaction>> transactions, bool asked,
+                    TimeMs submitted_ms = 0, std::vector<TxHistory> histories = {});
 
 // Errors: bad_frame (unknown kind, empty), too_large, bad_encoding.
 Result<Envelope> decode_envelope(BytesView bytes);

@@ -10,6 +10,7 @@
 #include "base/check.hpp"
 #include "base/plant.hpp"
 #include "codec/tars.hpp"
+#include "computing/precompiled/sender_rules.hpp"
 #include "node/executors/remote_blocks.hpp"
 #include "storage/ledger/rows.hpp"
 #include "storage/ledger/trie_rows.hpp"
@@ -70,18 +71,20 @@ std::shared_ptr<const state::StateReader> parent_state(const ExecutionJob& job) 
 }
 
 // Not of senders alone: an account that delegated to a contract (EIP-7702) creates others when anybody calls it.
-std::vector<std::pair<Address, std::uint64_t>> nonces_that_rose(const state::StateDiff& diff) {
-  std::vector<std::pair<Address, std::uint64_t>> nonces;
-  const auto nonce_in = [](const std::optional<BytesView>& row) {
-    return row ? tars::decode<state::Account>(*row).value().nonce : 0;  // execution wrote it
+void add_account_changes(const executor::ExecutedBlock& block, ExecutionSummary& summary) {
+  const state::StateDiff& diff = *block.diff;
+  const auto decode = [](const std::optional<BytesView>& row) {
+    return row ? tars::decode<state::Account>(*row).value() : state::Account();  // execution wrote it
   };
   for (std::size_t i = 0; i < diff.size(); ++i) {
-    const auto account = state::account_in(diff[i].key);
-    if (!account) break;
-    const std::uint64_t nonce = nonce_in(diff[i].value);
-    if (nonce > nonce_in(diff.before(i))) nonces.emplace_back(*account, nonce);
+    const auto address = state::account_in(diff[i].key);
+    if (!address) break;
+    const state::Account before = decode(diff.before(i));
+    const state::Account after = decode(diff[i].value);
+    if (after.nonce > before.nonce) summary.nonces.emplace_back(*address, after.nonce);
+    if (after.balance != before.balance) summary.invalidations.balances.emplace_back(*address, after.balance);
   }
-  return nonces;
+  summary.invalidations.blocked = precompiled::blocked_accounts(diff, block.header.number + 1);
 }
 
 }  // namespace
@@ -105,7 +108,10 @@ ExecutionSummary summary_of(const ExecutedProposal& executed) {
   }
   for (std::size_t place = 0; place < ran.size(); ++place)
     if (!ran[place]) summary.not_run.push_back(executed.bodies[place]->identity);
-  summary.nonces = nonces_that_rose(*block.diff);
+  for (const auto& [place, code] : block.skipped)
+    if (code != Code::nonce_too_high)  // it keeps waiting for the missing nonce
+      summary.invalidations.invalid.emplace_back(executed.bodies[place]->identity, code);
+  add_account_changes(block, summary);
   return summary;
 }
 

@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "node/group/peers.hpp"
 
+#include <algorithm>
+
 #include "node/group/envelope.hpp"
 #include "protocol/rotation.hpp"
 #include "scheduling/sync/sources.hpp"
@@ -20,6 +22,17 @@ std::optional<NodeId> imminent_entrant(const ledger::LedgerView& view) {
   constexpr BlockNumber kBlocksAhead = 32;
   if (!is_rotation_due(view.config(), view.head().number + kBlocksAhead)) return std::nullopt;
   return view.config().candidates.front().node;
+}
+
+std::vector<TxHistory> histories_of(std::span<const Body> bodies, std::span<const TxHistory> histories) {
+  std::vector<TxHistory> out;
+  for (const Body& body : bodies) {
+    const auto found = std::ranges::find(histories, body->identity, &TxHistory::hash);
+    if (found == histories.end()) continue;
+    out.push_back(*found);
+    histories = {found + 1, histories.end()};
+  }
+  return out;
 }
 
 }  // namespace
@@ -60,15 +73,16 @@ void Peers::send_to_listeners(SharedBytes bytes) const {
     send_to(listeners, std::move(bytes));
 }
 
-void Peers::gossip(std::span<const Hash> identities) const {
-  const std::vector<Body> found = bodies_.find_all(identities);
+void Peers::gossip(const group::Gossip& gossip) const {
+  const std::vector<Body> found = bodies_.find_all(gossip.hashes);
   const auto entrant = imminent_entrant(*ledger_.view());
   for (std::size_t first = 0; first < found.size();) {
     std::size_t last = first, bytes = 0;
     while (last < found.size() && last - first < kBodiesCountMax && (last == first || bytes < kGossipBytesMax))
       bytes += found[last++]->encoded.size();
-    const auto message =
-        std::make_shared<const Bytes>(encode_bodies(std::span(found).subspan(first, last - first), false));
+    const auto batch = std::span(found).subspan(first, last - first);
+    const auto message = std::make_shared<const Bytes>(
+        encode_bodies(batch, false, gossip.submitted_ms, histories_of(batch, gossip.histories)));
     send_to_sealers(message);
     if (entrant && *entrant != self_) send(*entrant, message);
     first = last;

@@ -37,7 +37,7 @@ class Peers {
   void broadcast(SharedBytes bytes) const;
   void send_to_sealers(SharedBytes bytes) const;
   void send_to_listeners(SharedBytes bytes) const;  // the observers that this node serves
-  void gossip(std::span<const Hash> identities) const;
+  void gossip(const group::Gossip& gossip) const;
 
   // A request beyond the bounds is dropped; its sender asks again.
   void serve_bodies(const NodeId& from, const group::BodyRequest& request);

@@ -2,9 +2,14 @@
 // Copyright the Hanse authors
 #include "node/group/summarize.hpp"
 
+#include <algorithm>
+
 #include "base/plant.hpp"
 #include "codec/tars.hpp"
+#include "computing/precompiled/sender_rules.hpp"
 #include "protocol/any_sender.hpp"
+#include "protocol/fees.hpp"
+#include "protocol/rotation.hpp"
 
 namespace hanse::node {
 namespace {
@@ -18,14 +23,35 @@ Result<bool> is_contract(const state::Account& account, const ledger::LedgerView
   return *code && !(**code).empty() && !((*code)->size() == 23 && equal(BytesView(**code).first(3), kDelegation));
 }
 
-// Whether the balance covers value + gas limit × price; free groups charge no gas.
-bool can_pay(const Transaction& tx, const state::Account& account, const GroupConfig& config) {
-  U256 cost;
-  if (!config.gas_price.is_zero()) {
-    cost = tx.gas_price;
-    if (!multiply_by(cost, gas_limit_of(config, tx))) return false;
+// This node may be a block behind the claimant, so the claim of any candidate counts. Execution has the exact rule.
+bool may_be_seat_claim(const GroupConfig& config, const Transaction& tx) {
+  if (!config.rotation || tx.to != kWorkingSealerManager || tx.kind != TransactionKind::native) return false;
+  return std::ranges::any_of(sealers_and_candidates(config),
+                             [&](const Sealer& one) { return address_of(config.suite, one.node) == tx.sender; });
+}
+
+// Checks what execution checks before a transaction starts, apart from the nonce.
+Result<void> check_sender(const Transaction& tx, const state::Account& account, const ledger::LedgerView& view,
+                          TxSummary& summary) {
+  const GroupConfig& config = view.config();
+  summary.is_fee_exempt = may_be_seat_claim(config, tx);
+  if (summary.is_fee_exempt) return {};
+  if (precompiled::is_governance_call(config, tx)) {
+    const auto exempt = precompiled::is_fee_exempt(config, tx, view);
+    if (!exempt) return pass(exempt);
+    summary.is_fee_exempt = *exempt;
   }
-  return add_to(cost, tx.value) && cost <= account.balance;
+  if (account.is_restricted) {
+    const auto blocked = precompiled::sender_rejection(tx.sender, view.head().number + 1, view);
+    if (!blocked) return pass(blocked);
+    summary.rejection = *blocked;
+  }
+  if (!summary.rejection && tx.kind == TransactionKind::native && gas_limit_of(config, tx) < intrinsic_gas(tx))
+    summary.rejection = Code::intrinsic_gas_too_low;
+  if (summary.rejection || summary.is_fee_exempt) return {};
+  summary.rejection = price_rejection(config, effective_gas_price(config, tx));
+  summary.balance_too_low = !can_pay(config, tx, account.balance);
+  return {};
 }
 
 std::uint64_t saturated(const U256& value) { return value.fits_u64() ? value.limbs[0] : ~std::uint64_t{0}; }
@@ -37,7 +63,7 @@ Result<TxSummary> summary_of(const Transaction& tx, const std::optional<Bytes>& 
   summary.kind = tx.kind;
   summary.nonce = tx.nonce;
   summary.fee_cap = saturated(tx.gas_price);
-  summary.tip = tx.type < 2 ? summary.fee_cap : saturated(tx.max_priority_fee);
+  summary.tip = tx.kind == TransactionKind::native || tx.type < 2 ? summary.fee_cap : saturated(tx.max_priority_fee);
   if (tx.kind == TransactionKind::native) summary.nonce_key = ledger::nonce_key_of(view.config().suite, tx.nonce_text);
   summary.block_limit = tx.block_limit;
   summary.gas_limit = tx.gas_limit;
@@ -50,7 +76,9 @@ Result<TxSummary> summary_of(const Transaction& tx, const std::optional<Bytes>& 
     account = std::move(*stored);
   }
   summary.account_nonce = account.nonce;
-  summary.balance_too_low = !can_pay(tx, account, view.config());
+  summary.balance = account.balance;
+  summary.value = tx.value;
+  if (const auto checked = check_sender(tx, account, view, summary); !checked) return pass(checked);
   const auto contract = is_contract(account, view);
   if (!contract) return pass(contract);
   summary.sender_is_contract = *contract && !view.config().features.has(kAnySender);

@@ -21,6 +21,7 @@ class TestChain {
     genesis.config.block_limit_span = block_limit_span;
     genesis.config.sealers.push_back({key.public_key});
     genesis.config.features.set(Feature::state_trie);
+    genesis.config.features.set(Feature::execution_v2);
     open(kv::open_memory());
   }
 
@@ -39,7 +40,8 @@ class TestChain {
   }
 
   // Of three transactions with an event each; in every second block they are native, and else the last is refused.
-  void append(std::uint64_t change_count) {
+  // With `skips_first`, the first is invalid and left out of the block.
+  void append(std::uint64_t change_count, bool skips_first = false) {
     const auto view = ledger->view();
     const GroupConfig& config = view->config();
     const BlockNumber number = view->head().number + 1;
@@ -51,6 +53,7 @@ class TestChain {
       hanse::append(proposal.payload, ran.emplace_back(&tx)->identity);
       block.receipts.push_back({.gas_used = ran.size() < 3 ? 21'000u : 0, .logs = {{tx.sender, {tx.hash}, {1, 2}}}});
     }
+    if (skips_first) block.receipts.front() = {.status = static_cast<std::int32_t>(Code::insufficient_funds)};
     proposal.head = {.number = number,
                      .parent = view->head().proposal,
                      .time_ms = number,

@@ -7,6 +7,7 @@
 #include <deque>
 
 #include "node/queries/test_chain.hpp"
+#include "node/snapshot/recent_block.hpp"
 #include "node/snapshot/serve.hpp"
 #include "storage/kv/rocksdb/failing_disk.hpp"
 #include "storage/kv/rocksdb/rocks_store.hpp"
@@ -177,6 +178,18 @@ std::map<std::string, Fault> planted_faults() {
       {"silence half-way",
        [](Answer& answer, const Question& question, auto&) { return question.id > 20 && (answer.id = 0, true); }},
   };
+}
+
+TEST(Snapshot, AcceptsBlocksThatSkippedATransaction) {
+  TestChain chain;
+  for (const BlockNumber number : {1, 2}) {
+    chain.append(1, true);
+    const auto view = chain.ledger->view();
+    const auto nonce_keys = check_recent_block(view->config(), number, view->head().header,
+                                               read_recent_block(*view, number, number).value());
+    ASSERT_TRUE(nonce_keys) << nonce_keys.error().text;
+    EXPECT_EQ(ledger::split_hashes(*nonce_keys), view->nonce_keys(number).value());
+  }
 }
 
 TEST(Snapshot, IsNotTakenFromAPeerWithAFault) {

@@ -2,6 +2,8 @@
 // Copyright the Hanse authors
 #include "node/snapshot/recent_block.hpp"
 
+#include <algorithm>
+
 #include "codec/tars.hpp"
 #include "scheduling/ordering/kinds.hpp"
 
@@ -12,6 +14,15 @@ bool is_remembered(const GroupConfig& config, BlockNumber snapshot, BlockNumber 
   return number > snapshot - BlockNumber{config.block_limit_span};
 }
 
+// Removes the items of a proposal that its block did not run.
+template <class Item>
+void erase_not_run(std::vector<Item>& items, const HeaderExtra& extra) {
+  std::vector<Item> ran;
+  for (std::uint32_t place = 0; place < items.size(); ++place)
+    if (!std::ranges::binary_search(extra.not_run, place)) ran.push_back(std::move(items[place]));
+  items = std::move(ran);
+}
+
 }  // namespace
 
 BlockNumber recent_block_count(const GroupConfig& config) {
@@ -20,7 +31,6 @@ BlockNumber recent_block_count(const GroupConfig& config) {
       {kHashesOfContracts, BlockNumber{config.block_limit_span}, ordering::history_needed(consensus_of(config))});
 }
 
-// What the block's limits left out stands at the end of its proposal.
 Result<RecentBlock> read_recent_block(const ledger::LedgerView& view, BlockNumber snapshot, BlockNumber number) {
   auto header = view.header(number);
   if (!header) return pass(header);
@@ -39,7 +49,7 @@ Result<RecentBlock> read_recent_block(const ledger::LedgerView& view, BlockNumbe
   if (!stored) return pass(stored);
   const auto extra = tars::decode<HeaderExtra>(block.header.extra_data);
   if (!extra) return pass(extra);
-  stored->resize(stored->size() - std::min(stored->size(), extra->not_run.size()));
+  erase_not_run(*stored, *extra);
   for (ledger::StoredTransaction& one : *stored) block.ran.push_back({one.kind, std::move(one.encoded), one.sender});
   return block;
 }
@@ -61,7 +71,7 @@ Result<Bytes> check_recent_block(const GroupConfig& config, BlockNumber snapshot
     return wrong("another proposal than its header names");
   if (!has_payload) return Bytes();
   std::vector<Hash> hashes = ledger::split_hashes(proposal.payload);
-  hashes.resize(hashes.size() - std::min(hashes.size(), extra->not_run.size()));
+  erase_not_run(hashes, *extra);
   if (!ran.empty() && ran.size() != hashes.size()) return wrong("other transactions than its proposal");
   Bytes nonce_keys;
   for (std::size_t i = 0; i < ran.size(); ++i) {

@@ -7,6 +7,7 @@
 #include <map>
 
 #include "scheduling/group/block_fill.hpp"
+#include "scheduling/group/block_pacing.hpp"
 #include "scheduling/group/considering.hpp"
 #include "scheduling/group/early_votes.hpp"
 #include "scheduling/group/empty_blocks.hpp"
@@ -80,6 +81,8 @@ struct GroupCore::Parts {
   bool is_held_up() const { return deciding.size() >= std::size_t{2} * limits.window_max; }  // by its disk
   bool feed_certified();
   bool feed_early_votes();
+  void gossip(std::vector<Hash> hashes, Effects& effects) const;
+  bool is_paced() const;
   bool seal();
   bool others_pause() const;
   bool seal_empty_block();
@@ -114,6 +117,7 @@ struct GroupCore::Parts {
   TimeMs now = 0, decided_at = 0, housekept_at = 0, dropped_at = 0;
   TimeMs overshoot = 0;  // as in Tick
   BlockFill fill;
+  BlockPacing pacing;
   IdleGossip idle_gossip;
   std::string halt_reason;
 };

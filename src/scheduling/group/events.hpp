@@ -29,9 +29,10 @@ struct SyncStatus {                 // sent on connect, on each decision and fro
   TimeMs clock_ms = 0;              // of the sender; 0: it does not say
   bool silent = false;              // it votes for nothing: halted, its votes lost, or held up by its disk
   BlockNumber first_whole = 0;      // it does not keep the blocks below; 0: it keeps all
+  std::uint64_t supported_features = 0;  // as in PeerHead
   static void fields(auto& self, auto&& field) {
     field(1, self.number), field(2, self.header), field(3, self.epoch), field(4, self.view);
-    field(5, self.clock_ms), field(6, self.silent), field(7, self.first_whole);
+    field(5, self.clock_ms), field(6, self.silent), field(7, self.first_whole), field(8, self.supported_features);
   }
 };
 struct BlockRequest {               // blocks first … first + count − 1
@@ -59,7 +60,11 @@ struct BodyRequest {                // the host answers from its body store, wit
 struct Bodies {                     // gossip of new transactions (`asked` false) or the answer to a BodyRequest
   std::vector<EncodedTransaction> transactions;
   bool asked = false;
-  static void fields(auto& self, auto&& field) { field(1, self.transactions), field(2, self.asked); }
+  TimeMs submitted_ms = 0;                // as in TxHistory, for the transactions that have no entry in `histories`
+  std::vector<TxHistory> histories = {};  // in the order of `transactions`
+  static void fields(auto& self, auto&& field) {
+    field(1, self.transactions), field(2, self.asked), field(3, self.submitted_ms), field(4, self.histories);
+  }
 };
 struct StandingRequest {  // of a sealer that lost its votes (Replica::question)
   std::uint64_t question = 0;
@@ -94,6 +99,8 @@ struct TransactionsAdmitted {                                         // bodies 
   std::optional<NodeId> from;                                         // none: from a client of this node
   bool asked = false;                                                 // they answer a BodyRequest
   bool saturated = false;                                             // they come as fast as the host checks
+  TimeMs submitted_ms = 0;                                            // as in Bodies
+  std::vector<TxHistory> histories = {};
 };
 struct Verified { std::uint64_t token = 0; bool good = false; };      // answers Verify
 struct Executed { ExecutionSummary summary; };                        // answers Execute
@@ -116,7 +123,12 @@ using ordering::VotesLostRecord;
 
 // ---- effects ----
 struct SendPeer { std::optional<NodeId> to; PeerMessage message; };   // none: to every connected member
-struct Gossip { std::vector<Hash> hashes; };                          // bodies of client transactions, to all sealers
+// Sends the bodies of these transactions to all sealers. The other members are those of Bodies.
+struct Gossip {
+  std::vector<Hash> hashes;
+  TimeMs submitted_ms = 0;
+  std::vector<TxHistory> histories = {};
+};
 struct ServeBlocks { NodeId to; BlockNumber first = 0; std::uint32_t count = 0; };   // host reads the ledger, bounded
 struct Append {                                                       // decided: ledger rows, state diff, certificate and
   Proposal proposal;                                                  // the erasure of consensus records <= number, one

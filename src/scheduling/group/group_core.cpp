@@ -53,13 +53,17 @@ void GroupCore::Parts::on(const Tick& tick, Effects& effects) {
                      sync.highest_known() > replica->decided().number, asked);
   considering.on_tick(*replica, pool, now, effects);
   spread_status(effects);
-  if (auto due = idle_gossip.due(*replica, pool, now, decided_at, limits.view_timeout_ms); !due.empty())
-    effects.push_back(Gossip{std::move(due)});
+  gossip(idle_gossip.due(*replica, pool, now, decided_at, limits.view_timeout_ms), effects);
   if (now - housekept_at < kHousekeepingMs) return;
   housekept_at = now;
   for (const auto& [hash, code] : pool.expire(now)) effects.push_back(Verdict{hash, code});
-  if (auto again = pool.to_gossip_again(now, kGossipAgainMs, kGossipAgainMax); !again.empty())
-    effects.push_back(Gossip{std::move(again)});
+  gossip(pool.to_gossip_again(now, kGossipAgainMs, kGossipAgainMax), effects);
+}
+
+void GroupCore::Parts::gossip(std::vector<Hash> hashes, Effects& effects) const {
+  if (hashes.empty()) return;
+  auto histories = pool.histories(hashes, now);
+  effects.push_back(Gossip{std::move(hashes), now, std::move(histories)});
 }
 
 // Since when there is something for a leader to propose.
@@ -108,6 +112,7 @@ void GroupCore::Parts::on(const PeerChanged& event, Effects& effects) {
   }
   listeners.connected(event.peer);
   send_status(event.peer, effects);
+  gossip(pool.replacements(kGossipAgainMax), effects);
 }
 
 void GroupCore::Parts::on(const TransactionsAdmitted& event, Effects& effects) {
@@ -115,15 +120,21 @@ void GroupCore::Parts::on(const TransactionsAdmitted& event, Effects& effects) {
   std::vector<Verdict> refused;
   const bool from_client = !event.from;
   fill.is_saturated = event.saturated;
+  const TxHistory fresh{.submitted_ms = event.submitted_ms};
+  std::map<Hash, const TxHistory*> histories;
+  for (const TxHistory& history : event.histories) histories[history.hash] = &history;
   for (const auto& tx : event.transactions) {
-    const auto code = pool.add(tx, now, from_client, event.asked);
+    const auto history = histories.find(tx.hash);
+    const auto code =
+        pool.add(tx, now, from_client, event.asked, history == histories.end() ? fresh : *history->second);
+    if (!code && tx.kind == TransactionKind::native) pacing.note(tx.block_limit, replica->decided().number, now);
     if (!code) accepted.push_back(tx.hash);
     else if (from_client) refused.push_back({tx.hash, *code});
   }
   // The same transaction may stand here several times. Clients are told by its hash: that it was taken comes first.
   if (!accepted.empty()) effects.push_back(Accepted{accepted, from_client});
   std::ranges::move(refused, std::back_inserter(effects));
-  if (from_client && !accepted.empty()) effects.push_back(Gossip{std::move(accepted)});
+  gossip(from_client ? std::move(accepted) : pool.take_missed_replacements(), effects);
 }
 
 void GroupCore::Parts::on(const PeerReceived& event, Effects& effects) {
@@ -131,11 +142,12 @@ void GroupCore::Parts::on(const PeerReceived& event, Effects& effects) {
 }
 
 void GroupCore::Parts::on_message(const NodeId& from, const SyncStatus& message, Effects&) {
-  sync.on_status({from, message.number, message.header, message.first_whole}, now);
+  sync.on_status({from, message.number, message.header, message.first_whole, message.supported_features}, now);
   if (message.epoch > replica->epoch() && is_sealer(replica->config(), from))
     sync.hurry(message.number);  // this node may have to vote now
   peer_notes.note(from, message.clock_ms, message.silent, now);
   replica->note_clock(peer_notes.clock_ahead().value_or(0));
+  replica->on_member_report(from, {message.number, message.epoch, message.view, message.silent});
   replica->on_peer_view(from, message.epoch, message.view, asked);
 }
 
@@ -204,7 +216,7 @@ void GroupCore::Parts::answer(ordering::Decide& effect, Effects& effects) {
   for (const auto& hash : hashes_of(effect.proposal.payload))
     if (!left_out.contains(hash) || PLANTED(left_out_forgotten)) block.hashes.push_back(hash);
   const bool ends_epoch = summary.next_config.has_value();
-  empty_blocks.decided(number, !effect.proposal.payload.empty());
+  empty_blocks.decided(number, !block.hashes.empty());
   deciding[number] = summary.header;
   decided_at = now;
   idle_gossip.decided();
@@ -217,6 +229,7 @@ void GroupCore::Parts::answer(ordering::Decide& effect, Effects& effects) {
   effects.push_back(Decided{number, summary.header, block.hashes});
   for (const auto& [hash, code] : pool.decided(block, summary.proposal, summary.not_run, summary.nonces))
     effects.push_back(Verdict{hash, code});
+  for (const auto& [hash, code] : pool.invalidate(summary.invalidations)) effects.push_back(Verdict{hash, code});
   pool.cool_down(summary.heavy);
   if (block.hashes.size() > summary.heavy.size()) light_decided_at = now;
   if (const auto it = feeding.find(number); it != feeding.end() && it->second == summary.proposal) feeding.erase(it);
@@ -292,13 +305,20 @@ bool GroupCore::Parts::feed_early_votes() {
   return !due.empty();
 }
 
+// The pause stays well below the view timeout, or the other sealers would replace this leader.
+bool GroupCore::Parts::is_paced() const {
+  const TimeMs pause_ms = pacing.pause_ms(replica->decided().number, decided_at);
+  return !fill.has_backlog && now - decided_at < std::min(pause_ms, limits.view_timeout_ms / 4);
+}
+
 // At once when nothing is in flight; under load only full proposals go beside those in flight.
 bool GroupCore::Parts::seal() {
   if (others_pause()) pool.end_cooldowns();
   const auto number = replica->may_propose();
   if (!number) return false;
   const auto& config = replica->config();
-  const bool must_be_full = replica->undecided_in_flight() || fill.waits(now - decided_at, limits.view_timeout_ms);
+  const bool must_be_full =
+      replica->undecided_in_flight() || fill.waits(now - decided_at, limits.view_timeout_ms) || is_paced();
   if (must_be_full && !pool.can_seal(*number, config.tx_count_limit)) return false;
   auto sealable = pool.seal(*number, config.tx_count_limit, config.block_gas_limit);
   auto ancestors = replica->undecided_ancestors(replica->tip().value_or(replica->decided().proposal));
@@ -366,7 +386,7 @@ void GroupCore::Parts::spread_status(Effects& effects) {
 
 void GroupCore::Parts::send_status(std::optional<NodeId> to, Effects& effects) {
   effects.push_back(SendPeer{to, SyncStatus{appended, appended_header, replica->epoch(), replica->view(),
-                                            now - overshoot, is_silent(), first_whole}});
+                                            now - overshoot, is_silent(), first_whole, Features::known().bits}});
   if (const auto question = replica->question()) effects.push_back(SendPeer{to, StandingRequest{*question}});
 }
 

@@ -39,6 +39,7 @@ void Sync::on_status(const PeerHead& head, TimeMs now) {
   const BlockNumber number = std::clamp<BlockNumber>(head.number, 0, kClaimMax);
   PeerState& state = peers_[head.node];
   state.number = number, state.header = head.header, state.first_whole = head.first_whole;
+  state.supported_features = head.supported_features;
   // Statuses may overtake one another on the way, so a little less than before is not a lie.
   if (number + limits_.blocks_per_request_max < state.claimed) penalise(head.node, now);
   state.claimed = std::max(state.claimed, number);
@@ -49,6 +50,7 @@ void Sync::on_peer(const NodeId& peer, bool connected) {
   state.connected = connected;
   if (connected) return;
   state.claimed = state.number = state.first_whole = 0, state.header = {};
+  state.supported_features = 0;
   state.late.reset();
   std::erase_if(flights_, [&peer](const Flight& flight) { return flight.peer == peer; });
 }
@@ -272,7 +274,7 @@ bool Sync::behind() const {
 std::vector<PeerHead> Sync::peers() const {
   std::vector<PeerHead> heads;
   for (const auto& [id, peer] : peers_)
-    if (peer.connected) heads.push_back({id, peer.number, peer.header, peer.first_whole});
+    if (peer.connected) heads.push_back({id, peer.number, peer.header, peer.first_whole, peer.supported_features});
   return heads;
 }
 

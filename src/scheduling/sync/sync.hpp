@@ -73,6 +73,7 @@ class Sync {
     BlockNumber number = 0;                     // and what it said last
     Hash header;
     BlockNumber first_whole = 0;
+    std::uint64_t supported_features = 0;
     bool connected = false;
     TimeMs excluded_until = 0;
     TimeMs penalty = 0;                         // the last one; the next is twice as long

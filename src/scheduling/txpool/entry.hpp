@@ -38,6 +38,10 @@ struct Entry {
   std::optional<TimeMs> includable_since;  // first became ready; never moves while it waits, but for a cooldown
   std::uint64_t gas = 0;                   // that it may use, as its sender's last heavy ones did; zero: nobody knows
   TimeMs gossiped_at = 0;
+  std::optional<U256> reserved;  // of the sender's balance, while it waits
+  TimeMs submitted_ms = 0;       // as in TxHistory
+  std::vector<Hash> replaced;    // as in TxHistory
+  TimeMs repeat_after_ms = 0;    // limits how often it is gossiped in response to a transaction that it replaced
   OrderLink in_by_age, in_ready, in_ready_since, in_to_gossip, in_by_block_limit;
 };
 

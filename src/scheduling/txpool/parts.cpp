@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "protocol/rotation.hpp"
+#include "scheduling/txpool/replacement.hpp"
 
 namespace hanse::txpool {
 
@@ -25,6 +26,7 @@ TxPool::Parts::Place TxPool::Parts::place_of(const TxSummary& tx) {
 void TxPool::Parts::take_config(const GroupConfig& config) {
   span = config.block_limit_span;
   gas_limit = config.tx_gas_limit;
+  funds.set_price(config.gas_price);
   if (const auto next = entrant_account(config); std::exchange(entrant, next) != next) seat_claim.reset();
   if (std::exchange(web3_chain_id, config.web3_chain_id) != config.web3_chain_id) chain_id_since = head;
 }
@@ -34,6 +36,7 @@ std::optional<Code> TxPool::Parts::config_refusal(const TxSummary& tx) const {
   if (gas_limit == 0) return Code::wrong_group;
   if (tx.gas_limit > gas_limit) return Code::gas_limit_too_high;
   if (tx.kind == TransactionKind::web3 && tx.read_at < chain_id_since) return Code::wrong_chain_id;
+  if (funds.is_underpriced(tx)) return Code::underpriced;
   return std::nullopt;
 }
 
@@ -44,14 +47,19 @@ std::optional<Code> TxPool::Parts::refusal(const TxSummary& tx, const Place& pla
   if (const auto code = config_refusal(tx)) return code;
   if (tx.kind == TransactionKind::web3) {
     if (tx.nonce < place.account_nonce) return Code::nonce_used;
-    if (place.rival && (place.rival->listed || !outbids(tx, place.rival->tx, is_later))) return Code::already_accepted;
+    if (place.rival && (place.rival->listed || !outbids(tx, place.rival->tx, is_later)))
+      return has_replaced(*place.rival, tx.hash) ? Code::replaced : Code::already_accepted;
+    if (tx.nonce - place.account_nonce > limits.nonce_gap_max)  // behind a full backlog, trying again later helps
+      return place.sender != nullptr && place.sender->waiting_count >= limits.per_sender_max ? Code::pool_full
+                                                                                             : Code::nonce_too_high;
   } else {
     const auto slot = native_nonces.find(tx.nonce_key);
     if (slot != native_nonces.end() && slot->second.waiting) return Code::nonce_used;
     if (tx.nonce_in_ledger || recent.nonce_used(tx.nonce_key, head + 1, span)) return Code::nonce_used;
     if (!limit_allows(tx, head + 1)) return Code::block_limit_failed;
   }
-  if (tx.balance_too_low) return Code::insufficient_funds;
+  if (tx.rejection) return tx.rejection;
+  if (tx.balance_too_low || !funds.can_afford(tx, place.sender)) return Code::insufficient_funds;
   if (tx.sender_is_contract) return Code::sender_is_contract;
   return full(tx, place, from_client) ? std::optional(Code::pool_full) : std::nullopt;
 }
@@ -62,9 +70,9 @@ bool TxPool::Parts::full(const TxSummary& tx, const Place& place, bool from_clie
   if (queue_full(tx, place)) return true;
   if (place.rival) return bytes - place.rival->tx.size + tx.size > limits.bytes_max;
   if (by_age.size() >= limits.count_max * (from_client ? 1 : 2) || bytes + tx.size > limits.bytes_max) return true;
-  if (tx.kind == TransactionKind::native) return false;
-  if (place.sender && place.sender->waiting_count >= limits.per_sender_max) return true;
-  return tx.nonce - place.account_nonce > limits.nonce_gap_max;   // the nonce check came first: it is not below
+  // A transaction that fills a nonce gap is always accepted: the others wait for it.
+  return place.sender != nullptr && place.sender->waiting_count >= limits.per_sender_max &&
+         place.sender->slots.lower_bound(tx.nonce) == place.sender->slots.end();
 }
 
 // What waits for a missing nonce may wait until it expires. It costs its sender nothing, so it takes no more than a quarter.
@@ -107,6 +115,7 @@ void TxPool::Parts::start_waiting(Entry& entry, bool from_client) {
   }
   if (outbid_one) refuse(*outbid_one, Code::nonce_used, outbid);  // its place is taken: the sender is never without one
   settle(entry);
+  if (!funds.reserve(entry)) evict_overdrafts_after(entry);
 }
 
 void TxPool::Parts::stop_waiting(Entry& entry) {
@@ -114,6 +123,7 @@ void TxPool::Parts::stop_waiting(Entry& entry) {
   set_ready(entry, false);
   set_queued(&entry, false);
   entry.waiting = false;
+  funds.release(entry);
   if (seat_claim == entry.tx.hash) seat_claim.reset();
   by_age.erase(entry);
   bytes -= entry.tx.size;

@@ -7,9 +7,11 @@
 #include <boost/unordered/unordered_flat_set.hpp>
 #include <map>
 #include <memory>
+#include <set>
 #include <unordered_map>
 
 #include "scheduling/txpool/entry.hpp"
+#include "scheduling/txpool/funds.hpp"
 #include "scheduling/txpool/recent_blocks.hpp"
 #include "scheduling/txpool/recent_nonces.hpp"
 #include "scheduling/txpool/txpool.hpp"
@@ -51,6 +53,8 @@ struct TxPool::Parts {
   std::size_t queued = 0, queued_bytes = 0;               // waiting ones behind a missing nonce
   std::vector<Hash> released;
   Refusals outbid;
+  Funds funds;
+  std::vector<Hash> missed_replacements;
 
   // A backlog must not cost the entrant of a rotating committee its turn. One of its transactions at a time is taken by
   // a full pool, and sealed first.
@@ -101,6 +105,15 @@ struct TxPool::Parts {
   void refuse(Entry& entry, Code code, Refusals& refusals);
   void refuse_used_nonces(const DecidedBlock& block, std::span<const std::pair<Address, std::uint64_t>> nonces,
                           Refusals& refusals);
+
+  // A peer gossiped `tx`, which lost against `rival`. The peer may not know `rival` yet.
+  void note_outdated_gossip(const TxSummary& tx, Entry& rival);
+  void evict_blocked(const std::map<Address, Code>& blocked, Refusals& refusals);
+  void evict_overdrafts(const std::set<Address>& overdrawn, Refusals& refusals);
+  // `added` filled a nonce gap or replaced a cheaper transaction, and needs funds that later nonces had reserved.
+  void evict_overdrafts_after(const Entry& added);
+  // Updates all reservations after a change of the gas price.
+  void reprice(Refusals& refusals);
 };
 
 }  // namespace hanse::txpool

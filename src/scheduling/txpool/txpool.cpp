@@ -12,6 +12,7 @@
 #include "base/plant.hpp"
 #include "base/probe.hpp"
 #include "scheduling/txpool/parts.hpp"
+#include "scheduling/txpool/replacement.hpp"
 
 namespace hanse::txpool {
 
@@ -27,6 +28,11 @@ TxPool::~TxPool() = default;
 TxPool::TxPool(TxPool&&) noexcept = default;
 
 std::optional<Code> TxPool::add(const TxSummary& tx, TimeMs now, bool from_client, bool asked) {
+  return add(tx, now, from_client, asked, {});
+}
+
+std::optional<Code> TxPool::add(const TxSummary& tx, TimeMs now, bool from_client, bool asked,
+                                const TxHistory& history) {
   Parts& parts = *parts_;
   parts.now = std::max(parts.now, now);
   Entry* known = parts.held(tx.hash);
@@ -34,15 +40,21 @@ std::optional<Code> TxPool::add(const TxSummary& tx, TimeMs now, bool from_clien
     if (known->sender) {                      // its account nonce may have been read later than the first time
       known->sender->raise(tx.account_nonce);
       parts.settle(*known);
+      merge_history(*known, history);
     }
     return Code::already_in_pool;
   }
   const Parts::Place place = parts.place_of(tx);
-  const std::optional<Code> refused = parts.refusal(tx, place, from_client, !asked);
+  const bool is_later = !asked && place.rival != nullptr && is_later_than(*place.rival, tx.hash, history);
+  const std::optional<Code> refused = parts.refusal(tx, place, from_client, is_later);
   if (!refused) {
-    parts.start_waiting(known ? *known : parts.hold(tx, place), from_client);
+    Entry& entry = known ? *known : parts.hold(tx, place);
+    if (known) entry.tx = tx;  // with the sender's current state
+    start_history(entry, history, place.rival, parts.now);
+    parts.start_waiting(entry, from_client);
     return std::nullopt;
   }
+  if (place.rival != nullptr && !is_later && !from_client && !asked) parts.note_outdated_gossip(tx, *place.rival);
   if (known) return refused;
   if (parts.listed.contains(tx.hash)) {   // a live proposal may need the body: never released here
     if (asked) {
@@ -145,12 +157,14 @@ std::vector<Hash> TxPool::take_released() { return std::exchange(parts_->release
 
 Refusals TxPool::set_config(const GroupConfig& config) {
   Parts& parts = *parts_;
+  const bool is_repriced = config.gas_price != parts.funds.price();
   parts.take_config(config);
   std::vector<std::pair<Entry*, Code>> unfit;
   for (Entry& entry : parts.by_age)
     if (const auto code = parts.config_refusal(entry.tx)) unfit.emplace_back(&entry, *code);
   Refusals refusals;
   for (const auto& [entry, code] : unfit) parts.refuse(*entry, code, refusals);
+  if (is_repriced) parts.reprice(refusals);
   return refusals;
 }
 
@@ -276,6 +290,7 @@ std::size_t TxPool::queued() const { return parts_->queued; }
 
 Waiting TxPool::waiting(const std::optional<Address>& sender) const {
   Waiting out;
+  out.decided = parts_->head;
   std::unordered_map<Address, std::uint64_t> gaps;  // the first nonce that is missing
   const auto add = [&](const TxSummary& tx) {
     bool follows = true;

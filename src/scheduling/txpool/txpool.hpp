@@ -38,6 +38,7 @@ struct DecidedBlock {
 
 struct Waiting {
   std::vector<Hash> pending, queued;  // could be sealed now, in time; behind a nonce that is missing
+  BlockNumber decided = 0;            // the last block whose transactions have left the pool
 };
 
 class TxPool {
@@ -50,9 +51,12 @@ class TxPool {
   // pool or chain, pool nonce, ledger nonce and block limit, balance, pool full. nullopt: it waits now. A web3
   // transaction takes the place of one that waits with its sender and nonce if it outbids it (entry.hpp) and no live
   // proposal lists the other; else already_accepted. Whoever hears of both ends with the dearer one, in either order;
-  // where none is dearer, with the later one.
+  // where none is dearer, with the one that was submitted later. A replaced one cannot displace its replacement.
+  // The sender's balance must also cover its waiting transactions with lower nonces.
   // `asked`: it is held even if it may not wait, as long as a live proposal (proposed() comes first) lists it.
   std::optional<Code> add(const TxSummary& tx, TimeMs now, bool from_client, bool asked);
+  // The same for a transaction whose history a peer has sent. `history.hash` is not read.
+  std::optional<Code> add(const TxSummary& tx, TimeMs now, bool from_client, bool asked, const TxHistory& history);
 
   bool holds(const Hash& hash) const;          // its body is at hand
   bool waits(const Hash& hash) const;          // held, and may be sealed here in time
@@ -84,13 +88,16 @@ class TxPool {
                                              std::span<const Hash> not_run,
                                              std::span<const std::pair<Address, std::uint64_t>> nonces);
 
+  // Call after decided(). Removes the transactions that the block made invalid, and returns those of clients.
+  std::vector<std::pair<Hash, Code>> invalidate(const Invalidations& changes);
+
   // After decided(), with ExecutionSummary::heavy: who used much gas sits out the next blocks, one for each
   // kGasPerBlockSatOut, so that others do not wait behind all that it sends.
   void cool_down(std::span<const std::pair<Address, std::uint64_t>> heavy);
   void end_cooldowns();  // nobody else has anything to run
 
   std::vector<std::pair<Hash, Code>> expire(TimeMs now);   // client ones, pool_timeout; also how time goes on in here
-  // Client transactions whose place a dearer one took, with the reason to tell. Since the last call.
+  // Client transactions that add() replaced or left without funds, with the reason. Since the last call.
   std::vector<std::pair<Hash, Code>> take_outbid();
   // Transactions that are held no more, or were refused, and were not decided: their bodies can go. Since the last call.
   std::vector<Hash> take_released();
@@ -102,6 +109,13 @@ class TxPool {
   std::optional<TimeMs> oldest_includable_since() const;
   // Client transactions of this node that wait longer than `age`: to be gossiped again (bounded).
   std::vector<Hash> to_gossip_again(TimeMs now, TimeMs age, std::size_t count_max);
+  // Returns the histories to gossip with these transactions, in their order. Omits those that replaced nothing and were
+  // submitted at `submitted_ms`.
+  std::vector<TxHistory> histories(std::span<const Hash> hashes, TimeMs submitted_ms) const;
+  // Returns waiting transactions that replaced another one. A peer that was disconnected may have missed them.
+  std::vector<Hash> replacements(std::size_t count_max) const;
+  // Returns the replacements of transactions that peers have gossiped since the last call.
+  std::vector<Hash> take_missed_replacements();
 
   std::size_t size() const;                    // waiting, proposed ones included
   std::size_t bytes() const;

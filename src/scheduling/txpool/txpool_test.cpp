@@ -200,10 +200,12 @@ TEST_F(TxPoolTest, TakesABurstThatArrivesOutOfOrder) {
 TEST_F(TxPoolTest, BoundsWhatOneSenderMayHaveWaiting) {
   limits_.per_sender_max = 2;
   limits_.nonce_gap_max = 5;
-  EXPECT_EQ(client(web3(1, 7, 16, 10)), Code::pool_full);
-  EXPECT_EQ(client(web3(2, 7, 15, 10)), std::nullopt);
+  EXPECT_EQ(client(web3(1, 7, 16, 10)), Code::nonce_too_high);
+  EXPECT_EQ(client(web3(2, 7, 14, 10)), std::nullopt);
   EXPECT_EQ(client(web3(3, 7, 10, 10)), std::nullopt);
-  EXPECT_EQ(client(web3(4, 7, 11, 10)), Code::pool_full);
+  EXPECT_EQ(client(web3(4, 7, 15, 10)), Code::pool_full);
+  EXPECT_EQ(client(web3(6, 7, 11, 10)), std::nullopt) << "it fills a gap";
+  EXPECT_EQ(client(web3(7, 9, 15, 10)), std::nullopt);
   EXPECT_EQ(client(web3(5, 8, 0)), std::nullopt);
 }
 

@@ -3,6 +3,7 @@
 #include "access/rpc/fisco/errors.hpp"
 
 #include "codec/json_writer.hpp"
+#include "protocol/status.hpp"
 
 namespace hanse::rpc::fisco {
 namespace {
@@ -27,9 +28,18 @@ constexpr std::pair<Code, std::string_view> kStatusNames[] = {
     {Code::gas_limit_too_high, "OutOfGasLimit"},
 };
 
+// FISCO BCOS reports these in a receipt, so its clients know them by the receipt's status.
+constexpr std::pair<Code, TransactionStatus> kReceiptStatuses[] = {
+    {Code::sender_frozen, TransactionStatus::account_frozen},
+    {Code::sender_abolished, TransactionStatus::account_abolished},
+    {Code::intrinsic_gas_too_low, TransactionStatus::out_of_gas},
+};
+
 }  // namespace
 
 RpcError node_error(const Error& error) {
+  for (const auto& [code, status] : kReceiptStatuses)
+    if (code == error.code) return {number_of(status), error.text, {}};
   for (const auto& [code, name] : kStatusNames)
     if (code == error.code)   // clients show the message and go by the code
       return {static_cast<int>(code), fmt::format("{}: {}", name, error.text), JsonWriter().text(error.text).take()};

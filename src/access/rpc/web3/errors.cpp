@@ -25,6 +25,11 @@ constexpr Row kRows[] = {
     {Code::already_in_pool, kServerError, "already known"},  // of what a development node signed itself
     {Code::already_in_chain, kServerError, "already known"},
     {Code::already_accepted, kServerError, "replacement transaction underpriced"},
+    {Code::replaced, kServerError, "replacement transaction underpriced"},
+    {Code::underpriced, kServerError, "transaction underpriced"},
+    {Code::nonce_too_high, kServerError, "nonce too high"},
+    {Code::sender_frozen, kServerError, "sender not authorized"},
+    {Code::sender_abolished, kServerError, "sender not authorized"},
     {Code::wrong_chain_id, kServerError, "invalid chain id for signer"},
     {Code::invalid_signature, kServerError, "invalid sender"},
     {Code::value_too_long, kServerError, "transaction value too large"},

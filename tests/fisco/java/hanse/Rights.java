@@ -83,7 +83,7 @@ final class Rights {
         String who = user.getAddress();
         String at = deploy().getContractAddress();
         checks.code("one governor freezes an account", 0, () -> governors.get(0).setAccountStatus(who, AccessStatus.Freeze));
-        refused("which then sends nothing", ACCOUNT_FROZEN, "Account is frozen", touch(at));
+        checks.refused("which then sends nothing", "^" + ACCOUNT_FROZEN + " .*Account is frozen", () -> touch(at));
         checks.that("the SDK sees that", !governors.get(0).accountAvailable(who), who);
         checks.code("another one lifts it", 0, () -> governors.get(1).setAccountStatus(who, AccessStatus.Normal));
         checks.equal("and the account is free", 0, touch(at).getReturnCode());
@@ -92,7 +92,7 @@ final class Rights {
         governors.get(1).setAccountStatus(who, AccessStatus.Abolish);
         checks.equal("two of four do not decide that", 0, touch(at).getReturnCode());
         checks.code("three do", 0, () -> governors.get(2).setAccountStatus(who, AccessStatus.Abolish));
-        refused("for good", ACCOUNT_ABOLISHED, "Account is abolished", touch(at));
+        checks.refused("for good", "^" + ACCOUNT_ABOLISHED + " .*Account is abolished", () -> touch(at));
         checks.refused("whoever regrets it", "already abolish", () -> governors.get(0).setAccountStatus(who, AccessStatus.Normal));
     }
 
