@@ -27,6 +27,11 @@ constexpr char kTooManySilent[] =
     "docs/OPERATIONS.md, \"Two or more sealers lost their disks\". Where `hanse doctor` at one of them names the "
     "device of its key, bring that back instead";
 
+constexpr char kRestoreWaits[] =
+    "restore and start every member of the group. If a sealer will never return, see docs/OPERATIONS.md, \"Every "
+    "member "
+    "lost its database\"";
+
 std::string at(TimeMs ms) { return fmt::format("{:%FT%TZ}", fmt::gmtime(static_cast<std::time_t>(ms / 1000))); }
 
 std::string name_of(const NodeId& node, const NetworkFacts& network) {
@@ -81,9 +86,10 @@ void judge_quorum(const HealthFacts& facts, const Voters& voters, std::vector<Pr
   if (!voters.away.empty()) text += "; not connected: " + names_of(voters.away, facts);
   if (!voters.silent.empty()) text += "; silent: " + names_of(voters.silent, facts);
   const char* const fix =
-      voters.away.empty() ? kTooManySilent
-                          : "start the nodes that are not connected, or mend the network between them and this one; "
-                            "where they run, `hanse group list` there shows whether they run this group";
+      facts.core.restore_awaits ? kRestoreWaits
+      : voters.away.empty()     ? kTooManySilent
+                            : "start the nodes that are not connected, or mend the network between them and this one; "
+                              "where they run, `hanse group list` there shows whether they run this group";
   out.push_back({ProblemKind::no_quorum, Severity::not_ready, std::move(text), fix});
 }
 
@@ -228,7 +234,13 @@ Health judge(const HealthFacts& facts) {
          fmt::format("transactions wait, and nothing was decided for {} s; the last block, {}, is of {}",
                      core.waits_ms / 1000, core.decided, at(facts.last_block_ms)),
          "mend what else is wrong here; if nothing is, look at the other members' logs"});
-  if (core.condition == group::Condition::votes_lost)
+  if (core.restore_awaits)
+    out.problems.push_back(
+        {ProblemKind::votes_lost, Severity::warning,
+         "this node was restored from a backup, and is silent until it has the newest blocks of " +
+             (core.restore_awaits->empty() ? "the other members" : names_of(*core.restore_awaits, facts)),
+         kRestoreWaits});
+  else if (core.condition == group::Condition::votes_lost)
     out.problems.push_back(
         {ProblemKind::votes_lost, Severity::warning,
          "this node is silent, because its store does not know what it has voted for",

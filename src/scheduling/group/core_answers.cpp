@@ -32,6 +32,7 @@ GroupStatus GroupCore::status() const {
     out.waits_ms = parts_->now - std::max(*since, parts_->decided_at);
   if (const auto ahead = parts_->peer_notes.clock_ahead()) out.clock_ahead_ms = *ahead - parts_->overshoot;
   out.misconduct = replica->misconduct();
+  out.restore_awaits = replica->restore_awaits();
   out.halt_reason = parts_->halt_reason;
   return out;
 }

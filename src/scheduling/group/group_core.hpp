@@ -43,6 +43,8 @@ struct GroupStatus {                       // for operators and tests; a copy
   std::optional<TimeMs> clock_ahead_ms;  // of the others' clocks, by their middle one; none: nobody says
   std::string halt_reason;
   std::string misconduct;  // of another sealer, where the kind of consensus does not tolerate it
+  // Set while a restored replica waits for the newest backup: the members that have not reported their last block.
+  std::optional<std::vector<NodeId>> restore_awaits;
 };
 
 class GroupCore {

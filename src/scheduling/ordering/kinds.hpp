@@ -47,13 +47,29 @@ struct RecoveryPoint {  // where a replica without its log may vote again (quoru
     field(5, self.successor);
   }
 };
+// Marks a ledger that was restored from a backup while no quorum of intact sealers is left (restore_barrier.hpp).
+struct RestoredBackup {
+  BlockNumber number = 0;     // the last block in the backup
+  Epoch epoch_min = 0;        // an epoch that other members are known to have reached
+  bool skips_absent = false;  // the operator accepts the loss of blocks that only absent sealers have
+  static void fields(auto& self, auto&& field) {
+    field(1, self.number);
+    field(2, self.epoch_min);
+    field(3, self.skips_absent);
+  }
+};
 // The host writes it into a new log when the old one was lost; the record with which the replica votes again
 // supersedes it. The question is a random number: what answers it was said after the loss. With a
 // recovery point the PreparedRecords of the log are claims of others.
 struct VotesLostRecord {
   std::uint64_t question = 0;
   std::optional<RecoveryPoint> recovery = {};
-  static void fields(auto& self, auto&& field) { field(1, self.question), field(2, self.recovery); }
+  std::optional<RestoredBackup> backup = {};
+  static void fields(auto& self, auto&& field) {
+    field(1, self.question);
+    field(2, self.recovery);
+    field(3, self.backup);
+  }
 };
 using Record = std::variant<pbft::VoteBound, pbft::PreparedRecord, pbft::ViewRecord, VotesLostRecord, raft::TermRecord,
                             raft::EntryRecord>;

@@ -8,6 +8,24 @@
 
 namespace hanse::ordering {
 
+namespace {
+
+std::optional<RestoreBarrier> barrier_in(const Start& start) {
+  std::optional<RestoredBackup> backup;
+  MemberReport own{.number = start.head.number, .epoch = start.config.epoch, .is_silent = true};
+  for (const Record& record : start.records) {
+    if (const auto* lost = std::get_if<VotesLostRecord>(&record)) backup = lost->backup;
+    else if (!number_of(record)) backup.reset();
+    const auto* entry = std::get_if<raft::EntryRecord>(&record);
+    const auto [epoch, view] = entry ? std::pair(entry->proposal.head.epoch, entry->term) : epoch_and_view(record);
+    if (epoch == own.epoch) own.view = std::max(own.view, view);
+  }
+  if (!backup) return std::nullopt;
+  return RestoreBarrier(*backup, start.self, own);
+}
+
+}  // namespace
+
 Replica::Replica(const Start& start, Limits limits)
     : config_(start.config),
       group_{config_.suite, config_.chain_id, config_.group_id},
@@ -17,7 +35,28 @@ Replica::Replica(const Start& start, Limits limits)
       self_index_(sealers_.index_of(self_)),
       decided_(start.head),
       begun_ms_(start.records.empty() ? start.begun_ms : 0),
-      next_position_(start.next_position) {}
+      next_position_(start.next_position),
+      barrier_(barrier_in(start)) {}
+
+void Replica::on_member_report(const NodeId& from, const MemberReport& report) {
+  if (barrier_) barrier_->add_report(from, report);
+}
+
+std::optional<std::vector<NodeId>> Replica::restore_awaits() const {
+  if (!barrier_ || !question() || barrier_->is_overtaken(config_)) return std::nullopt;
+  return barrier_->awaited(config_);
+}
+
+std::optional<RecoveryPoint> Replica::pass_restore_barrier() {
+  if (!barrier_) return std::nullopt;
+  barrier_->advance_time(now_);
+  auto point = barrier_->resume_point(config_, decided_.number);
+  if (!point) return std::nullopt;
+  barrier_.reset();
+  if (decided_.certificate && decided_.certificate->epoch == epoch())
+    point->view = std::max(point->view, decided_.certificate->view + 1);
+  return point;
+}
 
 Condition Replica::condition() const {
   if (is_halted()) return Condition::halted;
@@ -131,6 +170,7 @@ bool Replica::is_older_than_ledger(const ProposalHead& head) const {
 std::uint64_t Replica::record_votes_lost(BlockNumber shown_by, Effects& effects) {
   const auto question = static_cast<std::uint64_t>(std::max<TimeMs>(now_, 1));  // nobody was asked that before
   begun_ms_ = 0;
+  barrier_.reset();
   persist(VotesLostRecord{question}, effects);
   effects.push_back(
       Note{fmt::format("is silent: this node may have voted for block {}, and its store does not know it; the disk was "

@@ -13,6 +13,7 @@
 
 #include "scheduling/ordering/commit_votes.hpp"
 #include "scheduling/ordering/condition.hpp"
+#include "scheduling/ordering/restore_barrier.hpp"
 
 namespace hanse::ordering {
 
@@ -70,6 +71,10 @@ class Replica {
   // A replica that does not know what it voted for has a question. The others answer how far they are.
   virtual std::optional<std::uint64_t> question() const = 0;
   virtual void on_standing(const NodeId& from, std::uint64_t question, Epoch of, BlockNumber decided, View view) = 0;
+  // A restored replica also collects its peers' statuses (restore_barrier.hpp). restore_awaits() returns the members
+  // whose status is missing, or nothing if the replica is not at that barrier.
+  void on_member_report(const NodeId& from, const MemberReport& report);
+  std::optional<std::vector<NodeId>> restore_awaits() const;
 
   // `waiting_since`: when the oldest transaction that could be included arrived; `backlog`: blocks' worth that wait.
   // `behind`: peers in good standing claim to have decided more.
@@ -138,6 +143,8 @@ class Replica {
   std::map<Hash, Known>::iterator forget(std::map<Hash, Known>::iterator known, Effects& effects);
   // Whether this sealer could fall silent without stopping the group.
   bool is_dispensable() const;
+  // Returns where a restored replica may vote again. It does so once, when the barrier opens.
+  std::optional<RecoveryPoint> pass_restore_barrier();
   bool is_older_than_ledger(const ProposalHead& head) const;
   std::uint64_t record_votes_lost(BlockNumber shown_by, Effects& effects);  // returns the question
   static void broadcast(Message message, Effects& effects);                 // after all that was persisted
@@ -161,6 +168,7 @@ class Replica {
  private:
   std::uint64_t next_position_;
   TimeMs overshoot_ms_ = 0;
+  std::optional<RestoreBarrier> barrier_;
 };
 
 std::unique_ptr<Replica> make_replica(const Start& start, Limits limits);  // of the kind that the configuration names

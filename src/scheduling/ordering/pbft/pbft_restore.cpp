@@ -111,13 +111,23 @@ void Pbft::on_standing(const NodeId& from, std::uint64_t question, Epoch of, Blo
 // From here on this replica is one that asked for that view before it restarted: nothing is voted in a lower one. Where
 // the others have entered that view or a higher one meanwhile, it is in it like them.
 void Pbft::vote_again_if(Effects& effects) {
-  if (!lost_ || !self_index_ || is_halted()) return;
-  if (lost_->recovery()) return recover_if(effects);
+  if (!lost_ || is_halted()) return;
+  if (lost_->recovery()) {
+    if (self_index_) recover_if(effects);
+    return;
+  }
   const bool proved = decided_.certificate && decided_.certificate->epoch == epoch();
   const View reached = std::max(view_, proved ? decided_.certificate->view : 0);
-  const auto view = lost_->view_to_ask_for(sealers_, *self_index_, decided_.number, reached, limits_.window_max);
+  const auto restored = pass_restore_barrier();
+  const NodeIndex self = self_index_.value_or(static_cast<NodeIndex>(sealers_.size()));
+  const std::optional<View> view =
+      restored ? restored->view : lost_->view_to_ask_for(sealers_, self, decided_.number, reached, limits_.window_max);
   if (!view) return;
   lost_.reset();
+  if (!self_index_) {  // an observer or a candidate, which can now vote as soon as it gets a seat
+    persist(view_record(new_view_), effects);
+    return;
+  }
   effects.push_back(
       Note{fmt::format("votes again from view {} of epoch {} on: all that it may have voted for is decided",
                        std::max(*view, view_), epoch())});

@@ -78,13 +78,16 @@ std::optional<Term> Raft::term_min() const {
 
 // An observer gets its blocks from the sealers. If all of them are still in this epoch, it never voted in a later one.
 void Raft::observe_again_if(Effects& effects) {
-  if (!lost_ || self_index_ || lost_->answers.size() < sealers_.size()) return;
+  if (!lost_ || self_index_) return;
+  if (lost_->answers.size() < sealers_.size() && !pass_restore_barrier()) return;
   lost_.reset();
   persist(TermRecord{epoch()}, effects);
 }
 
 // The group lost more logs than it tolerates, and people have found the best one that is left (quorum_recovery.hpp).
+// Or the replica was restored, and has the blocks of the newest backup (restore_barrier.hpp).
 void Raft::recover_if(Effects& effects) {
+  if (lost_ && !lost_->recovery) lost_->recovery = pass_restore_barrier();
   if (!lost_ || !lost_->recovery) return;
   const RecoveryPoint point = *lost_->recovery;
   if (epoch() != point.epoch || decided_.number < point.decided) return;
@@ -92,8 +95,8 @@ void Raft::recover_if(Effects& effects) {
   successor_ = point.successor;
   log_term_ = 0;
   enter_term(std::max(term_, point.view), std::nullopt, effects);
-  effects.push_back(Note{
-      fmt::format("votes again from term {} of epoch {} on, by the statements of the other sealers", term_, epoch())});
+  effects.push_back(Note{fmt::format("votes again from term {} of epoch {} on, {}", term_, epoch(),
+                                     point.successor ? "by the statements of the other sealers" : "after a restore")});
 }
 
 // Its vote in this term may be spent, and is recorded as one for itself.
