@@ -55,9 +55,14 @@ bool Witnesses::let_it_vote(const ChannelConfig& config, std::uint64_t height, b
   if (quorum == count && !was_dispensable) return level + 1 == count;
   if (confirming + 1 < quorum) return false;
   if (config.consensus != ConsensusKind::raft) return true;
-  // Nobody lies here, but two bare majorities of an odd count may share only this consenter. Such a one may only found
-  // a channel, after the rest have had a moment to object.
-  return objecting == 0 && (2 * confirming >= count || (height == 1 && now_ms - last_ms >= kObjectWithinMs));
+  if (objecting > 0) return false;
+  if (2 * confirming >= count) return true;
+  // Two bare majorities of an odd count may share only this consenter, which could then start a history with each.
+  // So only one fixed bare majority may start a channel: the first consenters of the configuration. The pause lets the
+  // others object if an older version, which accepted any majority, started the channel.
+  const auto confirms = [&](const ConsenterEntry& one) { return !is_awaited(one.vote_key, height); };
+  return height == 1 && now_ms - last_ms >= kObjectWithinMs &&
+         std::ranges::all_of(std::span(config.consenters).first(quorum), confirms);
 }
 
 }  // namespace hanse::fabric
