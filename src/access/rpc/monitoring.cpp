@@ -3,7 +3,9 @@
 #include "access/rpc/monitoring.hpp"
 
 #include <algorithm>
+#include <ranges>
 
+#include "base/text_encoding.hpp"
 #include "codec/json_writer.hpp"
 
 namespace hanse::rpc {
@@ -62,18 +64,52 @@ net::HttpResponse readiness(const All& all) {
   return why_not.empty() ? plain(200, "ready\n") : plain(503, std::move(why_not));
 }
 
-std::optional<std::string> channel_in(std::string target) {
-  constexpr std::string_view kName = "&channel=";
-  std::ranges::replace(target, '?', '&');
-  const std::size_t at = target.find(kName), begin = at + kName.size();
-  if (at == std::string::npos) return std::nullopt;
-  return target.substr(begin, target.find('&', begin) - begin);
+struct ReadinessQuery {
+  std::vector<std::string> groups, channels;
+};
+
+// A misspelt parameter must not look ready. Only the usual names for bypassing caches are ignored.
+Result<ReadinessQuery> parse_readiness_query(std::string_view query) {
+  ReadinessQuery parsed;
+  for (const auto part : std::views::split(query, '&')) {
+    const std::string_view parameter(part.begin(), part.end());
+    const std::string_view name = parameter.substr(0, parameter.find('='));
+    const std::string_view value = parameter.substr(std::min(name.size() + 1, parameter.size()));
+    if (name == "group") parsed.groups.emplace_back(value);
+    else if (name == "channel") parsed.channels.emplace_back(value);
+    else if (!parameter.empty() && name != "t" && name != "_")
+      return fail(Code::bad_request, "unknown parameter \"{}\": /readyz takes group=ID and channel=NAME",
+                  printable(name));
+  }
+  return parsed;
 }
 
-net::HttpResponse channel_readiness(const std::vector<GroupEndpoint>& endpoints, const std::string& channel_id) {
+std::string why_channel_is_not_ready(const std::vector<GroupEndpoint>& endpoints, const std::string& channel_id) {
   const auto found = std::ranges::find_if(endpoints, [](const GroupEndpoint& one) { return !!one.why_not_ready; });
-  std::string why_not = found == endpoints.end() ? "this process runs no channels\n" : found->why_not_ready(channel_id);
-  return why_not.empty() ? plain(200, fmt::format("ready: {}\n", channel_id)) : plain(503, std::move(why_not));
+  return found == endpoints.end() ? "this process runs no channels\n" : found->why_not_ready(channel_id);
+}
+
+// Queries only the named groups, so that another group can neither fail nor delay the probe.
+void answer_readiness(std::vector<GroupEndpoint> endpoints, const ReadinessQuery& query, net::HttpReply reply) {
+  std::string why_not, names;
+  for (const std::string& id : query.channels) {
+    why_not += why_channel_is_not_ready(endpoints, id);
+    names += " " + id;
+  }
+  std::erase_if(endpoints, [&](const GroupEndpoint& one) {
+    return !one.node || std::ranges::count(query.groups, one.group_id) == 0;
+  });
+  for (const std::string& id : query.groups) {
+    if (std::ranges::count(endpoints, id, &GroupEndpoint::group_id) == 0)
+      why_not += fmt::format("this process does not serve a group \"{}\"\n", printable(id));
+    names += " " + id;
+  }
+  const auto groups =
+      std::make_shared<const std::vector<GroupEndpoint>>(std::move(endpoints));  // the callback owns them too
+  ask(*groups, 0, {}, [groups, why_not, names, reply = std::move(reply)](const All& all) mutable {
+    why_not += lines(all, Severity::not_ready);
+    reply(why_not.empty() ? plain(200, fmt::format("ready:{}\n", names)) : plain(503, why_not));
+  });
 }
 
 void write_problems(JsonWriter& json, const std::vector<Problem>& problems) {
@@ -140,8 +176,17 @@ net::HttpHandler monitoring_handler(std::function<std::vector<GroupEndpoint>()> 
     if (request.method != "GET" && request.method != "HEAD") return reply(plain(405, "GET expected\n"));
     if (path == "/metrics")
       return reply({.content_type = kPrometheusText, .body = metrics.render() + traffic_metrics(endpoints())});
-    if (const auto channel_id = page == readiness ? channel_in(request.target) : std::nullopt)
-      return reply(channel_readiness(endpoints(), *channel_id));
+    if (page == readiness && request.target != path) {
+      const auto query = parse_readiness_query(std::string_view(request.target).substr(path.size() + 1));
+      if (!query) {
+        reply(plain(400, query.error().text + "\n"));
+        return;
+      }
+      if (!query->groups.empty() || !query->channels.empty()) {
+        answer_readiness(endpoints(), *query, std::move(reply));
+        return;
+      }
+    }
     if (page == nullptr)
       return reply(plain(404,
                          "no such page; there are /metrics, /healthz, /readyz and /problems. A node serves its "

@@ -6,7 +6,7 @@
 //   /healthz    503 when a group cannot go on by itself. Else 200: who restarts a process that is not healthy mends
 //               nothing else by it. The text names what is wrong all the same
 //   /readyz     503 when a transaction that is sent here would not be decided; with ?channel=NAME, one of that
-//               Fabric channel
+//               Fabric channel; with ?group=ID, one of that group
 //   /problems   all of it as JSON, with what to do
 // An endpoint without the id of a group has the problems that are no group's: those of Fabric's channels.
 #pragma once
