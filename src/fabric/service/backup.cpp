@@ -14,6 +14,7 @@
 #include "node/folder/copy_request.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/open_store.hpp"
+#include "node/folder/store_directory.hpp"
 #include "storage/kv/store_encryption.hpp"
 #include "storage/kv/verify_store.hpp"
 
@@ -52,7 +53,7 @@ std::vector<ChannelStore> channels_of(const ChannelFiles& files) {
 
 std::vector<ChannelStore> lacking_stores(const ChannelFiles& backup, const ChannelFiles& files) {
   std::vector<ChannelStore> stores = channels_of(backup);
-  std::erase_if(stores, [&](const ChannelStore& store) { return is_there(files.folder_of(store)); });
+  std::erase_if(stores, [&](const ChannelStore& store) { return !node::can_fill(files.folder_of(store)); });
   return stores;
 }
 
@@ -113,65 +114,61 @@ Result<BackedUpChannels> back_up_stores(const node::NodeConfig& config, const st
   return all;
 }
 
-// Answers whether the orderer is silent. `mark` may know of a later configuration than the store.
-Result<bool> note_votes_lost(const std::string& folder, const std::optional<OrdererMark>& mark) {
+// Returns `restored` with how its orderer comes to vote again. `mark` may know of a later configuration than the store.
+Result<BackedUpChannel> note_votes_lost(BackedUpChannel restored, const std::string& folder,
+                                        const std::optional<OrdererMark>& mark, const node::RestoreOptions& options) {
   const auto store = kv::open_rocksdb(folder);
   const auto has_begun = store ? OrderedBlocks::has_begun(**store) : pass(store);
-  if (!has_begun || !*has_begun) return has_begun;  // it begins as one whose disk was lost
+  if (!has_begun) return pass(has_begun);
+  if (!*has_begun) return restored;  // it begins as one whose disk was lost
   OrderedBlocks blocks(**store);
   const auto loaded = blocks.load();
   if (!loaded) return pass(loaded);
   const bool is_mark_current = mark && mark->sequence >= loaded->config->tree.sequence;
-  if (!(is_mark_current ? *mark : mark_for(*loaded->config, true)).is_dispensable) return false;
+  restored.silent = !options.votes && (is_mark_current ? *mark : mark_for(*loaded->config, true)).is_dispensable;
+  restored.waits_for_members = !restored.silent && loaded->config->consenters.size() > 1;
+  if (!restored.silent && !restored.waits_for_members) return restored;
   std::random_device entropy;
-  const group::VotesLostRecord record{std::uint64_t{entropy()} << 32 | (entropy() | 1u)};
+  group::VotesLostRecord record{std::uint64_t{entropy()} << 32 | (entropy() | 1u)};
+  if (restored.waits_for_members)
+    record.backup =
+        ordering::RestoredBackup{.number = loaded->restored.head.number, .skips_absent = options.skips_absent};
   auto noted = blocks.add_record({loaded->restored.next_position, record}, {}, {});
   if (noted) noted = (*store)->write({}, true);
-  return noted ? Result<bool>(true) : pass(noted);
+  return noted ? Result<BackedUpChannel>(restored) : pass(noted);
 }
 
-// As deep in the node's folder as its place, so that the node's keys hold for it.
-fs::path unfinished(const ChannelFiles& files, std::string_view role) { return files.role_folder(role) + ".restoring"; }
-
 Result<BackedUpChannel> restore(const ChannelFiles& backup, ConfigFile& facts, const node::NodeConfig& config,
-                                const ChannelStore& store, bool votes) {
+                                const ChannelStore& store, const node::RestoreOptions& options) {
   const ChannelFiles files{config.folder};
-  const fs::path to = unfinished(files, store.role) / store.id;
-  auto copied = copy_to(backup.folder_of(store), to);
+  const std::string to = files.folder_of(store);
+  auto copied = node::begin_filling(to);
+  if (copied) copied = node::copy_files(backup.folder_of(store), to);
   if (copied && node::is_encrypted(config)) copied = kv::encrypt_store(to);  // the backup may be older than that
   auto restored = copied ? last_block_of(store, to) : pass(copied);
   if (!restored) return restored;
   if (to_hex(restored->block) != facts.text_or(store.name(), "block_hash", ""))
     return fail(Code::corrupt, "{} ends with another block than the backup says", backup.folder_of(store));
-  if (votes || store.role != node::kOrdererRole) return restored;
-  const auto silent = note_votes_lost(to, std::max(read_mark(files, store), read_mark(backup, store)));
-  if (!silent) return pass(silent);
-  restored->silent = *silent;
-  return restored;
-}
-
-Result<void> put_in_place(const ChannelFiles& files, const ChannelStore& store) {
-  std::error_code error;
-  fs::create_directories(files.role_folder(store.role), error);
-  if (!error) fs::rename(unfinished(files, store.role) / store.id, files.folder_of(store), error);
-  return error ? written(error, files.folder_of(store)) : node::sync_folder(files.role_folder(store.role));
+  if (store.role != node::kOrdererRole) return restored;
+  return note_votes_lost(*restored, to, std::max(read_mark(files, store), read_mark(backup, store)), options);
 }
 
 Result<BackedUpChannels> restore_all(const ChannelFiles& backup, ConfigFile& facts, const node::NodeConfig& config,
-                                     bool votes) {
+                                     const node::RestoreOptions& options) {
   const ChannelFiles files{config.folder};
   BackedUpChannels all;
   for (const ChannelStore& store : lacking_stores(backup, files)) {
-    const auto one = restore(backup, facts, config, store, votes);
+    const auto one = restore(backup, facts, config, store, options);
     if (!one) return pass(one);
     all.push_back(*one);
   }
   Result<void> done;
   for (const fs::path& package : lacking_packages(backup, files))
-    if (done) done = copy_to(package, files.install_folder() / package.filename());
-  if (done && lacks_settings(backup, files)) done = copy_to(backup.settings_file(), files.settings_file());
+    if (done) done = node::copy_file_atomically(package, files.install_folder() / package.filename());
+  if (done && lacks_settings(backup, files))
+    done = node::copy_file_atomically(backup.settings_file(), files.settings_file());
   for (const BackedUpChannel& one : all)
-    if (done) done = put_in_place(files, one.store);
+    if (done) done = node::finish_filling(files.folder_of(one.store));
   return done ? Result<BackedUpChannels>(all) : pass(done);
 }
 
@@ -219,14 +216,11 @@ bool lacks_any_of(const ChannelFiles& backup, const ChannelFiles& files) {
 }
 
 Result<BackedUpChannels> restore_channels(const ChannelFiles& backup, ConfigFile& facts, const node::NodeConfig& config,
-                                          bool votes) {
-  const auto clear = [&] {
-    std::error_code ignored;
-    for (const std::string_view role : node::kChannelRoles) fs::remove_all(unfinished({config.folder}, role), ignored);
-  };
-  clear();
-  auto restored = restore_all(backup, facts, config, votes);
-  clear();
+                                          const node::RestoreOptions& options) {
+  auto restored = restore_all(backup, facts, config, options);
+  if (!restored)
+    for (const ChannelStore& store : channels_of(backup))
+      node::abandon_filling(ChannelFiles{config.folder}.folder_of(store));
   return restored;
 }
 

@@ -7,7 +7,7 @@
 
 #include "base/config_file.hpp"
 #include "node/folder/channel_reports.hpp"
-#include "node/folder/node_config.hpp"
+#include "node/folder/restore_backup.hpp"
 #include "storage/kv/kv_store.hpp"
 
 namespace hanse::fabric {
@@ -23,9 +23,9 @@ Result<node::BackedUpChannels> back_up_channels(const node::NodeConfig& config, 
 
 bool lacks_any_of(const node::ChannelFiles& backup, const node::ChannelFiles& files);
 
-// Only what the node lacks. An orderer is silent at first where the others are a quorum without it, unless it `votes`.
-// No store is put in its place before all are ready.
+// Restores only what the node lacks. An orderer returns to voting as a group's sealer does (restore_backup.hpp). No
+// database is marked as complete before all are ready.
 Result<node::BackedUpChannels> restore_channels(const node::ChannelFiles& backup, ConfigFile& facts,
-                                                const node::NodeConfig& config, bool votes);
+                                                const node::NodeConfig& config, const node::RestoreOptions& options);
 
 }  // namespace hanse::fabric

@@ -57,7 +57,16 @@ void judge_votes(const OrderedChannel& channel, std::vector<Problem>& out) {
   if (!core.misconduct.empty())
     out.push_back({ProblemKind::misconduct, Severity::error, core.misconduct,
                    "Raft does not tolerate that: stop the orderer at fault, and remove it from the channel"});
-  if (is_silent)
+  if (core.restore_awaits)
+    out.push_back(
+        {ProblemKind::votes_lost, Severity::warning,
+         "it was restored from a backup, and is silent until it has the newest blocks of all consenters",
+         "restore and start every orderer of the channel; if one will never return, restore with --skip-absent"});
+  else if (is_silent && core.decided == 0 && config.consensus == ConsensusKind::raft)
+    out.push_back({ProblemKind::votes_lost, Severity::warning,
+                   "it is silent until enough consenters confirm that it has not voted before",
+                   "start the other orderers and join them to the channel, in the order of its configuration"});
+  else if (is_silent)
     out.push_back({ProblemKind::votes_lost, Severity::warning,
                    "it is silent, because its store does not know what it has voted for",
                    config.consensus == ConsensusKind::raft
@@ -120,6 +129,22 @@ void ProblemReport::tell(const ChannelProblems& problems, TimeMs steady_ms) {
     const std::vector<Problem> found = problems.contains(id) ? problems.at(id) : std::vector<Problem>();
     told.log.tell(found, steady_ms);
     for (const auto& [kind, gauge] : told.gauges) gauge->set(std::ranges::count(found, kind, &Problem::kind) > 0);
+  }
+}
+
+void ProblemReport::update_quorum_margins(const Orderer& orderer) {
+  for (const auto& [id, channel] : orderer.channels())
+    if (!quorum_margins_.contains(id))
+      quorum_margins_[id] = &metrics_.gauge(
+          "hanse_channel_quorum_margin",
+          "Voting consenters of a Fabric channel minus its quorum. Negative if this orderer does not order it.",
+          {{"channel", id}});
+  for (const auto& [id, gauge] : quorum_margins_) {
+    const auto channel = orderer.find(id);
+    const ConfigPtr config = channel ? channel->config() : nullptr;
+    const std::size_t voters = config ? channel->voters().size() : 0;
+    const std::uint64_t quorum = config ? quorum_weight(config->consensus, config->consenters.size()) : 1;
+    gauge->set(static_cast<double>(voters) - static_cast<double>(quorum));
   }
 }
 

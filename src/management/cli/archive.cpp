@@ -9,11 +9,12 @@
 #include "base/text_encoding.hpp"
 #include "codec/json_writer.hpp"
 #include "crypto/pem_file.hpp"
-#include "management/cli/node_process.hpp"
+#include "management/cli/node_pair.hpp"
 #include "management/proof/proof_words.hpp"
 #include "node/archive/files.hpp"
 #include "node/archive/prove.hpp"
 #include "node/archive/stopped_node.hpp"
+#include "node/folder/pending_operation.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -46,16 +47,33 @@ Answer moved_blocks(const node::archive::Outcome& outcome, std::string_view verb
       json.end_object().take()};
 }
 
+// Works on the member of a pair that led last, whose databases replace the other member's at the next start.
+Result<node::archive::Outcome> move_blocks(
+    const ArchiveOptions& options, std::string_view verb,
+    const std::function<Result<node::archive::Outcome>(const node::NodeConfig&)>& move) {
+  const auto current = current_member(options.node);
+  if (!current) return pass(current);
+  const auto locks = lock_pair(options.node);
+  if (!locks) return pass(locks);
+  if (current->is_stale) return fail(Code::refused, "this node has a standby. {}", current->warning);
+  if (!current->warning.empty()) fmt::print(stderr, "warning: {}\n", current->warning);
+  const std::string command =
+      fmt::format("hanse archive {}{}", verb, options.group.empty() ? "" : " --group " + options.group);
+  auto operation = node::PendingOperation::begin(current->node.folder, "archive", command);
+  auto outcome = operation ? move(current->node.config) : pass(operation);
+  if (!outcome) return outcome;
+  if (const auto finished = operation->finish(); !finished) return pass(finished);
+  return outcome;
+}
+
 Result<Answer> archive_make(const ArchiveOptions& options) {
   if (!options.below && !options.keep)
     return fail(Code::bad_request,
                 "say which blocks go: those --below a number, or all but the last ones, with --keep");
-  const auto config = node::load_node_config(options.node);
-  if (!config) return pass(config);
-  const auto lock = NodeLock::take(options.node);
-  if (!lock) return pass(lock);
-  const auto outcome =
-      node::archive::archive_group(*config, options.group, options.archive, {options.below, options.keep.value_or(0)});
+  const auto outcome = move_blocks(options, "make", [&](const node::NodeConfig& config) {
+    return node::archive::archive_group(config, options.group, options.archive,
+                                        {options.below, options.keep.value_or(0)});
+  });
   if (!outcome) return pass(outcome);
   Answer answer = moved_blocks(*outcome, "archived");
   if (outcome->moved.first_whole == 1) return answer;
@@ -68,11 +86,9 @@ Result<Answer> archive_make(const ArchiveOptions& options) {
 }
 
 Result<Answer> archive_restore(const ArchiveOptions& options) {
-  const auto config = node::load_node_config(options.node);
-  if (!config) return pass(config);
-  const auto lock = NodeLock::take(options.node);
-  if (!lock) return pass(lock);
-  const auto outcome = node::archive::restore_group(*config, options.group, options.archive);
+  const auto outcome = move_blocks(options, "restore", [&](const node::NodeConfig& config) {
+    return node::archive::restore_group(config, options.group, options.archive);
+  });
   if (!outcome) return pass(outcome);
   return moved_blocks(*outcome, "restored");
 }

@@ -16,10 +16,13 @@
 #include "crypto/x509.hpp"
 #include "management/cli/doctor.hpp"
 #include "management/cli/governance.hpp"
+#include "management/cli/node_pair.hpp"
 #include "node/folder/certificates.hpp"
 #include "node/folder/copy_request.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/group_status.hpp"
+#include "node/folder/ledger_location.hpp"
+#include "node/folder/pending_operation.hpp"
 #include "node/group/expiry.hpp"
 #include "protocol/genesis.hpp"
 #include "storage/kv/kv_store.hpp"
@@ -140,8 +143,9 @@ void look_at_store(const std::string& data, const Patient& node, Findings& out) 
   if (fs::exists(data + ".lost", ignored))
     out.push_back({false, "data", data + " is marked as lost", "start the node: it begins a new one and fetches the blocks"});
   else if (!there && fs::exists(data + ".initialised", ignored))
-    out.push_back({true, "data", data + " is gone, but this node has voted",
-                   fmt::format("put it back; if it is lost for good: mv {0}.initialised {0}.lost", data)});
+    out.push_back(
+        {true, "data", data + " is gone, but this node has voted",
+         fmt::format("put it back, or restore a backup; if it is lost for good: mv {0}.initialised {0}.lost", data)});
   look_at_leftovers(data, out);
   look_at_copy(data, out);
   if (!there || node.pid) return;
@@ -150,6 +154,15 @@ void look_at_store(const std::string& data, const Patient& node, Findings& out) 
                           "stop that process first"});
   if (const auto good = read_store(data); !good)
     out.push_back({true, "data", good.error().text, fix_of(good.error().code)});
+}
+
+// A command may have worked on the standby's databases, if that member led last.
+void look_at_operations(const node::NodeConfig& config, Findings& out) {
+  for (const LocalProcess& member : pair_members(config.folder))
+    for (const node::InterruptedOperation& operation : node::interrupted_operations(member.folder))
+      out.push_back({operation.name == node::kRestoreOperation, "data",
+                     fmt::format("`{}` was interrupted, and is half done", operation.command),
+                     "run it again with the same arguments"});
 }
 
 }  // namespace
@@ -201,6 +214,17 @@ void look_at_keys(const Patient& node, Findings& out) {
 }
 
 void look_at_data(const Patient& node, Findings& out) {
+  const std::size_t before = out.size();
+  look_at_operations(node.config, out);
+  if (const auto restored = node::check_no_partial_restore(node.config); !restored) {
+    if (out.size() == before)
+      out.push_back({true, "data", restored.error().text, "the node does not start until then"});
+    return;
+  }
+  for (const node::GroupFolder& group : node.config.groups)
+    if (const auto located = node::check_ledger_location(node.config, group); !located)
+      out.push_back(
+          {true, "config", located.error().text, "edit config.ini: the group does not start with this setting"});
   if (node.config.storage == node::StorageEngine::memory) return;
   for (const node::GroupFolder& group : node.config.groups) look_at_store(group.data_folder, node, out);
   look_at_rotation(node.config, out);

@@ -18,11 +18,13 @@
 #include "crypto/encryption/file_stream.hpp"
 #include "crypto/pem_file.hpp"
 #include "management/cli/local_node.hpp"
-#include "management/cli/node_process.hpp"
+#include "management/cli/node_pair.hpp"
 #include "management/cli/site_change.hpp"
 #include "management/cli/site_standby.hpp"
 #include "management/console/database.hpp"
 #include "node/folder/encrypted_node.hpp"
+#include "node/folder/ledger_location.hpp"
+#include "node/folder/pending_operation.hpp"
 #include "protocol/genesis.hpp"
 
 namespace hanse::cli {
@@ -187,6 +189,27 @@ Result<void> begin_encryption(const LocalNode& home, std::optional<encryption::E
   return node::write_first_key(home.config, *plan);
 }
 
+// Marks all nodes first, so that `hanse doctor` also names those that an interrupted command did not reach.
+Result<std::vector<node::PendingOperation>> begin_operations(const std::vector<LocalNode>& nodes,
+                                                             std::string_view verb) {
+  std::vector<node::PendingOperation> operations;
+  for (const LocalNode& home : nodes) {
+    if (const auto restored = node::check_no_partial_restore(home.config); !restored) return pass(restored);
+    auto operation = node::PendingOperation::begin(home.folder, "encryption", fmt::format("hanse encryption {}", verb));
+    if (!operation) return pass(operation);
+    operations.push_back(std::move(*operation));
+  }
+  return operations;
+}
+
+void warn_of_remote_standby(const LocalNode& home) {
+  if (!has_remote_member(home.config) || home.config.failover.begins_as_standby) return;
+  fmt::print(stderr,
+             "warning: the standby of {} is on another machine and was not changed: copy encryption.ini and the "
+             "private keys there, stop it, and run `hanse encryption on` for its directory\n",
+             home.config.name);
+}
+
 Result<Answer> encryption_on(const EncryptionOptions& options) {
   const auto nodes = load_nodes(options.folder);
   if (!nodes) return pass(nodes);
@@ -200,6 +223,8 @@ Result<Answer> encryption_on(const EncryptionOptions& options) {
                     one.folder);
     sites.push_back(std::move(*both));
   }
+  auto operations = begin_operations(*nodes, "on");
+  if (!operations) return pass(operations);
   for (const auto& both : sites) {
     const auto lock = KeysLock::take(both.front().folder);
     const auto stopped = lock ? lock_stopped(both) : pass(lock);
@@ -207,6 +232,9 @@ Result<Answer> encryption_on(const EncryptionOptions& options) {
     if (done) done = encrypt_all(both);
     if (!done) return pass(done);
   }
+  for (node::PendingOperation& operation : *operations)
+    if (const auto finished = operation.finish(); !finished) return pass(finished);
+  std::ranges::for_each(*nodes, warn_of_remote_standby);
   auto answer = encryption_status(options.folder);
   if (answer)
     answer->text +=
@@ -240,6 +268,8 @@ Result<Answer> encryption_rotate(const EncryptionOptions& options) {
     if (!node::is_encrypted(home.config))
       return fail(Code::bad_config, "{} has no encryption.ini: `hanse encryption on` encrypts a node", home.folder);
   }
+  auto operations = begin_operations(*nodes, "rotate");
+  if (!operations) return pass(operations);
   std::vector<LocalNode> all;
   for (const LocalNode& home : *nodes) {
     const auto lock = KeysLock::take(home.folder);
@@ -251,6 +281,9 @@ Result<Answer> encryption_rotate(const EncryptionOptions& options) {
     if (!done) return pass(done);
     all.insert(all.end(), both->begin(), both->end());
   }
+  for (node::PendingOperation& operation : *operations)
+    if (const auto finished = operation.finish(); !finished) return pass(finished);
+  std::ranges::for_each(*nodes, warn_of_remote_standby);
   for (const LocalNode& one : all)
     if (const auto waited = options.no_wait ? Result<void>() : wait_for_rotation(one); !waited) return pass(waited);
   auto answer = encryption_status(options.folder);
@@ -272,12 +305,13 @@ Result<void> decrypt_file(const std::string& from, const std::string& to) {
   }
   const auto file = encryption::DecryptedFile::open(from);
   if (!file) return pass(file);
-  if (auto made = write_small_file(to, "", kSecretMode); !made) return made;
-  std::ofstream out(to, std::ios::binary);
+  const std::string partial = to + ".decrypting";
+  if (auto made = write_small_file(partial, "", kSecretMode); !made) return made;
+  std::ofstream out(partial, std::ios::binary);
   const bool is_written = (out << (*file)->stream().rdbuf() << std::flush).good();
-  if (is_written && !(*file)->error()) return {};
+  if (is_written && !(*file)->error() && ::rename(partial.c_str(), to.c_str()) == 0) return {};
   std::error_code ignored;
-  fs::remove(to, ignored);
+  fs::remove(partial, ignored);
   return std::unexpected((*file)->error().value_or(Error{Code::io, to + " cannot be written"}));
 }
 

@@ -6,14 +6,18 @@
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
+#include <set>
 
 #include "codec/json_writer.hpp"
 #include "codec/tars.hpp"
 #include "crypto/pem_file.hpp"
 #include "management/cli/chain_files.hpp"
 #include "management/cli/command.hpp"
-#include "management/cli/node_process.hpp"
-#include "node/folder/quorum_recovery.hpp"
+#include "management/cli/node_pair.hpp"
+#include "node/folder/group_recovery.hpp"
+#include "node/folder/group_status.hpp"
+#include "node/folder/open_store.hpp"
+#include "node/folder/pending_operation.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -25,31 +29,68 @@ struct Options {
 };
 
 struct StoppedNode {
-  node::NodeConfig config;
-  NodeLock lock;
+  node::NodeConfig config;  // of the member of a pair that led last
+  bool is_stale = false;    // these two as in CurrentMember
+  std::string warning;
+  std::vector<NodeLock> locks;
 };
 
 Result<StoppedNode> take_node(const std::string& folder) {
-  auto config = node::load_node_config(folder);
-  if (!config) return pass(config);
-  auto lock = NodeLock::take(folder);
-  if (!lock) return pass(lock);
-  return StoppedNode{std::move(*config), std::move(*lock)};
+  auto current = current_member(folder);
+  if (!current) return pass(current);
+  auto locks = lock_pair(folder);
+  if (!locks) return pass(locks);
+  if (!current->is_stale && !current->warning.empty()) fmt::print(stderr, "warning: {}\n", current->warning);
+  return StoppedNode{std::move(current->node.config), current->is_stale, std::move(current->warning),
+                     std::move(*locks)};
 }
 
-Result<node::GroupFolder> group_of(const node::NodeConfig& config, const std::string& id) {
+// A stale member must not speak for its node, and a node has not lost a log that its other member still has.
+Result<void> check_speaks_for_pair(const StoppedNode& stopped, const node::GroupFolder& group) {
+  if (!stopped.config.failover.port) return {};
+  const auto log = node::inspect_log(stopped.config, group);
+  if (!log) return pass(log);
+  if (log->kind == node::LogState::Kind::intact) {
+    if (!stopped.is_stale) return {};
+    return fail(Code::refused, "this node has a standby. {}", stopped.warning);
+  }
+  for (const LocalProcess& member : pair_members(stopped.config.folder)) {
+    const auto config = node::load_node_config(member.folder);
+    const node::GroupFolder* same = config ? node::find_group(*config, group.id) : nullptr;
+    if (same == nullptr) continue;
+    if (const auto other = node::inspect_log(*config, *same); other && other->kind == node::LogState::Kind::intact)
+      return fail(
+          Code::refused,
+          "this node has a standby, and {} still has the ledger: see docs/MAX.md, \"When neither leads\". If that "
+          "copy was not in sync, move it away",
+          same->data_folder);
+  }
+  return {};
+}
+
+Result<node::GroupFolder> group_of(const StoppedNode& stopped, const std::string& id) {
+  const node::NodeConfig& config = stopped.config;
   std::string all;
   for (const node::GroupFolder& group : config.groups) {
-    if (group.id == id || (id.empty() && config.groups.size() == 1)) return group;
     all += (all.empty() ? "" : ", ") + group.id;
+    if (group.id != id && (!id.empty() || config.groups.size() > 1)) continue;
+    if (const auto speaks = check_speaks_for_pair(stopped, group); !speaks) return pass(speaks);
+    return group;
   }
   return fail(Code::group_not_found, "say which group with --group: {} has {}", config.folder, all);
+}
+
+// etcd still names the lost database. With --votes the promotion keeps the record that the recovery has written.
+std::string promotion_step(const node::NodeConfig& config) {
+  if (!config.failover.port) return "";
+  return fmt::format("\n{} has a standby. Before you start it: hanse site promote {} --votes", config.name,
+                     config.folder);
 }
 
 Result<Answer> name_lost_log(const Options& options) {
   const auto node = take_node(options.folder);
   if (!node) return pass(node);
-  const auto group = group_of(node->config, options.group);
+  const auto group = group_of(*node, options.group);
   if (!group) return pass(group);
   const auto lost = node::find_lost_log(node->config, *group);
   if (!lost) return pass(lost);
@@ -63,14 +104,32 @@ Result<Answer> name_lost_log(const Options& options) {
   return Answer{name, json.take()};
 }
 
-Result<Answer> collect(const Options& options) {
+Result<node::SignedStatement> read_statement(const std::string& name) {
+  std::ifstream file(name, std::ios::binary);
+  if (!file) return fail(Code::io, "{} cannot be opened", name);
   std::error_code ignored;
-  if (std::filesystem::exists(options.to, ignored))
-    return fail(Code::bad_config, "{} is there already: name a file that is not", options.to);
+  if (const auto size = std::filesystem::file_size(name, ignored); ignored || size > node::kStatementBytesMax)
+    return fail(Code::too_large, "{} is no file of at most {} bytes", name, node::kStatementBytesMax);
+  const std::string saved((std::istreambuf_iterator<char>(file)), {});
+  auto statement = node::parse_statement(as_bytes(saved));
+  return statement ? std::move(statement) : fail(statement.error().code, "{}: {}", name, statement.error().text);
+}
+
+// A repeated command may replace its own earlier statement, and no other file.
+bool may_write_statement(const std::string& file, const node::NodeConfig& config, const node::GroupFolder& group) {
+  if (std::error_code ignored; !std::filesystem::exists(file, ignored)) return true;
+  const auto earlier = read_statement(file);
+  const auto log = earlier ? node::inspect_log(config, group) : pass(earlier);
+  return log && earlier->statement.node == log->node && earlier->statement.config.group_id == group.id;
+}
+
+Result<Answer> collect(const Options& options) {
   const auto node = take_node(options.folder);
   if (!node) return pass(node);
-  const auto group = group_of(node->config, options.group);
+  const auto group = group_of(*node, options.group);
   if (!group) return pass(group);
+  if (!may_write_statement(options.to, node->config, *group))
+    return fail(Code::bad_config, "{} is there already: name a file that is not", options.to);
   const auto made = node::make_statement(node->config, *group, options.request);
   if (!made) return pass(made);
   if (const auto written = write_small_file(options.to, as_text(tars::encode(*made)), kPublicMode); !written)
@@ -85,17 +144,6 @@ Result<Answer> collect(const Options& options) {
                 json.take()};
 }
 
-Result<node::SignedStatement> read_statement(const std::string& name) {
-  std::ifstream file(name, std::ios::binary);
-  if (!file) return fail(Code::io, "{} cannot be opened", name);
-  std::error_code ignored;
-  if (const auto size = std::filesystem::file_size(name, ignored); ignored || size > node::kStatementBytesMax)
-    return fail(Code::too_large, "{} is no file of at most {} bytes", name, node::kStatementBytesMax);
-  const std::string saved((std::istreambuf_iterator<char>(file)), {});
-  auto statement = node::parse_statement(as_bytes(saved));
-  return statement ? std::move(statement) : fail(statement.error().code, "{}: {}", name, statement.error().text);
-}
-
 Result<Answer> apply(const Options& options) {
   std::vector<node::SignedStatement> statements;
   for (const std::string& file : options.files) {
@@ -105,7 +153,7 @@ Result<Answer> apply(const Options& options) {
   }
   const auto node = take_node(options.folder);
   if (!node) return pass(node);
-  const auto group = group_of(node->config, options.group);
+  const auto group = group_of(*node, options.group);
   if (!group) return pass(group);
   const auto point = node::take_statements(node->config, *group, statements);
   if (!point) return pass(point);
@@ -118,6 +166,7 @@ Result<Answer> apply(const Options& options) {
       "digest of all: {}. Everybody who does this must see the same one. Started, {} fetches the blocks up to {}, and "
       "votes.",
       digest, node->config.name, point->decided);
+  answer.text += promotion_step(node->config);
   JsonWriter json;
   json.begin_object().key("digest").text(digest).key("block_number").number(point->decided);
   answer.json = json.key("view").number(point->view).end_object().take();
@@ -126,71 +175,46 @@ Result<Answer> apply(const Options& options) {
 
 // ------------------------------------------------------------------------------------------- all nodes of one folder
 
-struct Member {
-  const node::NodeConfig* config = nullptr;
-  node::GroupFolder group;
-  std::optional<ordering::LostLog> lost;
-};
-struct GroupOfChain {
-  std::vector<Member> lost, others;
-  node::StatementRequest request;
-};
-
-Result<GroupOfChain> examine(const std::vector<StoppedNode>& nodes, const std::string& id) {
-  GroupOfChain out;
-  for (const StoppedNode& node : nodes) {
-    const auto group = group_of(node.config, id);
-    if (!group) continue;
-    const auto log = node::find_lost_log(node.config, *group);
-    if (!log) return fail(log.error().code, "{}: {}", node.config.name, log.error().text);
-    (*log ? out.lost : out.others).push_back({&node.config, *group, *log});
-    if (*log) out.request.lost.push_back(node::to_text(**log));
+std::string describe_recovery(const node::GroupRecovery& recovery) {
+  std::string names, steps;
+  for (const node::NodeConfig* config : recovery.lost) {
+    names += (names.empty() ? "" : ", ") + config->name;
+    steps += promotion_step(*config);
   }
-  return out;
+  using Outcome = node::GroupRecovery::Outcome;
+  if (recovery.outcome == Outcome::unused)
+    return "no node here has a vote, so nothing was changed. If the group had blocks, restore backups or run `hanse "
+           "recover lost`";
+  if (recovery.outcome == Outcome::intact) return "all nodes know what they voted for";
+  if (recovery.outcome == Outcome::tolerated)
+    return names + ": the other sealers are a quorum, so no recovery is needed; start the chain" + steps;
+  return names + ": will fetch the blocks from the others and vote; start the chain" + steps;
 }
 
-// Those that had not got as far as others are asked once more.
-Result<std::vector<node::SignedStatement>> collect_all(GroupOfChain& chain) {
-  std::vector<node::SignedStatement> out;
-  for (int round = 0; round < 2; ++round) {
-    out.clear();
-    for (const Member& member : chain.others) {
-      auto one = node::make_statement(*member.config, member.group, chain.request);
-      if (!one && one.error().code == Code::not_found) continue;  // no sealer
-      if (!one) return fail(one.error().code, "{}: {}", member.config->name, one.error().text);
-      out.push_back(std::move(*one));
-    }
-    if (out.empty())
-      return fail(
-          Code::bad_config,
-          "no sealer in this folder knows what it voted for. If others run sealers, name the loss to them: `hanse "
-          "recover lost`. If every sealer of the group is here, restore a backup of each: `hanse restore --votes`");
-    const auto view = [](const node::SignedStatement& one) { return one.statement.view; };
-    const auto [lowest, highest] = std::ranges::minmax_element(out, {}, view);
-    if (view(*lowest) == view(*highest)) break;
-    chain.request.view = view(*highest);
+Result<node::GroupRecovery> recover_local_group(const std::vector<StoppedNode>& nodes, const std::string& id,
+                                                bool loses_blocks) {
+  std::vector<const node::NodeConfig*> members;
+  for (const StoppedNode& stopped : nodes) {
+    const node::GroupFolder* group = node::find_group(stopped.config, id);
+    if (group == nullptr || (group->status == node::GroupStatus::removed && node::is_given_up(group->data_folder)))
+      continue;
+    if (const auto speaks = check_speaks_for_pair(stopped, *group); !speaks) return pass(speaks);
+    members.push_back(&stopped.config);
   }
-  return out;
+  return node::recover_group(members, id, loses_blocks);
 }
 
-Result<std::string> recover_group(const std::vector<StoppedNode>& nodes, const std::string& id, bool loses_blocks) {
-  auto chain = examine(nodes, id);
-  if (!chain) return pass(chain);
-  if (chain->lost.empty()) return fmt::format("{}  all nodes know what they voted for", id);
-  chain->request.loses_blocks = loses_blocks;
-  const auto statements = collect_all(*chain);
-  if (!statements) return pass(statements);
-  std::string names;
-  for (const Member& member : chain->lost) {
-    const auto& waited_for = statements->front().statement.lost;
-    if (std::ranges::find(waited_for, *member.lost) == waited_for.end()) continue;  // an observer
-    const auto point = node::take_statements(*member.config, member.group, *statements);
-    if (!point) return fail(point.error().code, "{}: {}", member.config->name, point.error().text);
-    names += (names.empty() ? "" : ", ") + member.config->name;
-  }
-  return fmt::format("{}  {}: will fetch the blocks from the others and vote; start the chain", id, names);
+Result<std::set<std::string>> groups_to_recover(const std::vector<StoppedNode>& nodes, const Options& options) {
+  std::set<std::string> ids;
+  for (const StoppedNode& stopped : nodes)
+    for (const node::GroupFolder& group : stopped.config.groups)
+      if (options.group.empty() ? group.status != node::GroupStatus::removed : group.id == options.group)
+        ids.insert(group.id);
+  if (ids.empty()) return fail(Code::group_not_found, "no node in {} has a group {}", options.folder, options.group);
+  return ids;
 }
 
+// A group that fails does not keep the others from being recovered.
 Result<Answer> recover_chain(const Options& options) {
   const auto folders = chain_nodes(options.folder);
   if (!folders) return pass(folders);
@@ -200,18 +224,25 @@ Result<Answer> recover_chain(const Options& options) {
     if (!node) return pass(node);
     nodes.push_back(std::move(*node));
   }
-  Answer answer;
+  const auto ids = groups_to_recover(nodes, options);
+  if (!ids) return pass(ids);
+  auto operation = node::PendingOperation::begin(folders->front(), "recover", "hanse recover chain");
+  if (!operation) return pass(operation);
+  std::string text;
+  std::optional<Code> failure;
   JsonWriter json;
   json.begin_object().key("groups").begin_array();
-  for (const node::GroupFolder& group : nodes.front().config.groups) {
-    if (!options.group.empty() && group.id != options.group) continue;
-    const auto done = recover_group(nodes, group.id, options.request.loses_blocks);
-    if (!done) return pass(done);
-    answer.text += *done + "\n";
-    json.text(*done);
+  for (const std::string& id : *ids) {
+    const auto recovery = recover_local_group(nodes, id, options.request.loses_blocks);
+    if (!recovery) failure = recovery.error().code;
+    const std::string line =
+        fmt::format("{}  {}", id, recovery ? describe_recovery(*recovery) : "NOT RECOVERED: " + recovery.error().text);
+    text += (text.empty() ? "" : "\n") + line;
+    json.text(line);
   }
-  answer.json = json.end_array().end_object().take();
-  return answer;
+  if (failure) return fail(*failure, "{}", text);
+  if (const auto finished = operation->finish(); !finished) return pass(finished);
+  return Answer{text, json.end_array().end_object().take()};
 }
 
 }  // namespace

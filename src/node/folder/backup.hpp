@@ -7,9 +7,6 @@
 //   SHA256SUMS              of all files, as sha256sum(1) reads it; written last
 //   groups/<id>/genesis, groups/<id>/data/…
 //   fabric.ini, fabric/…, fabric.joined/…   of a node with channels (fabric/service/backup.hpp)
-//
-// A node that begins again from a backup does not know what it voted for since. Where the others are a quorum without
-// it, it is silent until that does not matter any more, as after a lost disk (docs/STORAGE.md §5).
 #pragma once
 
 #include <functional>
@@ -26,26 +23,21 @@ struct BackedUpGroup {
   BlockNumber number = 0;  // the last block
   Hash block;
   bool silent = false;  // restored: it does not vote at first
+  bool waits_for_members = false;  // restored: it votes once it has the blocks of all other members
 };
 using BackedUpGroups = std::vector<BackedUpGroup>;
 
-// What is no group's: written after the groups, with sections of its own in backup.ini; restored before any group is
-// put in its place.
+// What is no group's: written after the groups, with sections of its own in backup.ini.
 using BackUpMore = std::function<Result<void>(std::string& facts)>;
-using RestoreMore = std::function<Result<void>(ConfigFile& facts)>;
 
 // `copy_store` puts a copy of a group's store into copy_folder(). Each copy is opened before it counts. Errors: io
-// (`to` exists, the disk is full), and what opening a store says.
+// (the disk is full), bad_config (`to` has other contents than an interrupted backup), and what opening a store says.
 Result<BackedUpGroups> write_backup(const NodeConfig& config, const std::string& to,
                                     const std::function<Result<void>(const GroupFolder&)>& copy_store,
                                     const BackUpMore& more = {});
 
-// Into the folder of a node that does not run and has no stores. `votes`: at once, because every member of the group is
-// restored and nobody remembers what was voted. Errors: corrupt (names the file), bad_config (it is of another chain,
-// group or node, or there is a store), and what opening a store says; then nothing has changed. With `more` the node
-// may also have the stores of all groups, which then stay.
-Result<BackedUpGroups> restore_backup(const std::string& from, const NodeConfig& config, bool votes,
-                                      const RestoreMore& more = {});
+// Checks all files against their checksums, and returns backup.ini. Errors: corrupt (names the file), io.
+Result<ConfigFile> verify_backup(const std::string& folder);
 
 // Of a store that nobody has open.
 Result<void> copy_closed_store(const GroupFolder& group);

@@ -14,7 +14,11 @@
 #include "crypto/key_file.hpp"
 #include "crypto/pem_file.hpp"
 #include "node/folder/copy_request.hpp"
+#include "node/folder/ledger_location.hpp"
 #include "node/folder/open_store.hpp"
+#include "node/folder/pending_operation.hpp"
+#include "node/folder/restore_backup.hpp"
+#include "node/folder/store_directory.hpp"
 #include "scheduling/ordering/effects.hpp"
 
 namespace hanse::node {
@@ -29,6 +33,7 @@ struct Node {
     genesis.config.sealers = {{key.public_key, 1}};
     while (genesis.config.sealers.size() < sealers)
       genesis.config.sealers.push_back({KeyPair::generate(Suite::standard).public_key, 1});
+    config.folder = folder.path();
     config.groups = {{"group0", path("genesis"), path("node.key"), path("data")}};
     EXPECT_TRUE(write_small_file(path("genesis"), genesis.to_text(), kPublicMode));
     EXPECT_TRUE(save_key_file(path("node.key"), key));
@@ -39,11 +44,11 @@ struct Node {
     return open_store({path("data"), genesis, key.public_key}, Log());
   }
   Result<BackedUpGroups> back_up() const { return write_backup(config, path("backup"), copy_closed_store); }
-  bool is_silent() const {
+  std::optional<ordering::VotesLostRecord> lost_record() const {
     const auto ledger = ledger::Ledger::open(std::move(*open()), genesis);
     const auto& records = (*ledger)->log().loaded();
-    return !records.empty() &&
-           std::holds_alternative<ordering::VotesLostRecord>(*tars::decode<ordering::Record>(records.back().record));
+    if (records.empty()) return std::nullopt;
+    return std::get<ordering::VotesLostRecord>(*tars::decode<ordering::Record>(records.back().record));
   }
 
   TemporaryFolder folder{"backup"};
@@ -52,7 +57,10 @@ struct Node {
   NodeConfig config;
 };
 
-std::string refusal(const Result<BackedUpGroups>& result) { return result ? "it was taken" : result.error().text; }
+template <class T>
+std::string refusal(const Result<T>& result) {
+  return result ? "it was taken" : result.error().text;
+}
 
 TEST(Backup, IsRestoredWithSilenceWhereTheOthersAreAQuorum) {
   for (const std::size_t sealers : {1, 3, 4}) {
@@ -60,31 +68,76 @@ TEST(Backup, IsRestoredWithSilenceWhereTheOthersAreAQuorum) {
     const auto written = node.back_up();
     ASSERT_TRUE(written) << written.error().text;
     EXPECT_FALSE(fs::exists(copy_folder(node.path("data"))));
-    EXPECT_NE(refusal(restore_backup(node.path("backup"), node.config, false)).find("data is there"),
-              std::string::npos);
+    EXPECT_NE(refusal(restore_backup(node.path("backup"), node.config, {})).find("data is there"), std::string::npos);
     fs::remove_all(node.path("data"));
-    const auto restored = restore_backup(node.path("backup"), node.config, false);
+    const auto restored = restore_backup(node.path("backup"), node.config, {});
     ASSERT_TRUE(restored) << restored.error().text;
-    EXPECT_EQ(restored->at(0).block, written->at(0).block);
-    EXPECT_EQ(node.is_silent(), sealers == 4);
+    EXPECT_EQ(restored->restored.at(0).block, written->at(0).block);
+    const auto record = node.lost_record();
+    EXPECT_EQ(record.has_value(), sealers > 1);
+    EXPECT_EQ(record && record->backup, sealers == 3);
   }
 }
 
-TEST(Backup, OfWhomEverybodyIsRestoredMayVote) {
+TEST(Backup, WaitsOnlyForTheOtherBackupsIfEveryMemberIsRestored) {
   const Node node;
   ASSERT_TRUE(node.back_up());
   fs::remove_all(node.path("data"));
-  ASSERT_TRUE(restore_backup(node.path("backup"), node.config, true));
-  EXPECT_FALSE(node.is_silent());
+  ASSERT_TRUE(restore_backup(node.path("backup"), node.config, {.votes = true}));
+  EXPECT_TRUE(node.lost_record().value().backup);
+}
+
+TEST(Backup, AnIncompleteRestoreIsNotOpenedAndIsRepeated) {
+  const Node node(1);
+  ASSERT_TRUE(node.back_up());
+  ASSERT_TRUE(begin_filling(node.path("data")));
+  ASSERT_TRUE(copy_files(node.path("backup/groups/group0/data"), node.path("data")));
+  EXPECT_FALSE(node.open());
+  ASSERT_TRUE(restore_backup(node.path("backup"), node.config, {}));
+  EXPECT_TRUE(node.open());
+}
+
+TEST(Backup, AGroupThatItLacksDoesNotStartFromItsGenesis) {
+  Node node(1);
+  const Node later(1);
+  ASSERT_TRUE(node.back_up());
+  node.config.groups.push_back(group_in("later", later.config.folder));
+  for (const std::string& path : {node.path("data"), later.path("data"), later.path("data.initialised")})
+    fs::remove_all(path);
+  const auto restored = restore_backup(node.path("backup"), node.config, {});
+  ASSERT_TRUE(restored) << restored.error().text;
+  EXPECT_EQ(restored->missing, std::vector<std::string>{"later"});
+  EXPECT_FALSE(later.open());
+}
+
+TEST(Backup, IsRejectedWhileAnotherOneOfTheNodeRuns) {
+  const Node node;
+  const auto running = PendingOperation::begin(node.config.folder, "backup", "hanse backup");
+  EXPECT_NE(refusal(node.back_up()).find("wait for it"), std::string::npos);
+  EXPECT_TRUE(interrupted_operations(node.config.folder).empty());
+}
+
+TEST(LedgerLocation, RejectsAnotherEngineEvenWithoutTheMark) {
+  Node node;
+  GroupFolder& group = node.config.groups.front();
+  fs::remove(node.path("data.initialised"));
+  EXPECT_TRUE(check_ledger_location(node.config, group));
+  node.config.storage = StorageEngine::memory;
+  EXPECT_FALSE(check_ledger_location(node.config, group));
+  node.config.storage = StorageEngine::tikv;
+  group.data_folder = node.path("journal");
+  EXPECT_FALSE(check_ledger_location(node.config, group));
+  fs::remove_all(node.path("data"));
+  EXPECT_TRUE(check_ledger_location(node.config, group));
 }
 
 TEST(Backup, OfAnotherNodeOrChainIsRefusedWithTheReason) {
   const Node node, other, elsewhere(4, "chain9");
   for (const Node* from : {&other, &elsewhere}) ASSERT_TRUE(from->back_up());
   fs::remove_all(node.path("data"));
-  EXPECT_NE(refusal(restore_backup(other.path("backup"), node.config, false)).find("a backup of another node"),
+  EXPECT_NE(refusal(restore_backup(other.path("backup"), node.config, {})).find("a backup of another node"),
             std::string::npos);
-  EXPECT_NE(refusal(restore_backup(elsewhere.path("backup"), node.config, false)).find("a backup of chain chain9"),
+  EXPECT_NE(refusal(restore_backup(elsewhere.path("backup"), node.config, {})).find("a backup of chain chain9"),
             std::string::npos);
   EXPECT_FALSE(fs::exists(node.path("data")));
 }
@@ -95,14 +148,13 @@ TEST(Backup, ThatIsNotWholeIsRefusedByTheNameOfTheFile) {
   fs::remove_all(node.path("data"));
   const std::string current = node.path("backup/groups/group0/data/CURRENT"), text = *read_small_file(current);
   std::ofstream(current) << "MANIFEST-999999\n";
-  EXPECT_NE(refusal(restore_backup(node.path("backup"), node.config, false)).find("data/CURRENT is not as"),
+  EXPECT_NE(refusal(restore_backup(node.path("backup"), node.config, {})).find("data/CURRENT is not as"),
             std::string::npos);
   fs::remove(current);
-  EXPECT_NE(refusal(restore_backup(node.path("backup"), node.config, false)).find("is gone"), std::string::npos);
+  EXPECT_NE(refusal(restore_backup(node.path("backup"), node.config, {})).find("is gone"), std::string::npos);
   std::ofstream(current) << text;
   fs::remove(node.path("backup/SHA256SUMS"));
-  EXPECT_NE(refusal(restore_backup(node.path("backup"), node.config, false)).find("no whole backup"),
-            std::string::npos);
+  EXPECT_NE(refusal(restore_backup(node.path("backup"), node.config, {})).find("no whole backup"), std::string::npos);
   EXPECT_FALSE(fs::exists(node.path("data")));
   EXPECT_NE(refusal(node.back_up()).find("is there already"), std::string::npos);
 }

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <set>
 
+#include "node/folder/store_directory.hpp"
 #include "storage/kv/store_encryption.hpp"
 
 namespace hanse::node {
@@ -39,8 +40,7 @@ std::vector<ChannelStore> ChannelFiles::stores() const {
 
 std::vector<ChannelStore> ChannelFiles::lost() const {
   std::vector<ChannelStore> all = listed_in(marks_folder());
-  std::error_code absent;
-  std::erase_if(all, [&](const ChannelStore& store) { return fs::is_directory(folder_of(store), absent); });
+  std::erase_if(all, [&](const ChannelStore& store) { return !is_vacant(folder_of(store)); });
   return all;
 }
 

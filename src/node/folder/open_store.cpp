@@ -14,6 +14,7 @@
 #include "base/hex.hpp"
 #include "codec/tars.hpp"
 #include "crypto/pem_file.hpp"
+#include "node/folder/store_directory.hpp"
 #include "scheduling/ordering/effects.hpp"
 #include "scheduling/ordering/sealer_set.hpp"
 #include "storage/kv/access_check.hpp"
@@ -47,7 +48,7 @@ std::string name_aside(const std::string& folder) {
 }
 
 Result<void> set_aside(const std::string& folder, const Log& log) {
-  if (!exists(folder)) return {};
+  if (is_vacant(folder)) return {};
   const std::string name = name_aside(folder);
   std::error_code error;
   fs::rename(folder, name, error);
@@ -65,18 +66,6 @@ Result<void> begin_again(const StorePlace& place) {
   if (!ledger) return pass(ledger);
   const auto noted = note_votes_lost(**ledger);
   return noted ? Result<void>() : pass(noted);
-}
-
-// The hash in front says which group it is of: the files of another one may have stood here.
-Result<GroupConfig> known_config(const StorePlace& place) {
-  if (!exists(kept_config(place.folder))) return place.genesis.config;
-  const auto text = read_small_file(kept_config(place.folder));
-  if (!text) return pass(text);
-  if (!text->starts_with(as_text(config_hash(place.genesis.config)))) return place.genesis.config;
-  auto config = tars::decode<GroupConfig>(as_bytes(*text).subspan(Hash::kSize));
-  if (!config) return config;
-  if (const auto sound = check_config(*config); !sound) return pass(sound);
-  return config;
 }
 
 Result<void> replace_lost(const StorePlace& place, const Log& log) {
@@ -118,6 +107,8 @@ Result<std::unique_ptr<kv::KvStore>> open_once(const StorePlace& place, const Lo
   for (const std::string& path :
        {place.folder, initialised(place.folder), lost(place.folder), kept_config(place.folder)})
     if (const auto good = kv::check_access(path); !good) return pass(good);
+  if (is_incomplete(place.folder))
+    return fail(Code::bad_config, "the restore of {} was interrupted: run `hanse restore` again", place.folder);
   if (exists(lost(place.folder))) {
     if (const auto replaced = replace_lost(place, log); !replaced) return pass(replaced);
   } else if (const auto good = check_mark(place); !good) {
@@ -159,6 +150,18 @@ Result<void> sync_folder(const std::string& path) {
   return {};
 }
 
+// The hash in front says which group it is of: the files of another one may have stood here.
+Result<GroupConfig> known_config(const StorePlace& place) {
+  if (!exists(kept_config(place.folder))) return place.genesis.config;
+  const auto text = read_small_file(kept_config(place.folder));
+  if (!text) return pass(text);
+  if (!text->starts_with(as_text(config_hash(place.genesis.config)))) return place.genesis.config;
+  auto config = tars::decode<GroupConfig>(as_bytes(*text).subspan(Hash::kSize));
+  if (!config) return config;
+  if (const auto sound = check_config(*config); !sound) return pass(sound);
+  return config;
+}
+
 Result<void> keep_config(const StorePlace& place, const GroupConfig& config) {
   if (const auto known = known_config(place); known && known->epoch >= config.epoch) return {};
   Bytes value = to_bytes(config_hash(place.genesis.config));
@@ -189,6 +192,9 @@ Result<void> replace_store(const StorePlace& place, const Log& log) {
         Code::io,
         "{} has to be replaced, and its disk takes no writes or has less than {} MiB left: free some disk space",
         place.folder, kv::kSpareBytes >> 20);
+  // The mark keeps a new database that lacks its VotesLostRecord from being used after a crash.
+  if (!exists(lost(place.folder)))
+    if (auto marked = give_up_store(place.folder, "its replacement was interrupted"); !marked) return marked;
   if (const auto aside = set_aside(place.folder, log); !aside) return aside;
   if (const auto begun = begin_again(place); !begun) return begun;
   std::error_code error;
@@ -197,12 +203,14 @@ Result<void> replace_store(const StorePlace& place, const Log& log) {
   return sync_folder(fs::path(place.folder).parent_path().string());
 }
 
-bool is_given_up(const std::string& folder) { return exists(lost(folder)) || !exists(folder + "/CURRENT"); }
+bool is_given_up(const std::string& folder) {
+  return exists(lost(folder)) || !exists(folder + "/CURRENT") || is_incomplete(folder);
+}
 
-Result<std::uint64_t> note_votes_lost(ledger::Ledger& ledger) {
+Result<std::uint64_t> note_votes_lost(ledger::Ledger& ledger, std::optional<ordering::RestoredBackup> backup) {
   std::random_device entropy;
   const std::uint64_t question = std::uint64_t{entropy()} << 32 | (entropy() | 1u);
-  const ordering::Record record = ordering::VotesLostRecord{question};
+  const ordering::Record record = ordering::VotesLostRecord{.question = question, .backup = backup};
   kv::WriteBatch batch;
   ledger.log().add(batch, {ledger.log().next_position(), std::nullopt, tars::encode(record)});
   if (const auto written = ledger.write(batch, true); !written) return pass(written);

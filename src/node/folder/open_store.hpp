@@ -41,6 +41,8 @@ Result<std::unique_ptr<kv::KvStore>> open_store(const StorePlace& place, const L
 
 // In each new epoch. One of an earlier epoch than is known changes nothing: a ledger that began again comes past them all.
 Result<void> keep_config(const StorePlace& place, const GroupConfig& config);
+// Returns the newest configuration that was kept, or that of the genesis.
+Result<GroupConfig> known_config(const StorePlace& place);
 
 // The others of the group as it is now are a quorum: what this node lost can be fetched, and it may stay silent meanwhile.
 bool can_fetch_again(const StorePlace& place);
@@ -49,8 +51,8 @@ bool can_fetch_again(const StorePlace& place);
 bool takes_writes(const std::string& folder);
 
 // The node that opens this ledger next is silent until nothing that it may have voted for is undecided. Answers the
-// question of its VotesLostRecord.
-Result<std::uint64_t> note_votes_lost(ledger::Ledger& ledger);
+// question of its VotesLostRecord. With `backup` it may also vote once it has the blocks of all other members.
+Result<std::uint64_t> note_votes_lost(ledger::Ledger& ledger, std::optional<ordering::RestoredBackup> backup = {});
 
 Result<void> sync_folder(const std::string& path);  // what was renamed in it is durable
 

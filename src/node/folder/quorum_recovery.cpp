@@ -3,9 +3,11 @@
 #include "node/folder/quorum_recovery.hpp"
 
 #include <algorithm>
+#include <filesystem>
 
 #include "base/hex.hpp"
 #include "node/folder/closed_group.hpp"
+#include "node/folder/ledger_location.hpp"
 #include "node/folder/open_store.hpp"
 
 namespace hanse::node {
@@ -17,6 +19,8 @@ std::string digits(const NodeId& node) { return to_hex(node).substr(0, kDigits);
 
 Result<GroupIdentity> identify(const NodeConfig& config, const GroupFolder& group) {
   if (const auto local = check_ledger_is_local(config); !local) return pass(local);
+  if (const auto restored = check_no_partial_restore(config); !restored) return pass(restored);
+  if (const auto located = check_ledger_location(config, group); !located) return pass(located);
   if (config.storage != StorageEngine::memory) return identity_of(group, group.genesis_file);
   return fail(Code::not_supported, "{} keeps its blocks and votes in memory: it has none that others could need",
               config.folder);
@@ -53,6 +57,8 @@ Result<std::vector<ordering::LostLog>> parse_lost(const GroupConfig& config, con
   for (const std::string& text : request.lost) {
     if (std::ranges::any_of(config.observers, [&](const NodeId& node) { return text.starts_with(digits(node)); }))
       continue;
+    if (std::ranges::any_of(config.candidates, [&](const Sealer& one) { return text.starts_with(digits(one.node)); }))
+      continue;
     const auto one = parse_lost(config, text);
     if (!one) return pass(one);
     if (std::ranges::find(lost, one->node, &ordering::LostLog::node) != lost.end())
@@ -81,6 +87,24 @@ Result<std::vector<ordering::LostLog>> parse_lost(const GroupConfig& config, con
 
 std::string to_text(const ordering::LostLog& lost) {
   return lost.question == 0 ? digits(lost.node) : fmt::format("{}-{:016x}", digits(lost.node), lost.question);
+}
+
+Result<LogState> inspect_log(const NodeConfig& config, const GroupFolder& group) {
+  using enum LogState::Kind;
+  const auto own = identify(config, group);
+  if (!own) return pass(own);
+  if (const std::string& data = group.data_folder; is_given_up(data)) {
+    std::error_code ignored;
+    const bool has_run =
+        std::filesystem::exists(data + ".initialised", ignored) || std::filesystem::exists(data + ".lost", ignored);
+    return LogState{has_run ? lost : blank, own->key.public_key};
+  }
+  const auto stopped = open(config, group);
+  const auto is_new = stopped ? (*stopped)->is_new_to_its_group() : pass(stopped);
+  if (!is_new) return pass(is_new);
+  LogState state{*is_new ? blank : intact, own->key.public_key, (*stopped)->config()};
+  if ((*stopped)->lost_log()) state.kind = lost;
+  return state;
 }
 
 Result<std::optional<ordering::LostLog>> find_lost_log(const NodeConfig& config, const GroupFolder& group) {

@@ -9,6 +9,19 @@
 
 namespace hanse::node {
 
+struct LogState {
+  enum class Kind : std::uint8_t {
+    intact,
+    lost,
+    blank,  // it shows no vote: the node has never voted, or has lost its whole directory
+  };
+  Kind kind = Kind::blank;
+  NodeId node;
+  std::optional<GroupConfig> config = {};  // none: there is no database
+};
+// Reads the state of the node's consensus log, and changes nothing.
+Result<LogState> inspect_log(const NodeConfig& config, const GroupFolder& group);
+
 // The log of this node as the others have to name it; none: the node knows what it voted for. Where there is no store,
 // one is begun that fetches all blocks.
 Result<std::optional<ordering::LostLog>> find_lost_log(const NodeConfig& config, const GroupFolder& group);

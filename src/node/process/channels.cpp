@@ -49,16 +49,16 @@ Result<BackedUp> back_up_node(const NodeConfig& config, const std::string& to, b
   return BackedUp{*groups, *channels};
 }
 
-Result<BackedUp> restore_node(const std::string& from, const NodeConfig& config, bool votes) {
+Result<BackedUp> restore_node(const std::string& from, const NodeConfig& config, const RestoreOptions& options) {
   Result<BackedUpChannels> channels;
   const RestoreMore restore_channels = [&](ConfigFile& facts) -> Result<void> {
-    channels = fabric::restore_channels({from}, facts, config, votes);
+    channels = fabric::restore_channels({from}, facts, config, options);
     return channels ? Result<void>() : pass(channels);
   };
-  const auto groups =
-      restore_backup(from, config, votes, fabric::lacks_any_of({from}, {config.folder}) ? restore_channels : nullptr);
+  const bool has_channels = options.group.empty() && fabric::lacks_any_of({from}, {config.folder});
+  const auto groups = restore_backup(from, config, options, has_channels ? restore_channels : nullptr);
   if (!groups) return pass(groups);
-  return BackedUp{*groups, *channels};
+  return BackedUp{groups->restored, *channels, groups->kept, groups->missing};
 }
 
 }  // namespace hanse::node

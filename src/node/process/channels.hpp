@@ -3,8 +3,8 @@
 // What the process and the commands do with a node's folder where Fabric's channels are a part of it.
 #pragma once
 
-#include "node/folder/backup.hpp"
 #include "node/folder/channel_reports.hpp"
+#include "node/folder/restore_backup.hpp"
 
 namespace hanse::fabric {
 class Service;
@@ -22,10 +22,11 @@ ChannelExamination examine_channels(const std::string& node_folder, TimeMs now_m
 struct BackedUp {
   BackedUpGroups groups;
   BackedUpChannels channels;
+  std::vector<std::string> kept = {}, missing = {};  // as in RestoredGroups
 };
 
 // As write_backup() and restore_backup(), with the channels. A node that runs is asked for copies of its stores.
 Result<BackedUp> back_up_node(const NodeConfig& config, const std::string& to, bool is_running);
-Result<BackedUp> restore_node(const std::string& from, const NodeConfig& config, bool votes);
+Result<BackedUp> restore_node(const std::string& from, const NodeConfig& config, const RestoreOptions& options);
 
 }  // namespace hanse::node

@@ -5,6 +5,7 @@
 #include "crypto/key_file.hpp"
 #include "node/folder/copy_request.hpp"
 #include "node/folder/group_status.hpp"
+#include "node/folder/ledger_location.hpp"
 #include "node/folder/open_store.hpp"
 #include "node/process/genesis_check.hpp"
 #include "node/queries/node_service.hpp"
@@ -50,6 +51,8 @@ Result<std::unique_ptr<kv::KvStore>> open_unpaired(const StorePlace& place, cons
 
 Result<GroupHostConfig> read_host_config(const NodeConfig& config, const GroupFolder& group,
                                          const MemoryShare& memory) {
+  if (const auto restored = check_no_partial_restore(config); !restored) return pass(restored);
+  if (const auto located = check_ledger_location(config, group); !located) return pass(located);
   auto genesis = read_genesis(config, group);
   if (!genesis) return pass(genesis);
   const auto key = load_key_file(group.key_file);

@@ -4,7 +4,9 @@
 
 #include <filesystem>
 
+#include "codec/tars.hpp"
 #include "node/folder/open_store.hpp"
+#include "node/folder/store_directory.hpp"
 
 namespace hanse::node {
 namespace {
@@ -33,11 +35,47 @@ Result<void> rename_folder(const std::string& from, const std::string& to) {
   return sync_folder(fs::path(to).parent_path().string());
 }
 
+Result<void> move_to_volume(const std::string& data_folder) {
+  auto done = begin_filling(data_folder);
+  if (done) done = copy_files(fetched(data_folder), data_folder);
+  if (done) done = finish_filling(data_folder);
+  if (done) done = rename_folder(fetched(data_folder), partial(data_folder));
+  return done ? remove_folder(partial(data_folder)) : done;
+}
+
+// Returns true if `hanse recover apply` or `hanse restore` wrote this record to say when the node may vote.
+bool is_recovery_record(const ledger::LogRecord& stored) {
+  const auto record = tars::decode<ordering::Record>(stored.record);
+  const auto* lost = record ? std::get_if<ordering::VotesLostRecord>(&*record) : nullptr;
+  return lost != nullptr && (lost->recovery || lost->backup);
+}
+
+// The new ledger keeps a recovery record. Any other record shows votes that it cannot know of.
+Result<void> carry_over_log(const kv::Snapshot& from, ledger::Ledger& to) {
+  const auto log = ledger::ConsensusLog::load(from);
+  if (!log) return pass(log);
+  const auto& records = log->loaded();
+  if (records.empty()) return {};
+  if (records.size() == 1 && is_recovery_record(records.front())) {
+    kv::WriteBatch batch;
+    to.log().add(batch, records.front());
+    return to.write(batch, true);
+  }
+  const auto noted = note_votes_lost(to);
+  return noted ? Result<void>() : pass(noted);
+}
+
+bool has_recovered_claims(const kv::Snapshot& store) {
+  const auto log = ledger::ConsensusLog::load(store);
+  return log && log->loaded().size() > 1 && is_recovery_record(log->loaded().back());
+}
+
 }  // namespace
 
 Result<void> take_fetched_store(const std::string& data_folder) {
   if (auto removed = remove_folder(partial(data_folder)); !removed) return removed;
   if (std::error_code ignored; !fs::exists(fetched(data_folder), ignored)) return {};
+  if (is_own_volume(data_folder)) return move_to_volume(data_folder);
   if (auto removed = remove_folder(data_folder); !removed) return removed;
   return rename_folder(fetched(data_folder), data_folder);
 }
@@ -52,6 +90,10 @@ Snapshots::Snapshots(GroupHost& host, decltype(Network::send) send, Runtime& run
       jobs_(runtime.client_jobs()),
       inputs_(kInputsMax) {
   if (!join_ || host.view()->head().number > 0) return;
+  if (has_recovered_claims(*host.ledger().written())) {
+    log_.warn("all blocks are fetched and run: a snapshot would drop the undecided blocks that the recovery has saved");
+    return;
+  }
   is_fetching_ = true;
   begin_fetch();
   inputs_.start(runtime, StrandKind::snapshot, [this] { return turn(); });
@@ -143,20 +185,12 @@ std::chrono::milliseconds Snapshots::turn() {
   return kUntilWoken;
 }
 
-// What the node may have voted for with the first store, the second one cannot know.
 Result<void> Snapshots::finish() {
   auto store = fetch_->finish(host_.ledger().begun_ms());
   if (!store) return pass(store);
   auto ledger = ledger::Ledger::open(std::move(*store), host_.config().genesis);
   if (!ledger) return pass(ledger);
-  bool has_records = false;
-  const Bytes first = ledger::key_of(ledger::Tag::log_record), end{static_cast<std::uint8_t>(first[0] + 1)};
-  if (auto read =
-          host_.ledger().written()->scan(first, end, [&](BytesView, BytesView) { return has_records = true, false; });
-      !read)
-    return read;
-  if (has_records)
-    if (const auto noted = note_votes_lost(**ledger); !noted) return pass(noted);
+  if (auto carried = carry_over_log(*host_.ledger().written(), **ledger); !carried) return carried;
   ledger->reset();
   log_.info("the state of block {} is here, {} rows in {} ms: the group starts again with it", fetch_->number(),
             fetch_->row_count(), runtime_.steady_ms() - began_ms_);

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/folder/pending_operation.hpp"
+
+#include <fcntl.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+#include <utility>
+
+#include "crypto/pem_file.hpp"
+#include "node/folder/open_store.hpp"
+
+namespace hanse::node {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::string_view kOperationExtension = ".incomplete";
+
+bool is_locked(const fs::path& path) {
+  const int descriptor = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+  if (descriptor < 0) return false;
+  const bool locked = ::flock(descriptor, LOCK_SH | LOCK_NB) != 0;
+  ::close(descriptor);
+  return locked;
+}
+
+}  // namespace
+
+Result<PendingOperation> PendingOperation::begin(const std::string& node_folder, std::string_view name,
+                                                 std::string_view command) {
+  const std::string path = fmt::format("{}/{}{}", node_folder, name, kOperationExtension);
+  const bool existed = ::access(path.c_str(), F_OK) == 0;
+  const int descriptor = ::open(path.c_str(), O_WRONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC, kPublicMode);
+  if (descriptor < 0) return fail(Code::io, "{} cannot be written: {}", path, std::strerror(errno));
+  PendingOperation operation(path, descriptor);
+  if (::flock(descriptor, LOCK_EX | LOCK_NB) != 0)
+    return fail(Code::in_use, "another {} command is working on {}: wait for it", name, node_folder);
+  operation.is_resumed_ = existed;
+  operation.must_remove_ = !existed;
+  if (!read_small_file(path).value_or("").empty()) return operation;
+  if (::write(descriptor, command.data(), command.size()) != std::ssize(command) || ::fsync(descriptor) != 0)
+    return fail(Code::io, "{} cannot be written: {}", path, std::strerror(errno));
+  if (const auto synced = sync_folder(node_folder); !synced) return pass(synced);
+  return operation;
+}
+
+PendingOperation::PendingOperation(PendingOperation&& other) noexcept
+    : path_(std::move(other.path_)),
+      descriptor_(std::exchange(other.descriptor_, -1)),
+      is_resumed_(other.is_resumed_),
+      must_remove_(std::exchange(other.must_remove_, false)) {}
+
+PendingOperation::~PendingOperation() {
+  if (must_remove_) ::unlink(path_.c_str());
+  if (descriptor_ >= 0) ::close(descriptor_);
+}
+
+Result<void> PendingOperation::finish() {
+  must_remove_ = false;
+  if (::unlink(path_.c_str()) != 0) return fail(Code::io, "{} cannot be removed: {}", path_, std::strerror(errno));
+  return sync_folder(fs::path(path_).parent_path());
+}
+
+std::vector<InterruptedOperation> interrupted_operations(const std::string& node_folder) {
+  std::vector<InterruptedOperation> operations;
+  std::error_code error;
+  for (fs::directory_iterator at(node_folder, error), end; !error && at != end; at.increment(error)) {
+    const fs::path& path = at->path();
+    if (path.extension() != kOperationExtension || is_locked(path)) continue;
+    const std::string name = path.stem(), command = read_small_file(path).value_or("");
+    operations.push_back({name, command.empty() ? "hanse " + name : command, path});
+  }
+  return operations;
+}
+
+}  // namespace hanse::node

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/folder/store_directory.hpp"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+#include <vector>
+
+namespace hanse::node {
+namespace {
+
+namespace fs = std::filesystem;
+
+fs::path incomplete_mark(const fs::path& directory) { return directory / "HANSE-INCOMPLETE"; }
+
+Result<std::vector<fs::path>> contents_of(const fs::path& directory) {
+  std::vector<fs::path> paths;
+  std::error_code error;
+  for (fs::directory_iterator at(directory, error), end; !error && at != end; at.increment(error))
+    if (at->path().filename() != "lost+found") paths.push_back(at->path());
+  if (error && error != std::errc::no_such_file_or_directory)
+    return fail(Code::io, "{} cannot be read: {}", directory.string(), error.message());
+  return paths;
+}
+
+Result<void> sync_path(const fs::path& path) {
+  const int descriptor = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+  const bool synced = descriptor >= 0 && ::fsync(descriptor) == 0;
+  const int reason = errno;
+  if (descriptor >= 0) ::close(descriptor);
+  if (!synced) return fail(Code::io, "{} cannot be synced: {}", path.string(), std::strerror(reason));
+  return {};
+}
+
+Result<void> sync_tree(const fs::path& root) {
+  for (std::vector<fs::path> pending{root}; !pending.empty();) {
+    const fs::path path = std::move(pending.back());
+    pending.pop_back();
+    if (auto synced = sync_path(path); !synced) return synced;
+    if (std::error_code ignored; !fs::is_directory(path, ignored)) continue;
+    const auto contents = contents_of(path);
+    if (!contents) return pass(contents);
+    pending.insert(pending.end(), contents->begin(), contents->end());
+  }
+  return {};
+}
+
+Result<void> remove_contents(const fs::path& directory) {
+  const auto contents = contents_of(directory);
+  if (!contents) return pass(contents);
+  for (const fs::path& path : *contents) {
+    std::error_code error;
+    if (path != incomplete_mark(directory)) fs::remove_all(path, error);
+    if (error) return fail(Code::io, "{} cannot be removed: {}", path.string(), error.message());
+  }
+  return {};
+}
+
+}  // namespace
+
+bool is_vacant(const std::string& directory) {
+  const auto contents = contents_of(directory);
+  return contents && contents->empty();
+}
+
+bool is_incomplete(const std::string& directory) {
+  std::error_code ignored;
+  return fs::is_directory(incomplete_mark(directory), ignored) && fs::is_empty(incomplete_mark(directory), ignored);
+}
+
+bool is_own_volume(const std::string& directory) {
+  struct statx status{};
+  return ::statx(AT_FDCWD, directory.c_str(), AT_SYMLINK_NOFOLLOW, STATX_TYPE, &status) == 0 &&
+         (S_ISLNK(status.stx_mode) || (status.stx_attributes & STATX_ATTR_MOUNT_ROOT) != 0);
+}
+
+Result<void> begin_filling(const std::string& directory) {
+  std::error_code error;
+  if (fs::is_symlink(directory, error) && !fs::exists(directory, error))
+    return fail(Code::io, "{} is a link to {}, which does not exist: mount the volume, or create that directory",
+                directory, fs::read_symlink(directory, error).string());
+  fs::create_directories(incomplete_mark(directory), error);
+  if (error) return fail(Code::io, "{} cannot be written: {}", directory, error.message());
+  if (auto synced = sync_path(directory); !synced) return synced;
+  return remove_contents(directory);
+}
+
+Result<void> copy_files(const std::string& from, const std::string& directory) {
+  const auto contents = contents_of(from);
+  if (!contents) return pass(contents);
+  for (const fs::path& path : *contents) {
+    const fs::path copy = directory / path.filename();
+    std::error_code error;
+    if (fs::is_directory(path, error)) continue;
+    fs::copy_file(path, copy, error);
+    if (!error)
+      fs::permissions(copy, fs::perms::owner_write, fs::perm_options::add, error);  // backups may be read-only
+    if (error) return fail(Code::io, "{} cannot be written: {}", copy.string(), error.message());
+  }
+  return {};
+}
+
+Result<void> finish_filling(const std::string& directory) {
+  if (auto synced = sync_tree(directory); !synced) return synced;
+  if (const std::string parent = directory + "/.."; ::access(parent.c_str(), R_OK | W_OK) == 0)
+    if (auto synced = sync_path(parent); !synced) return synced;
+  if (::rmdir(incomplete_mark(directory).c_str()) != 0)
+    return fail(Code::io, "{} cannot be removed: {}", incomplete_mark(directory).string(), std::strerror(errno));
+  return sync_path(directory);
+}
+
+void abandon_filling(const std::string& directory) {
+  if (!is_incomplete(directory) || !remove_contents(directory)) return;
+  ::rmdir(incomplete_mark(directory).c_str());
+  ::rmdir(directory.c_str());  // fails for a link or a mount point
+}
+
+Result<void> copy_file_atomically(const std::string& from, const std::string& to) {
+  const fs::path parent = fs::path(to).parent_path(), temporary = parent / ".copying";
+  std::error_code error;
+  fs::create_directories(parent, error);
+  if (!error) fs::remove(temporary, error);
+  if (!error) fs::copy_file(from, temporary, error);
+  if (error) return fail(Code::io, "{} cannot be written: {}", to, error.message());
+  if (auto synced = sync_path(temporary); !synced) return synced;
+  fs::rename(temporary, to, error);
+  if (error) return fail(Code::io, "{} cannot be written: {}", to, error.message());
+  return sync_path(parent);
+}
+
+}  // namespace hanse::node

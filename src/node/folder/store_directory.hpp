@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Fills the directory of a database or a backup in place. It may be a mount point or a link to another volume, so it
+// cannot be replaced by a rename. Instead it has a subdirectory HANSE-INCOMPLETE while it is being filled. That mark is
+// inside the directory so that it can never apply to other data that an operator moves there. All errors are io.
+#pragma once
+
+#include <string>
+
+#include "base/result.hpp"
+
+namespace hanse::node {
+
+// Returns true if the directory is missing, or has nothing but a file system's lost+found.
+bool is_vacant(const std::string& directory);
+bool is_incomplete(const std::string& directory);
+inline bool can_fill(const std::string& directory) { return is_vacant(directory) || is_incomplete(directory); }
+// Returns true for a symbolic link or a mount point.
+bool is_own_volume(const std::string& directory);
+
+// Creates the directory, marks it durably as incomplete, and deletes its contents.
+Result<void> begin_filling(const std::string& directory);
+// Copies the files of `from`, without subdirectories.
+Result<void> copy_files(const std::string& from, const std::string& directory);
+// Syncs the contents, then removes the mark durably.
+Result<void> finish_filling(const std::string& directory);
+// Deletes an incomplete directory, or only its contents if it is a volume. Leaves any other directory alone.
+void abandon_filling(const std::string& directory);
+
+// Copies a file so that `to` is either absent or complete and durable.
+Result<void> copy_file_atomically(const std::string& from, const std::string& to);
+
+}  // namespace hanse::node
