@@ -54,6 +54,17 @@ Result<std::shared_ptr<const TlsContext>> grpc_server_tls(const PemFile& certifi
   return context;
 }
 
+Result<std::shared_ptr<const TlsContext>> grpc_mutual_tls(const PemFile& client_cas, const PemFile& certificate,
+                                                          const PemFile& key) {
+  auto context = TlsContext::from(
+      {.authorities = client_cas, .certificate = certificate, .key = key, .protocols = {{"tls"}}}, TlsPeers::clients);
+  if (!context) return context;
+  // TLS 1.2 needs the curves of both certificates among the groups.
+  CHECK(SSL_CTX_set1_groups_list((*context)->native(), "X25519:P-256:P-384") == 1);
+  SSL_CTX_set_alpn_select_cb((*context)->native(), choose_http2, nullptr);
+  return context;
+}
+
 Result<std::shared_ptr<const TlsContext>> grpc_client_tls(const PemFile& authorities, const std::string& host,
                                                           const PemFile& certificate, const PemFile& key) {
   auto context = TlsContext::from(
@@ -118,6 +129,8 @@ std::uint16_t GrpcServer::port() const {
   ErrorCode ignored;
   return impl_->acceptor.local_endpoint(ignored).port();
 }
+
+void GrpcServer::set_tls(std::shared_ptr<const TlsContext> tls) { impl_->shared->config.tls = std::move(tls); }
 
 GrpcClient::~GrpcClient() {
   if (connection_)

@@ -37,6 +37,9 @@ struct GrpcStatus {
   std::string details;  // a google.rpc.Status
 };
 
+// Returns the bytes that the message and the details of a status take in HTTP/2 trailers.
+std::size_t encoded_size(const GrpcStatus& status);
+
 using GrpcAnswer = std::expected<std::string, GrpcStatus>;
 using GrpcReply = std::move_only_function<void(GrpcAnswer)>;
 
@@ -61,6 +64,8 @@ class GrpcStream {
   bool is_open() const { return connection_ != nullptr && !last_status_; }
   std::size_t queued_bytes() const { return out_.size() - out_sent_; }
   const TlsPeer& peer() const { return *peer_; }  // on a server; empty without a client's certificate
+  // Returns the largest encoded_size() of a status that the client accepts. A larger status is truncated.
+  std::size_t status_bytes_max() const;
 
  private:
   friend class GrpcConnection;
@@ -87,6 +92,9 @@ void answer(GrpcStream& stream, GrpcAnswer answer);
 
 // A server asks for a client's certificate, and takes any or none: what it means is the handler's affair.
 Result<std::shared_ptr<const TlsContext>> grpc_server_tls(const PemFile& certificate, const PemFile& key);
+// Creates a server context whose handshake fails unless the client has a certificate from one of `client_cas`.
+Result<std::shared_ptr<const TlsContext>> grpc_mutual_tls(const PemFile& client_cas, const PemFile& certificate,
+                                                          const PemFile& key);
 // A client checks the server against `authorities`, and against `host` unless that is empty.
 Result<std::shared_ptr<const TlsContext>> grpc_client_tls(const PemFile& authorities, const std::string& host,
                                                           const PemFile& certificate, const PemFile& key);
@@ -105,6 +113,8 @@ class GrpcServer {
   static Result<std::unique_ptr<GrpcServer>> start(IoLoop& loop, GrpcServerConfig config, GrpcMethods methods);
   ~GrpcServer();
   std::uint16_t port() const;
+  // Uses `tls` for new connections. Open connections are not affected.
+  void set_tls(std::shared_ptr<const TlsContext> tls);
 
  private:
   struct Impl;

@@ -39,6 +39,7 @@ class GrpcConnection : public std::enable_shared_from_this<GrpcConnection> {
   bool count_unread(std::size_t bytes);  // false: the client has too much to read already
   void queue(GrpcStream& stream);        // it has more to send
   void reset(GrpcStream& stream, GrpcStatus why);
+  std::size_t status_bytes_max() const;
 
  private:
   void read();

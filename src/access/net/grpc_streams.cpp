@@ -3,6 +3,7 @@
 // Calls as HTTP/2 streams: headers, messages behind a prefix of five bytes, and the status in trailers.
 #include <openssl/evp.h>
 
+#include <algorithm>
 #include <charconv>
 
 #include "access/net/grpc_connection.hpp"
@@ -12,7 +13,8 @@ namespace hanse::net {
 namespace {
 
 constexpr std::size_t kPrefixBytes = 5, kKeptBytesMax = 64u << 10;
-constexpr std::size_t kMessageBytesMax = 8000;  // clients refuse longer trailers
+constexpr std::size_t kTrailerBytesMax = 60'000;    // nghttp2 sends at most 64 KiB of headers
+constexpr std::size_t kTrailerOverheadBytes = 300;  // the other headers, and 32 bytes per header (RFC 9113 §6.5.2)
 constexpr std::size_t kPathBytesMax = 256;
 constexpr std::size_t kUnreadBytesMax = 256u << 20;  // on one connection of a server
 
@@ -21,13 +23,17 @@ nghttp2_nv header(std::string_view name, std::string_view value) {
   return {bytes(name), bytes(value), name.size(), value.size(), NGHTTP2_NV_FLAG_NONE};
 }
 
-std::string percent_encoded(std::string_view text) {
+// Truncates the text between two characters, so that the result has at most `bytes_max` bytes.
+std::string percent_encoded(std::string_view text, std::size_t bytes_max = std::string::npos) {
   std::string out;
-  for (std::size_t i = 0; i < text.size() && out.size() < kMessageBytesMax; ++i) {
+  std::size_t cut = 0;  // a header's value must not end with a space
+  for (std::size_t i = 0; i < text.size(); ++i) {
     const auto byte = static_cast<std::uint8_t>(text[i]);
-    const bool is_outer_blank = byte == ' ' && (i == 0 || i + 1 == text.size() || out.size() + 1 == kMessageBytesMax);
+    if ((byte & 0xc0) != 0x80 && !out.ends_with(' ')) cut = out.size();
+    const bool is_outer_blank = byte == ' ' && (i == 0 || i + 1 == text.size());
     if (byte < ' ' || byte > '~' || byte == '%' || is_outer_blank) out += fmt::format("%{:02X}", byte);
     else out.push_back(text[i]);
+    if (out.size() > bytes_max) return out.substr(0, cut);
   }
   return out;
 }
@@ -60,10 +66,10 @@ std::string from_base64(std::string text) {
 
 // Holds the texts that nghttp2 copies.
 struct Trailers {
-  explicit Trailers(const GrpcStatus& status)
+  Trailers(const GrpcStatus& status, std::size_t bytes_max)
       : code(std::to_string(static_cast<int>(status.code))),
-        message(percent_encoded(status.message)),
-        details(status.details.size() > 2 * kMessageBytesMax ? "" : base64_of(status.details)) {}
+        message(percent_encoded(status.message, bytes_max)),
+        details(status.details.empty() || encoded_size(status) > bytes_max ? "" : base64_of(status.details)) {}
   void add_to(std::vector<nghttp2_nv>& headers) const {
     headers.push_back(header("grpc-status", code));
     if (!message.empty()) headers.push_back(header("grpc-message", message));
@@ -75,6 +81,17 @@ struct Trailers {
 GrpcConnection& self_of(void* user_data) { return *static_cast<GrpcConnection*>(user_data); }
 
 }  // namespace
+
+std::size_t encoded_size(const GrpcStatus& status) {
+  return percent_encoded(status.message).size() + (status.details.size() + 2) / 3 * 4;
+}
+
+std::size_t GrpcConnection::status_bytes_max() const {
+  const std::size_t announced = nghttp2_session_get_remote_settings(session_, NGHTTP2_SETTINGS_MAX_HEADER_LIST_SIZE);
+  return std::clamp(announced, kTrailerOverheadBytes, kTrailerBytesMax) - kTrailerOverheadBytes;
+}
+
+std::size_t GrpcStream::status_bytes_max() const { return connection_ ? connection_->status_bytes_max() : 0; }
 
 void GrpcStream::send(std::string_view message) {
   if (!is_open()) return;
@@ -108,7 +125,7 @@ void GrpcConnection::queue(GrpcStream& stream) {
     std::vector headers{header(":status", "200"), header("content-type", "application/grpc")};
     const nghttp2_data_provider data = provider();
     std::optional<Trailers> trailers;
-    if (stream.last_status_) trailers.emplace(*stream.last_status_).add_to(headers);
+    if (stream.last_status_) trailers.emplace(*stream.last_status_, status_bytes_max()).add_to(headers);
     nghttp2_submit_response(session_, stream.id_, headers.data(), headers.size(), trailers ? nullptr : &data);
   } else {
     nghttp2_session_resume_data(session_, stream.id_);
@@ -246,7 +263,7 @@ ssize_t GrpcConnection::give_data(GrpcStream& stream, std::span<std::uint8_t> in
   flags |= NGHTTP2_DATA_FLAG_EOF;
   if (is_server_) {
     flags |= NGHTTP2_DATA_FLAG_NO_END_STREAM;
-    const Trailers trailers(*stream.last_status_);
+    const Trailers trailers(*stream.last_status_, status_bytes_max());
     std::vector<nghttp2_nv> headers;
     trailers.add_to(headers);
     nghttp2_submit_trailer(session_, stream.id_, headers.data(), headers.size());

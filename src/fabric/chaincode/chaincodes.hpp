@@ -7,6 +7,8 @@
 // can take its place. In development any process may, under any name: that is how `hanse chaincode run` comes in.
 #pragma once
 #include <deque>
+#include <list>
+#include <set>
 #include <thread>
 
 #include "fabric/chaincode/program.hpp"
@@ -40,6 +42,10 @@ class Chaincodes {
 
   bool can_run(const std::string& package_id) const;
   void invoke(const std::string& package_id, Invocation invocation, Completed completed);
+  TimeMs timeout_ms() const { return settings_.timeout_ms; }
+  // Stops the process, or disconnects from the service, of each package that is not in `used` and has no call in
+  // progress. A later invocation starts the package again.
+  void stop_unused(const std::set<std::string>& used);
 
  private:
   struct Waiting {
@@ -56,6 +62,10 @@ class Chaincodes {
     bool is_dialling = false;
     TimeMs began_ms = 0;
   };
+  struct Exiting {
+    ChaincodeProcess process;
+    TimeMs kill_at_ms = 0;
+  };
 
   std::string path_of(const std::string& package_id) const;
   ChaincodeProgram program_of(const Package& package) const;
@@ -66,12 +76,14 @@ class Chaincodes {
   void serve(const GrpcStreamPtr& stream, const std::string& dialled_for);
   void begin_session(const std::string& package_id, const std::shared_ptr<Session>& session);
   void give_up(const std::string& package_id, const std::string& why);
+  void retire_process(Launch& launch);
 
   const ChaincodeSettings settings_;
   const SessionParts parts_;
   const Log log_;
   std::map<std::string, Package> packages_;
   std::map<std::string, Launch> launches_;
+  std::list<Exiting> exiting_;
   std::deque<std::pair<std::string, Installed>> installs_;  // the first is under way
   std::jthread installer_;
 };

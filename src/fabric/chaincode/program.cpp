@@ -24,6 +24,7 @@ namespace fs = std::filesystem;
 
 constexpr std::chrono::seconds kBuildTimeMax{900};
 constexpr std::size_t kShownFirstBytes = 1500, kShownLastBytes = 1000;
+constexpr std::uintmax_t kRotateLogAtBytes = 10u << 20;
 
 bool has(const std::string& folder, const char* name) {
   std::error_code absent;
@@ -104,6 +105,13 @@ Words environment_for(const ChaincodeProcess::Peer& peer) {
   return all;
 }
 
+// The output of the previous run explains a crash, so it is always kept: in the log, or in LOG.1.
+void rotate_log(const std::string& file) {
+  std::error_code error;
+  const std::uintmax_t size = fs::file_size(file, error);
+  if (!error && size >= kRotateLogAtBytes) fs::rename(file, file + ".1", error);
+}
+
 }  // namespace
 
 Result<std::string> type_of_source(const std::string& folder) {
@@ -171,7 +179,8 @@ Result<ChaincodeProcess> ChaincodeProcess::start(const ChaincodeProgram& program
   ::posix_spawn_file_actions_init(&files), ::posix_spawnattr_init(&attributes);
   ::posix_spawn_file_actions_addopen(&files, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
   if (!peer.log_file.empty()) {
-    ::posix_spawn_file_actions_addopen(&files, STDOUT_FILENO, peer.log_file.c_str(), O_WRONLY | O_CREAT | O_TRUNC,
+    rotate_log(peer.log_file);
+    ::posix_spawn_file_actions_addopen(&files, STDOUT_FILENO, peer.log_file.c_str(), O_WRONLY | O_CREAT | O_APPEND,
                                        0600);
     ::posix_spawn_file_actions_adddup2(&files, STDOUT_FILENO, STDERR_FILENO);
   }

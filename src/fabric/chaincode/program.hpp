@@ -36,7 +36,7 @@ class ChaincodeProcess {
   struct Peer {
     std::string address, msp_id;
     std::string name;      // that it registers with
-    std::string log_file;  // empty: it writes where this process does
+    std::string log_file;  // is appended to; empty: the chaincode inherits stdout and stderr
   };
 
   static Result<ChaincodeProcess> start(const ChaincodeProgram& program, const Peer& peer);

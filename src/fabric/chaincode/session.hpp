@@ -27,6 +27,7 @@ class Session : public std::enable_shared_from_this<Session> {
   Session(const SessionParts& parts, GrpcStreamPtr stream);  // tells the chaincode that it is registered
 
   bool is_open() const { return stream_->is_open(); }
+  bool is_idle() const { return running_.empty(); }
   void invoke(Invocation invocation, TimeMs deadline_ms, Completed completed);
   void on_message(ShimMessage message);
   void expire(TimeMs now_ms);

@@ -103,14 +103,15 @@ Result<std::vector<ConsenterEntry>> consenters_in(const ConfigGroup& orderer, co
   for (const BftConsenter& one : listed->consenters) {
     const std::string address = address_of(one.host, one.port);
     const auto tls = read_identity("", one.client_tls_cert), voter = read_identity("", one.identity);
-    if (!tls || !voter || !tls->p256_key || !voter->p256_key)
-      return fail(Code::bad_config, "the consenter {} needs certificates with keys of P-256", printable(address));
+    if (!tls || !voter)
+      return fail(Code::bad_config, "the consenter {} has a certificate that cannot be parsed", printable(address));
+    if (type.type == "BFT" && !voter->p256_key)
+      return fail(Code::bad_config, "the identity of the BFT consenter {} needs a P-256 key", printable(address));
     for (const ConsenterEntry& other : all)
-      if (other.tls_key == *tls->p256_key || other.vote_key == *voter->p256_key || (one.id != 0 && other.id == one.id))
+      if (other.tls_key == tls->key_id || other.vote_key == voter->key_id || (one.id != 0 && other.id == one.id))
         return fail(Code::bad_config, "the consenters {} and {} have the same key or id", printable(other.address),
                     printable(address));
-    all.push_back(
-        {one.id, address, encode(SerializedIdentity{one.msp_id, one.identity}), *tls->p256_key, *voter->p256_key});
+    all.push_back({one.id, address, encode(SerializedIdentity{one.msp_id, one.identity}), tls->key_id, voter->key_id});
   }
   return all;
 }

@@ -22,7 +22,7 @@ struct ConsenterEntry {
   std::uint32_t id = 0;  // under BFT
   std::string address;
   std::string identity;  // under BFT, serialized
-  PublicKey tls_key;     // of its client certificate
+  PublicKey tls_key;     // Identity::key_id of its client certificate
   PublicKey vote_key;    // under BFT that of its identity, else the same
   bool operator==(const ConsenterEntry&) const = default;
 };

@@ -73,6 +73,15 @@ ConfigGroup organisation_group(const PeerOrganisationPlan& plan) {
   return group;
 }
 
+std::vector<BftConsenter> get_consenters(const ConfigGroup& orderer, ConsensusKind kind) {
+  if (kind != ConsensusKind::raft) return decode<BftConsenters>(orderer.values.at("Orderers").value)->consenters;
+  std::vector<BftConsenter> all;
+  const auto metadata = decode<RaftMetadata>(decode<ConsensusType>(orderer.values.at("ConsensusType").value)->metadata);
+  for (const RaftConsenter& one : metadata->consenters)
+    all.push_back({0, one.host, one.port, "", "", one.client_tls_cert, one.server_tls_cert});
+  return all;
+}
+
 void set_consenters(ConfigGroup& orderer, ConsensusKind kind, const std::vector<BftConsenter>& consenters) {
   ConsensusType type;
   if (const auto found = orderer.values.find("ConsensusType"); found != orderer.values.end())

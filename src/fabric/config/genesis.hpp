@@ -26,6 +26,8 @@ Block genesis_block(const ChannelPlan& plan);
 
 // Parts of a tree, also for who changes one.
 ConfigGroup organisation_group(const PeerOrganisationPlan& plan);
+// Returns the consenters in the Orderer group of a valid configuration. Under Raft they have no id and no identity.
+std::vector<BftConsenter> get_consenters(const ConfigGroup& orderer, ConsensusKind kind);
 void set_consenters(ConfigGroup& orderer, ConsensusKind kind, const std::vector<BftConsenter>& consenters);
 void set_value(ConfigGroup& group, const std::string& key, std::string value);
 

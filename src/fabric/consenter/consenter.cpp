@@ -27,10 +27,11 @@ Result<std::unique_ptr<Consenter>> Consenter::open(kv::KvStore& store, const Ord
 Result<void> Consenter::restore() {
   auto loaded = blocks_.load();
   if (!loaded) return pass(loaded);
-  const auto key = keys_.voter(*loaded->config).identity().p256_key;
-  if (!key) return fail(Code::bad_key, "an orderer needs keys of P-256");
+  const Identity& voter = keys_.voter(*loaded->config).identity();
+  if (!voter.p256_key && loaded->config->consensus != ConsensusKind::raft)
+    return fail(Code::bad_key, "under BFT, the key in an orderer's MSP directory must be P-256");
   group::Restored& restored = loaded->restored;
-  self_ = restored.self = *key;
+  self_ = restored.self = voter.key_id;
   name_ = {restored.config.suite, restored.config.chain_id, restored.config.group_id};
   config_ = loaded->config, genesis_ = loaded->genesis;
   head_ = loaded->head, head_proposal_ = restored.head.proposal;

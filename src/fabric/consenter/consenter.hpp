@@ -22,7 +22,7 @@ struct OrdererKeys {
     return config.consensus == ConsensusKind::raft ? tls : identity;
   }
   bool votes_in(const ChannelConfig& config) const {
-    return std::ranges::count(config.consenters, voter(config).identity().p256_key, &ConsenterEntry::vote_key) > 0;
+    return std::ranges::count(config.consenters, voter(config).identity().key_id, &ConsenterEntry::vote_key) > 0;
   }
 };
 

@@ -16,6 +16,29 @@ struct CommitSignature {
   static void fields(auto& self, auto&& field) { field(1, self.seal), field(2, self.signature); }
 };
 
+// A Raft vote by a TLS key that is not P-256. It carries the key, because the signer's id is only the key's hash.
+struct SignatureWithKey {
+  Bytes key, signature;
+  static void fields(auto& self, auto&& field) {
+    field(1, self.key);
+    field(2, self.signature);
+  }
+};
+
+bool verify_with_key(const NodeId& signer, const Hash& digest, BytesView encoded) {
+  const auto vote = tars::decode_canonical<SignatureWithKey>(encoded);
+  if (!vote || hashed_key_id(as_text(vote->key)) != signer) return false;
+  const unsigned char* der = vote->key.data();
+  const x509::Pkey key(d2i_PUBKEY(nullptr, &der, static_cast<long>(vote->key.size())));
+  const EVP_MD* const hash = key && EVP_PKEY_get_base_id(key.get()) == EVP_PKEY_ED25519 ? nullptr : EVP_sha256();
+  const x509::DigestContext context(EVP_MD_CTX_new());
+  const bool is_valid = key && EVP_DigestVerifyInit(context.get(), nullptr, hash, nullptr, key.get()) == 1 &&
+                        EVP_DigestVerify(context.get(), vote->signature.data(), vote->signature.size(),
+                                         digest.bytes.data(), Hash::kSize) == 1;
+  ERR_clear_error();
+  return is_valid;
+}
+
 std::optional<CommitSignature> commit_signature_of(BytesView bytes) {
   const auto decoded = bytes.size() > RawSignature::kSize ? tars::decode_canonical<CommitSignature>(bytes)
                                                           : fail(Code::bad_signature, "short");
@@ -56,13 +79,23 @@ Result<ConsenterMessage> decode_message(BytesView bytes) {
   return tars::decode<ConsenterMessage>(bytes, kConsenterMessageBytesMax);
 }
 
-Bytes sign_vote(const Signer& signer, const Hash& digest) { return to_bytes(signer.sign_digest(digest)); }
+Bytes sign_vote(const Signer& signer, const Hash& digest) {
+  const Identity& own = signer.identity();
+  if (own.p256_key) return to_bytes(signer.sign_digest(digest));
+  const std::string signature = signer.sign({as_text(digest)});
+  return tars::encode(SignatureWithKey{to_bytes(as_bytes(own.other_key)), to_bytes(as_bytes(signature))});
+}
 
 Bytes sign_commit(const Signer& signer, std::uint32_t consenter_id, const Hash& digest, const BlockSeal& seal) {
   return tars::encode(CommitSignature{seal, signer.sign_digest(block_digest(consenter_id, digest, seal))});
 }
 
 SignatureCheck vote_check(const NodeId& signer, std::uint32_t consenter_id, const Hash& digest, BytesView signature) {
+  if (is_hashed_key_id(signer)) {
+    SignatureCheck checked(signer, digest, RawSignature());
+    checked.holds = verify_with_key(signer, digest, signature);
+    return checked;
+  }
   const auto commit = commit_signature_of(signature);
   const RawSignature plain = signature.size() == RawSignature::kSize ? RawSignature::of(signature) : RawSignature();
   SignatureCheck check(signer, commit ? block_digest(consenter_id, digest, commit->seal) : digest,

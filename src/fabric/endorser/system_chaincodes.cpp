@@ -23,7 +23,12 @@ Result<std::string> transaction_by_id(const PeerChannel& channel, const std::str
     return refuse("Failed to get {} {}, error {}", wants_block ? "block for txID" : "transaction with id", id,
                   bytes.error().text);
   if (wants_block) return bytes;
-  return encode(ProcessedTransaction{decode<Block>(*bytes)->data->envelopes.at(place->version.tx), place->code});
+  // If a block has the id twice, Fabric returns the first transaction. The index points to the valid one.
+  const auto outcome = channel.outcome(place->version.block);
+  if (!outcome) return pass(outcome);
+  const std::vector<TxOutcome>& all = (*outcome)->transactions;
+  const auto first = static_cast<std::size_t>(std::ranges::find(all, id, &TxOutcome::tx_id) - all.begin());
+  return encode(ProcessedTransaction{decode<Block>(*bytes)->data->envelopes.at(first), all.at(first).code});
 }
 
 Result<std::string> block_by(const PeerChannel& channel, const std::string& function, const std::string& key) {

@@ -8,14 +8,17 @@
 
 #include "base/text_encoding.hpp"
 #include "fabric/endorser/system_chaincodes.hpp"
+#include "fabric/gateway/error_status.hpp"
 #include "fabric/gateway/gateway.hpp"
 #include "fabric/gateway/plan.hpp"
 
 namespace hanse::fabric {
 namespace {
 
-constexpr auto kEndorsementTimeMax = std::chrono::seconds(35);  // a little more than a chaincode has
-constexpr std::size_t kDetailBytesMax = 4000;
+// Another peer gets a little longer than this peer's chaincode timeout, or than the default if that is longer.
+std::chrono::milliseconds endorsement_timeout(const Chaincodes& chaincodes) {
+  return std::chrono::milliseconds(std::max<TimeMs>(chaincodes.timeout_ms(), 30'000) + 5'000);
+}
 
 struct Candidate {
   enum class State : std::uint8_t { endorsed, asked, unasked, failed };  // the earlier, the more preferred
@@ -155,8 +158,8 @@ class Endorsing : public std::enable_shared_from_this<Endorsing> {
                                     response.error().text, !may_be_own_fault}));
       });
     candidate.peer.client->call(
-        kEndorseAtHeight, encode(ProposalAtHeight{proposal_->signed_proposal, channel_.height()}), kEndorsementTimeMax,
-        [end](const net::GrpcAnswer& answer) {
+        kEndorseAtHeight, encode(ProposalAtHeight{proposal_->signed_proposal, channel_.height()}),
+        endorsement_timeout(parts_.chaincodes), [end](const net::GrpcAnswer& answer) {
           auto response =
               answer ? decode<ProposalResponse>(*answer)
                      : fail(Code::unreachable, "{}{}",
@@ -169,12 +172,12 @@ class Endorsing : public std::enable_shared_from_this<Endorsing> {
 
   void note_failure(Candidate& candidate, const Refusal& refusal) {
     candidate.state = State::failed, last_code_ = refusal.code;
-    const std::string message = refusal.message.substr(0, kDetailBytesMax);
-    details_.push_back(
-        {candidate.peer.standing.address, candidate.msp_id(), is_utf8(message) ? message : printable(message)});
+    details_.push_back({candidate.peer.standing.address, candidate.msp_id(), refusal.message});
   }
 
-  void fail_with(GrpcCode code, const std::string& message) { stream_->finish(with_details(code, message, details_)); }
+  void fail_with(GrpcCode code, const std::string& message) {
+    stream_->finish(error_status(code, message, details_, stream_->status_bytes_max()));
+  }
 
   void on_evaluated(const Answer& answer) {
     if (answer) net::answer(*stream_, encode(EvaluateResponse{answer->response}));
@@ -241,9 +244,8 @@ class Endorsing : public std::enable_shared_from_this<Endorsing> {
   static bool is_able(const Candidate& one, const Requirement& needs) {
     return one.state != State::failed &&
            std::ranges::all_of(needs.chaincodes, [&](const std::string& name) { return one.runs(name); }) &&
-           std::ranges::all_of(needs.collections, [&](const Collection* collection) {
-             return collection->organisations.contains(one.msp_id());
-           });
+           std::ranges::all_of(needs.collections,
+                               [&](const Collection* collection) { return collection->admits(one.peer.identity); });
   }
 
   std::optional<std::vector<Candidate*>> choose(const Requirement& needs) {

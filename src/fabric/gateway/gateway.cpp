@@ -3,6 +3,7 @@
 #include "fabric/gateway/gateway.hpp"
 
 #include "base/text_encoding.hpp"
+#include "fabric/gateway/error_status.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -52,6 +53,13 @@ struct EventFeed {
   std::uint64_t next;
 };
 
+void reject_discovery(const GrpcStreamPtr& stream) {
+  stream->finish({GrpcCode::unimplemented,
+                  "this peer has no discovery service. With fabric-network, pass `discovery: { enabled: false }` to "
+                  "Gateway.connect() and list the peers and orderers in the connection profile, or use the Fabric "
+                  "Gateway client API"});
+}
+
 }  // namespace
 
 struct Gateway::Submission {
@@ -63,20 +71,12 @@ struct Gateway::Submission {
   std::size_t lacking = 1;  // successes
 };
 
-GrpcStatus with_details(GrpcCode code, const std::string& message, std::span<const ErrorDetail> details) {
-  if (details.empty()) return {code, message};
-  const std::string part = message.substr(0, 4000);
-  RpcStatus status{static_cast<std::int32_t>(code), is_utf8(part) ? part : printable(part)};
-  for (const ErrorDetail& one : details)
-    status.details.push_back({"type.googleapis.com/gateway.ErrorDetail", encode(one)});
-  return {code, message, encode(status)};
-}
-
 net::GrpcMethods Gateway::methods() {
   return {{kEndorse, taking<ProposalRequest>(
                          [this](const auto& stream, auto request) { endorse(stream, std::move(request), false); })},
           {kEvaluate, taking<ProposalRequest>(
                           [this](const auto& stream, auto request) { endorse(stream, std::move(request), true); })},
+          {"/discovery.Discovery/Discover", reject_discovery},
           {kSubmit,
            taking<SubmitRequest>([this](const auto& stream, auto request) { submit(stream, std::move(request)); })},
           {kCommitStatus,
@@ -111,8 +111,9 @@ void Gateway::submit(const GrpcStreamPtr& stream, SubmitRequest request) {
 
 void Gateway::submit_to_next(const std::shared_ptr<Submission>& submission) {
   if (submission->left.empty())
-    return submission->stream->finish(
-        with_details(GrpcCode::unavailable, "no orderers could successfully process transaction", submission->details));
+    return submission->stream->finish(error_status(GrpcCode::unavailable,
+                                                   "no orderers could successfully process transaction",
+                                                   submission->details, submission->stream->status_bytes_max()));
   ErrorDetail orderer = std::move(submission->left.back());
   submission->left.pop_back();
   const bool is_own = orderer.address.empty();

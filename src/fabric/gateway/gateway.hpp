@@ -37,6 +37,4 @@ class Gateway {
   std::size_t turn_ = 0;  // spreads the work over peers and orderers
 };
 
-GrpcStatus with_details(GrpcCode code, const std::string& message, std::span<const ErrorDetail> details);
-
 }  // namespace hanse::fabric

@@ -180,6 +180,8 @@ Result<std::string> approve_definition(const LifecycleCall& call) {
       return refuse(
           "attempted to redefine the current committed sequence ({}) for namespace {} with different parameters: {}",
           wanted, name, why);
+  // An organisation can still choose a package for a definition that an older version has committed.
+  if (const auto supported = check_plugins(*definition); !supported && wanted > present) return pass(supported);
   const auto old = call.records.approved(call.own_msp_id, name, wanted);
   if (old && difference(*old, *definition).empty() && package_id_of(*old) == package_id_of(*definition))
     return wanted == present
@@ -201,6 +203,7 @@ Result<std::string> commit_definition(const LifecycleCall& call) {
   const auto definition = definition_in(call, true);
   auto readiness = definition ? readiness_of(*definition, call) : pass(definition);
   if (!readiness) return pass(readiness);
+  if (const auto supported = check_plugins(*definition); !supported) return pass(supported);
   if (!readiness->approvals[call.own_msp_id])
     return refuse("chaincode definition not agreed to by this org ({})", call.own_msp_id);
   call.records.commit(*definition);

@@ -2,6 +2,9 @@
 // Copyright the Hanse authors
 #include "fabric/lifecycle/definitions.hpp"
 
+#include "base/text_encoding.hpp"
+#include "fabric/wire/shim.hpp"
+
 namespace hanse::fabric {
 namespace {
 
@@ -21,13 +24,17 @@ Collection collection_of(const StaticCollection& wire, const ChannelConfig& conf
   return collection;
 }
 
-void add_system_definitions(const ChannelConfig& config, Definitions& all) {
+// An endorser pushes writes to an implicit collection only to a peer of its own organisation.
+void add_system_definitions(const ChannelConfig& config, const std::string& own_msp_id, Definitions& all) {
   std::vector<MspPrincipal> members;
   for (const Organisation& one : config.peers) {
     members.push_back(principal_of(one.msp_id, Role::member));
     const std::string name = implicit_scope(one.msp_id).collection;
-    Collection& collection = all.implicit[name] = collection_of(
-        {.name = name, .members = MemberPolicy{n_out_of(1, {members.back()})}, .maximum_peer_count = 1}, config);
+    Collection& collection = all.implicit[name] =
+        collection_of({.name = name,
+                       .members = MemberPolicy{n_out_of(1, {members.back()})},
+                       .maximum_peer_count = one.msp_id == own_msp_id ? 1 : 0},
+                      config);
     const PolicyPtr own = config.policy("/Channel/Application/" + one.group + "/Endorsement");
     collection.endorsement = own ? own : collection.members;
   }
@@ -42,10 +49,40 @@ PolicyPtr policy_of(const ApplicationPolicy& policy, const ChannelConfig& config
   return policy.reference ? config.policy(*policy.reference) : nullptr;
 }
 
+std::optional<Collection> collection_at(const Scope& scope, std::uint64_t block, const ChannelConfig& config,
+                                        RowReader& reader) {
+  if (block == 0) return std::nullopt;
+  const StateKey key{{kLifecycle}, "namespaces/fields/" + scope.chaincode + "/Collections"};
+  std::string field;
+  // A key's history is sorted from the newest write to the oldest.
+  reader.scan(history_key(key, {block - 1, ~0ull}), end_of(versions_key(RowTag::history, key.scope, key.key)),
+              [&](std::string_view, std::string_view value) {
+                field = reader.decoded<KeyModification>(value).value;
+                return false;
+              });
+  const auto all = decode<CollectionConfigs>(decode<StateData>(field).value_or(StateData()).bytes.value_or(""));
+  if (!all) return std::nullopt;
+  for (const CollectionConfig& one : all->configs)
+    if (one.collection && one.collection->name == scope.collection) return collection_of(*one.collection, config);
+  return std::nullopt;
+}
+
+Result<void> check_plugins(const DefinitionArgs& definition) {
+  if (definition.endorsement_plugin != "escc")
+    return fail(Code::not_supported,
+                "endorsement plugin '{:.100}' is not supported: only the built-in 'escc' is available",
+                printable(definition.endorsement_plugin));
+  if (definition.validation_plugin != "vscc")
+    return fail(Code::not_supported,
+                "validation plugin '{:.100}' is not supported: only the built-in 'vscc' is available",
+                printable(definition.validation_plugin));
+  return {};
+}
+
 Result<std::shared_ptr<const Definitions>> Definitions::read(ViewPtr view, const ChannelConfig& config,
                                                              const std::string& own_msp_id) {
   auto all = std::make_shared<Definitions>();
-  add_system_definitions(config, *all);
+  add_system_definitions(config, own_msp_id, *all);
   RowReader reader(*view);
   Simulation simulation(std::move(view), "");
   LifecycleRecords records(simulation);

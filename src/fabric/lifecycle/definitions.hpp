@@ -14,11 +14,19 @@ PolicyPtr policy_of(const ApplicationPolicy& policy, const ChannelConfig& config
 struct Collection {
   StaticCollection config;
   PolicyPtr members;                     // null: nobody
-  std::set<std::string> organisations;   // their peers hold its data
+  std::set<std::string> organisations;   // named by `members`; only peers that it admits are sent the data
   std::optional<PolicyPtr> endorsement;  // none: the chaincode's counts
 
   bool admits(const IdentityPtr& client) const { return members && members->holds(Signers(client)); }
 };
+
+// Returns the collection as it was defined when that block was validated, with the MSPs of `config`. Returns nothing
+// for an implicit collection and for one that was not defined then.
+std::optional<Collection> collection_at(const Scope& scope, std::uint64_t block, const ChannelConfig& config,
+                                        RowReader& reader);
+
+// Fails with not_supported if the definition names an endorsement or validation plugin other than the built-in one.
+Result<void> check_plugins(const DefinitionArgs& definition);
 
 struct Definition {
   DefinitionArgs committed;

@@ -54,7 +54,15 @@ Result<Identity> read_identity(const std::string& msp_id, std::string_view pem) 
                     .key = x509::Pkey(X509_get_pubkey(certificate))};
   if (!identity.key) return fail(Code::bad_certificate, "the key cannot be read: {}", take_openssl_reason());
   identity.p256_key = p256_key_of(identity.key.get());
+  if (!identity.p256_key) identity.other_key = written_by(i2d_X509_PUBKEY, X509_get_X509_PUBKEY(certificate));
+  identity.key_id = identity.p256_key ? *identity.p256_key : hashed_key_id(identity.other_key);
   return identity;
 }
+
+PublicKey hashed_key_id(std::string_view key_der) {
+  return PublicKey::of(as_bytes(digest_of(key_der) + std::string(Hash::kSize, 0)));
+}
+
+bool is_hashed_key_id(const PublicKey& id) { return Hash::of(BytesView(id).last(Hash::kSize)).is_zero(); }
 
 }  // namespace hanse::fabric

@@ -25,6 +25,8 @@ struct Identity {
   std::int64_t valid_until_s = 0;
   x509::Pkey key;
   std::optional<PublicKey> p256_key;
+  std::string other_key;  // the DER SubjectPublicKeyInfo of a key that is not P-256
+  PublicKey key_id;       // `p256_key`, or hashed_key_id(other_key)
 
   bool is_valid() const { return problem.empty(); }
   bool has(Role role) const { return (roles >> static_cast<unsigned>(role) & 1) != 0; }
@@ -38,5 +40,10 @@ Result<Identity> read_identity(const std::string& msp_id, std::string_view pem);
 Hash fingerprint_of(X509* certificate);
 std::optional<PublicKey> p256_key_of(const EVP_PKEY* key);
 std::string der_of(const X509* certificate);
+
+// Consensus identifies a consenter by 64 bytes. For a key that is not P-256, these are the SHA-256 of its DER
+// SubjectPublicKeyInfo followed by zeros, which is never a point of that curve.
+PublicKey hashed_key_id(std::string_view key_der);
+bool is_hashed_key_id(const PublicKey& id);
 
 }  // namespace hanse::fabric

@@ -81,6 +81,8 @@ std::optional<RawSignature> numbers_of(std::string_view der) {
   return der_of(raw) == der ? std::optional(raw) : std::nullopt;
 }
 
+bool is_ecdsa(const EVP_PKEY* key) { return EVP_PKEY_get_base_id(key) == EVP_PKEY_EC; }
+
 Hash name_of(const SignatureCheck& check) {
   return sha256_of({as_text(check.key), as_text(check.digest), as_text(check.signature)});
 }
@@ -148,19 +150,32 @@ void SignatureCache::add(const SignatureCheck& good) {
   good_[std::hash<Hash>()(name) % good_.size()] = name;
 }
 
-Result<Signer> Signer::from(const std::string& msp_id, std::string_view certificate, std::string_view key) {
+Result<Signer> Signer::load(const std::string& msp_id, std::string_view certificate, std::string_view key) {
   auto identity = read_identity(msp_id, certificate);
   if (!identity) return pass(identity);
   auto keys = x509::read_keys(key);
   if (!keys) return pass(keys);
   EVP_PKEY* const own = keys->front().get();
   if (EVP_PKEY_eq(own, identity->key.get()) != 1) return fail(Code::bad_key, "the key is not that of the certificate");
-  if (!is_ed25519(own) && EVP_PKEY_get_base_id(own) != EVP_PKEY_EC)
-    return fail(Code::bad_key, "the key is neither ECDSA nor Ed25519");
   Signer signer;
   signer.identity_ = std::make_shared<const Identity>(std::move(*identity));
   signer.key_ = std::move(keys->front());
   return signer;
+}
+
+Result<Signer> Signer::from(const std::string& msp_id, std::string_view certificate, std::string_view key) {
+  auto signer = load(msp_id, certificate, key);
+  if (signer && !is_ed25519(signer->key_.get()) && !is_ecdsa(signer->key_.get()))
+    return fail(Code::bad_key, "the key is neither ECDSA nor Ed25519");
+  return signer;
+}
+
+Result<Signer> Signer::from_tls(std::string_view certificate, std::string_view key) {
+  auto signer = load("", certificate, key);
+  if (!signer) return signer;
+  EVP_PKEY* const own = signer->key_.get();
+  if (is_ed25519(own) || is_ecdsa(own) || EVP_PKEY_get_base_id(own) == EVP_PKEY_RSA) return signer;
+  return fail(Code::bad_key, "the key must be ECDSA, Ed25519 or RSA");
 }
 
 std::string Signer::sign_by_ecdsa(const Hash& digest) const {
@@ -188,14 +203,15 @@ RawSignature Signer::sign_digest(const Hash& digest) const {
 
 std::string Signer::sign(MessageParts message) const {
   if (identity_->p256_key) return der_of(sign_digest(sha256_of(message)));
-  if (!is_ed25519(key_.get())) return with_low_s(key_.get(), sign_by_ecdsa(sha256_of(message)));
+  if (is_ecdsa(key_.get())) return with_low_s(key_.get(), sign_by_ecdsa(sha256_of(message)));
   const x509::DigestContext context(EVP_MD_CTX_new());
   const std::string all = joined(message);
-  RawSignature out;
-  std::size_t size = RawSignature::kSize;
-  CHECK(EVP_DigestSignInit(context.get(), nullptr, nullptr, nullptr, key_.get()) == 1);
-  CHECK(EVP_DigestSign(context.get(), out.bytes.data(), &size, as_bytes(all).data(), all.size()) == 1);
-  return std::string(as_text(out));
+  auto size = static_cast<std::size_t>(EVP_PKEY_get_size(key_.get()));
+  Bytes out(size);
+  const EVP_MD* const hash = is_ed25519(key_.get()) ? nullptr : EVP_sha256();
+  CHECK(EVP_DigestSignInit(context.get(), nullptr, hash, nullptr, key_.get()) == 1);
+  CHECK(EVP_DigestSign(context.get(), out.data(), &size, as_bytes(all).data(), all.size()) == 1);
+  return std::string(as_text(out).substr(0, size));
 }
 
 SignatureHeader Signer::new_header() const {

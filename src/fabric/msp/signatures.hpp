@@ -45,6 +45,8 @@ class Signer {
  public:
   // Errors: bad_certificate, bad_key (also that of another certificate).
   static Result<Signer> from(const std::string& msp_id, std::string_view certificate, std::string_view key);
+  // Like from(), but also accepts an RSA key. Fabric allows RSA for TLS, but not for MSP identities.
+  static Result<Signer> from_tls(std::string_view certificate, std::string_view key);
 
   const Identity& identity() const { return *identity_; }
   std::string sign(MessageParts message) const;
@@ -53,6 +55,7 @@ class Signer {
   Envelope envelope(const ChannelHeader& channel, std::string data) const;
 
  private:
+  static Result<Signer> load(const std::string& msp_id, std::string_view certificate, std::string_view key);
   std::string sign_by_ecdsa(const Hash& digest) const;
 
   IdentityPtr identity_;

@@ -49,7 +49,8 @@ void ConsenterLinks::dial(Link& link) {
   link.client = *client;
   link.stream = link.client->open(kStep);
   link.stream->send(link.channel_id);
-  link.stream->on_message = [this, &link](const std::string&) {
+  link.stream->on_message = [this, &link](const std::string& version) {
+    link.protocol_version = decode<NumberValue>(version).value_or(NumberValue()).number;
     if (std::exchange(link.is_connected, true)) return;
     log_.info("the consenter {} is connected", link.entry.address);
     link.problem.clear();
@@ -76,8 +77,9 @@ void ConsenterLinks::send(const std::optional<NodeId>& to, BytesView message) {
 // The SubjectPublicKeyInfo of P-256 has 91 bytes, and ends with the point.
 std::optional<NodeId> ConsenterLinks::consenter_with(const net::TlsPeer& peer) const {
   constexpr std::string_view kCurve = "\x06\x08\x2a\x86\x48\xce\x3d\x03\x01\x07";
-  if (peer.public_key.size() != 91 || as_text(peer.public_key).substr(13, kCurve.size()) != kCurve) return std::nullopt;
-  const auto key = PublicKey::of(BytesView(peer.public_key).last(PublicKey::kSize));
+  const std::string_view der = as_text(peer.public_key);
+  const bool is_p256 = der.size() == 91 && der.substr(13, kCurve.size()) == kCurve;
+  const PublicKey key = is_p256 ? PublicKey::of(as_bytes(der).last(PublicKey::kSize)) : hashed_key_id(der);
   for (const auto& [id, link] : links_)
     if (link.entry.tls_key == key) return id;
   return std::nullopt;
@@ -88,6 +90,11 @@ void ConsenterLinks::dial_soon(const NodeId& consenter) { links_.at(consenter).d
 std::size_t ConsenterLinks::connected_count() const {
   return static_cast<std::size_t>(
       std::ranges::count_if(links_, [](const auto& one) { return one.second.is_connected; }));
+}
+
+std::uint64_t ConsenterLinks::protocol_version(const NodeId& consenter) const {
+  const auto link = links_.find(consenter);
+  return link == links_.end() ? 0 : link->second.protocol_version;
 }
 
 }  // namespace hanse::fabric

@@ -8,7 +8,8 @@
 
 namespace hanse::fabric {
 
-inline constexpr const char* kStep = "/hanse.Orderer/Step";  // the channel's id, then messages; one empty answer
+// The client sends the channel's id, then messages. The server responds once, with kProtocolVersion as a NumberValue.
+inline constexpr const char* kStep = "/hanse.Orderer/Step";
 
 class ConsenterLinks {
  public:
@@ -24,6 +25,8 @@ class ConsenterLinks {
   std::optional<NodeId> consenter_with(const net::TlsPeer& peer) const;
   void dial_soon(const NodeId& consenter);  // it has just dialled this one
   std::size_t connected_count() const;
+  // Returns the protocol version that the consenter announced last, or 0 if it has not been reached yet.
+  std::uint64_t protocol_version(const NodeId& consenter) const;
 
  private:
   struct Link {
@@ -34,6 +37,7 @@ class ConsenterLinks {
     bool is_connected = false;
     TimeMs due_ms = 0;
     std::string problem;  // the last one that was logged
+    std::uint64_t protocol_version = 0;
   };
 
   void dial(Link& link);

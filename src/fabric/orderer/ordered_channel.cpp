@@ -164,12 +164,35 @@ bool OrderedChannel::has_heard(const NodeId& consenter) const {
 bool OrderedChannel::has_named_tls_key() const {
   const auto& consenters = config()->consenters;
   return consenters.size() == 1 ||
-         std::ranges::count(consenters, parts_.keys.tls.identity().p256_key, &ConsenterEntry::tls_key) > 0;
+         std::ranges::count(consenters, parts_.keys.tls.identity().key_id, &ConsenterEntry::tls_key) > 0;
 }
 
 bool OrderedChannel::is_ordering() const {
   return consenter_ && !joined_config_ && parts_.runtime.steady_ms() - had_quorum_ms_ < kNoQuorumPatienceMs &&
          parts_.keys.votes_in(*config()) && has_named_tls_key();
+}
+
+std::vector<NodeId> OrderedChannel::voters() const {
+  if (!is_ordering()) return {};
+  const group::GroupStatus core = consenter_->status();
+  std::vector<NodeId> all;
+  if (core.condition != group::Condition::votes_lost) all.push_back(consenter_->self());
+  for (const ConsenterEntry& one : config()->consenters) {
+    const bool is_connected = std::ranges::count(core.peers, one.vote_key, &PeerHead::node) > 0;
+    if (is_connected && std::ranges::count(core.silent, one.vote_key) == 0 && has_heard(one.vote_key))
+      all.push_back(one.vote_key);
+  }
+  return all;
+}
+
+std::vector<std::string> OrderedChannel::outdated_nodes(const ChannelConfig& next) const {
+  std::vector<std::string> addresses = parts_.outdated_peers(id_);
+  for (const ConsenterEntry& one : next.consenters) {
+    // An older version does not order with a TLS key that is not P-256.
+    if (is_hashed_key_id(one.tls_key) || one.tls_key == parts_.keys.tls.identity().key_id) continue;
+    if (!links_ || links_->protocol_version(one.vote_key) < kProtocolVersion) addresses.push_back(one.address);
+  }
+  return addresses;
 }
 
 OrderingStatus OrderedChannel::status() const {
@@ -211,7 +234,7 @@ void OrderedChannel::take_link(const GrpcStreamPtr& stream) {
   links_->dial_soon(*from);
   std::erase_if(incoming_, [](const auto& one) { return one.expired(); });
   incoming_.push_back(stream);
-  stream->send("");
+  stream->send(encode(NumberValue{kProtocolVersion}));
   parts_.around.loop.post([weak = weak_from_this(), stream] {
     if (!stream->is_open()) return;
     stream->on_message = [weak, stream](const std::string& message) {

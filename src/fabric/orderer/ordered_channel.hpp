@@ -20,6 +20,9 @@ struct OrdererParts {
   Dialer& dialer;
   OrdererKeys keys;
   std::string folder;
+  bool requires_client_auth = false;
+  // Returns the addresses of the channel's peers with an older protocol version, as far as this node knows them.
+  std::function<std::vector<std::string>(const std::string& channel_id)> outdated_peers;
 };
 
 struct OrderingStatus {
@@ -45,6 +48,12 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   bool has_heard(const NodeId& consenter) const;  // lately; one that hangs stays connected
   OrderingStatus status() const;
   bool is_ordering() const;
+  // Returns the consenters that vote and that this orderer hears, itself included.
+  std::vector<NodeId> voters() const;
+  // Returns the addresses of the consenters of `next`, and of the peers, that may have an older protocol version.
+  std::vector<std::string> outdated_nodes(const ChannelConfig& next) const;
+  // Returns the configuration that the orderer joined with while it is still fetching the blocks before it, else null.
+  const ConfigPtr& onboarding_config() const { return joined_config_; }
   const Consenter* consenter() const { return consenter_.get(); }       // null: it does not run
   const std::shared_ptr<kv::KvStore>& store() const { return store_; }  // null: it is not open
   std::size_t waiting_count() const { return consenter_ ? consenter_->status().pending : 0; }

@@ -2,7 +2,11 @@
 // Copyright the Hanse authors
 #include "fabric/orderer/orderer.hpp"
 
+#include <fmt/ranges.h>
+
 #include "fabric/config/config_update.hpp"
+#include "fabric/config/update_admission.hpp"
+#include "fabric/orderer/voters.hpp"
 #include "fabric/transport/stores.hpp"
 
 namespace hanse::fabric {
@@ -27,6 +31,21 @@ Result<void> check_writer(const ChannelConfig& config, const Envelope& envelope,
   if (const auto may = config.check(writers_of(config), writer); !may)
     return fail(Code::refused, "{}: permission denied", may.error().text);
   return {};
+}
+
+// An older node would reject the configuration and stop, so all nodes must be upgraded first.
+Result<void> check_node_versions(const OrderedChannel* channel, const ChannelConfig& config,
+                                 const ChannelConfig& next) {
+  if (has_non_p256_consenter(config) || !has_non_p256_consenter(next)) return {};
+  if (!channel || !channel->is_ordering())
+    return fail(Code::unreachable, "this orderer does not order the channel at the moment");
+  const std::vector<std::string> outdated = channel->outdated_nodes(next);
+  if (outdated.empty()) return {};
+  return fail(
+      Code::bad_request,
+      "a consenter's TLS key must be P-256 while these nodes run an older version or have not been reached: {}. "
+      "Upgrade and start them first",
+      fmt::join(outdated, ", "));
 }
 
 }  // namespace
@@ -94,9 +113,12 @@ Result<std::string> Orderer::admit(const ChannelConfig& config, const Envelope& 
   }
   if (!may) return within("config update for existing channel did not pass initial checks", may.error());
   const auto next = apply_update(config, envelope, parts_.around.signatures.cache());
-  if (!next)
+  const auto admissible = next ? check_update_admission(config, **next, wall_ms()) : pass(next);
+  if (!admissible)
     return fail(Code::bad_request, "error applying config update to existing channel '{}': {}", config.id,
-                next.error().text);
+                admissible.error().text);
+  if (const auto supported = check_node_versions(find(config.id).get(), config, **next); !supported)
+    return pass(supported);
   const Signer& own = parts_.keys.identity;
   const Envelope made = own.envelope({HeaderType::config, 0, timestamp_at(wall_ms()), config.id},
                                      encode(ConfigEnvelope{(*next)->tree, envelope}));
@@ -153,6 +175,27 @@ void Orderer::serve_broadcast(const GrpcStreamPtr& stream) {
   };
 }
 
+void Orderer::serve_voters(const GrpcStreamPtr& stream, const std::string& request) {
+  const auto envelope = decode<Envelope>(request);
+  const auto payload = envelope ? open_payload(envelope->payload) : pass(envelope);
+  const auto channel = payload ? find(payload->channel.channel_id) : nullptr;
+  const ConfigPtr config = channel ? channel->config() : nullptr;
+  if (!config) {
+    stream->finish({GrpcCode::not_found, "the channel does not run at this orderer"});
+    return;
+  }
+  const IdentityPtr reader = signer_of(*config, parts_.around.signatures.cache(), payload->signer.creator,
+                                       {envelope->payload}, envelope->signature);
+  if (!reader || reader->has_expired(wall_ms()) || !parts_.around.is_timely(payload->channel) ||
+      !config->check("/Channel/Readers", reader)) {
+    stream->finish({GrpcCode::permission_denied, "the client may not read the channel, or the clocks differ"});
+    return;
+  }
+  VotersResponse response{.identity = parts_.keys.identity.identity().serialized};
+  for (const NodeId& voter : channel->voters()) response.vote_keys.emplace_back(as_text(voter));
+  net::answer(*stream, encode(response));
+}
+
 net::GrpcMethods Orderer::methods() {
   const auto serve_step = [this](const GrpcStreamPtr& stream) {
     stream->on_half_close = [stream] { stream->finish(); };
@@ -164,10 +207,11 @@ net::GrpcMethods Orderer::methods() {
   const auto admits = [](const ChannelConfig& config, const IdentityPtr& reader) {
     return config.check(config.is_in_maintenance ? "/Channel/Orderer/Readers" : "/Channel/Readers", reader);
   };
-  return {
-      {kBroadcast, [this](const GrpcStreamPtr& stream) { serve_broadcast(stream); }},
-      {kOrdererDeliver, deliver_method(parts_.around, {[this](const std::string& id) { return find(id); }, admits})},
-      {kStep, serve_step}};
+  return {{kBroadcast, [this](const GrpcStreamPtr& stream) { serve_broadcast(stream); }},
+          {kOrdererDeliver, deliver_method(parts_.around, {[this](const std::string& id) { return find(id); }, admits,
+                                                           nullptr, parts_.requires_client_auth})},
+          {kGetVoters, net::with_request(std::bind_front(&Orderer::serve_voters, this))},
+          {kStep, serve_step}};
 }
 
 }  // namespace hanse::fabric

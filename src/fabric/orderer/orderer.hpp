@@ -32,6 +32,7 @@ class Orderer {
   Result<std::string> admit(const ChannelConfig& config, const Envelope& envelope, const OpenedPayload& payload,
                             const IdentityPtr& writer);
   void serve_broadcast(const GrpcStreamPtr& stream);
+  void serve_voters(const GrpcStreamPtr& stream, const std::string& request);
 
   OrdererParts parts_;
   Channels channels_;

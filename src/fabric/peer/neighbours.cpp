@@ -11,6 +11,13 @@ constexpr std::size_t kContactsMax = 1000, kOthersMax = 200, kAddressBytesMax = 
 constexpr auto kPeerMessage = static_cast<HeaderType>(100);  // none of Fabric's
 constexpr TimeMs kForgetAfterMs = 600'000;
 
+// If an MSP has no NodeOUs, any of its members may be a peer.
+bool is_channel_peer(const ChannelConfig& config, const IdentityPtr& identity) {
+  if (!identity || !config.organisation(identity->msp_id) || identity->has_expired(wall_ms())) return false;
+  const auto& units = config.msps->find(identity->msp_id)->config().node_units;
+  return identity->has(units && units->enable ? Role::peer : Role::member) && config.check(kReaders, identity);
+}
+
 }  // namespace
 
 void Neighbours::set_config(ConfigPtr config) {
@@ -21,7 +28,7 @@ void Neighbours::set_config(ConfigPtr config) {
   for (auto& [address, contact] : contacts_) {
     IdentityPtr& known = contact.neighbour.identity;
     if (known) known = config_->msps->identify(known->serialized).value_or(nullptr);
-    if (known && !known->is_valid()) known = nullptr;
+    if (!is_channel_peer(*config_, known)) known = nullptr;
   }
   for (const std::string& address : seeds_) learn(address);
 }
@@ -118,7 +125,6 @@ std::string Neighbours::signed_message(std::string data) const {
                                        std::move(data)));
 }
 
-// Where an MSP has no NodeOUs, any of its members may be a peer.
 void Neighbours::open(std::string_view message, const Hash* shown, Opened then) const {
   const auto envelope = decode<Envelope>(message);
   auto payload = envelope ? open_payload(envelope->payload) : pass(envelope);
@@ -130,10 +136,7 @@ void Neighbours::open(std::string_view message, const Hash* shown, Opened then) 
   parts_.around.signatures.check(
       *config_->msps, payload->signer.creator, {envelope->payload}, envelope->signature,
       [config = config_, data = std::move(payload->data), then = std::move(then)](const IdentityPtr& sender) mutable {
-        const auto& units = sender ? config->msps->find(sender->msp_id)->config().node_units : std::nullopt;
-        const bool is_peer = sender && config->organisation(sender->msp_id) && !sender->has_expired(wall_ms()) &&
-                             sender->has(units && units->enable ? Role::peer : Role::member);
-        if (is_peer) then(sender, std::move(data));
+        if (is_channel_peer(*config, sender)) then(sender, std::move(data));
         else then(nullptr, "");
       });
 }

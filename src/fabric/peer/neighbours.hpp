@@ -19,9 +19,11 @@ struct Standing {
   std::uint64_t height = 0;
   std::vector<std::string> chaincodes, others;
   bool waits = false;  // of a question: it is answered at its height
+  std::uint32_t protocol_version = 0;
   static void fields(auto& self, auto&& field) {
     field(1, self.address), field(2, self.height), field(3, self.chaincodes), field(4, self.others);
     field(5, self.waits);
+    field(6, self.protocol_version);
   }
 };
 

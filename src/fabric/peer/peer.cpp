@@ -2,6 +2,7 @@
 // Copyright the Hanse authors
 #include "fabric/peer/peer.hpp"
 
+#include "fabric/peer/private_set.hpp"
 #include "fabric/transport/stores.hpp"
 
 namespace hanse::fabric {
@@ -27,24 +28,13 @@ Result<DeliverResponse> filtered_block(const BlockSource& source, std::uint64_t 
   return DeliverResponse{.filtered = std::move(block)};
 }
 
-PrivateSet private_set(const ReadWriteSet& results, const Version& version, const ChannelState& state,
-                       const IdentityPtr& client, RowReader& reader) {
-  PrivateSet all;
-  for (const NamespaceSet& one : results.namespaces) {
-    PrivateNamespaceSet of_chaincode{one.name};
-    for (const CollectionSet& hashes : one.collections) {
-      const Scope scope{one.name, hashes.collection};
-      const Collection* collection = state.definitions->find(scope);
-      if (!collection || (collection->config.member_only_read && !collection->admits(client))) continue;
-      KeySet set;
-      for (const KeyWrite& hashed : decode<HashedSet>(hashes.set).value_or(HashedSet()).writes)
-        if (auto write = reader.private_write({"", version, scope, hashed.key}))
-          set.writes.push_back(std::move(*write));
-      if (!set.writes.empty()) of_chaincode.collections.push_back({hashes.collection, encode(set)});
-    }
-    if (!of_chaincode.collections.empty()) all.namespaces.push_back(std::move(of_chaincode));
-  }
-  return all;
+// Several channels, and several names on one channel, may share a package.
+std::set<std::string> packages_in_use(const Peer::Channels& channels) {
+  std::set<std::string> used;
+  for (const auto& [id, channel] : channels)
+    for (const auto& [name, definition] : channel->state().definitions->chaincodes)
+      if (definition.package_id) used.insert(*definition.package_id);
+  return used;
 }
 
 Result<DeliverResponse> block_with_private_data(const BlockSource& source, std::uint64_t number,
@@ -59,8 +49,8 @@ Result<DeliverResponse> block_with_private_data(const BlockSource& source, std::
   for (std::size_t i = 0; i < (*outcome)->transactions.size(); ++i) {
     const TxOutcome& tx = (*outcome)->transactions[i];
     if (tx.code != ValidationCode::valid || tx.type != HeaderType::endorser_transaction) continue;
-    PrivateSet set = private_set(*decode<ReadWriteSet>(action_in(block->data->envelopes[i]).results), {number, i},
-                                 channel.state(), client, reader);
+    PrivateSet set = read_private_set(*decode<ReadWriteSet>(action_in(block->data->envelopes[i]).results), {number, i},
+                                      channel.state(), client, reader);
     if (!set.namespaces.empty()) all.private_data[i] = std::move(set);
   }
   if (!reader.status()) return pass(reader.status());
@@ -94,6 +84,7 @@ Result<void> Peer::open(const std::string& channel_id, const Block* genesis) {
 
 void Peer::tick() {
   parts_.chaincodes.tick();
+  parts_.chaincodes.stop_unused(packages_in_use(channels_));
   for (const auto& [id, channel] : channels_) channel->tick();
   parts_.around.loop.after(std::chrono::milliseconds(250), [this] { tick(); });
 }
@@ -139,7 +130,7 @@ net::GrpcMethods Peer::methods() {
                         [resource](const ChannelConfig& config, const IdentityPtr& reader) {
                           return config.check_access(resource, kReaders, reader);
                         },
-                        std::move(render)});
+                        std::move(render), parts_.requires_client_auth});
   };
   return {
       {kPeerDeliver, deliver("event/Block", nullptr)},
@@ -154,7 +145,7 @@ net::GrpcMethods Peer::methods() {
        })},
       {kFetchPrivate,
        for_peers([](PeerChannel& channel, const IdentityPtr& peer, const std::string& data,
-                    const GrpcStreamPtr& stream) { net::answer(*stream, channel.private_data().give(*peer, data)); })},
+                    const GrpcStreamPtr& stream) { net::answer(*stream, channel.private_data().give(peer, data)); })},
       {kKeepPrivate,
        for_peers([](PeerChannel& channel, const IdentityPtr&, const std::string& data, const GrpcStreamPtr& stream) {
          channel.private_data().keep(data, [stream](const Result<void>& kept) {

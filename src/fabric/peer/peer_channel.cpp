@@ -144,7 +144,7 @@ Result<OutcomePtr> PeerChannel::outcome(std::uint64_t number) const {
 }
 
 Standing PeerChannel::standing() const {
-  Standing own{parts_.address, height()};
+  Standing own{.address = parts_.address, .height = height(), .protocol_version = kProtocolVersion};
   for (const auto& [name, definition] : state_.definitions->chaincodes)
     if (definition.package_id && parts_.chaincodes.can_run(*definition.package_id)) own.chaincodes.push_back(name);
   return own;
@@ -170,6 +170,12 @@ std::vector<port::Problem> PeerChannel::problems() const {
       all.push_back({ProblemKind::behind, Severity::warning,
                      fmt::format("it lacks its organisation's approval of the chaincode {}, and does not run it", name),
                      "start another peer of the organisation, or approve it again: `hanse chaincode deploy`"});
+  for (const auto& [name, definition] : state_.definitions->chaincodes)
+    if (const auto supported = check_plugins(definition.committed); !supported)
+      all.push_back(
+          {ProblemKind::behind, Severity::warning,
+           fmt::format("the chaincode {} runs under the default rules, because its {}", name, supported.error().text),
+           "move the plugin's rules into the chaincode or its policy, and commit a definition without plugins"});
   return all;
 }
 

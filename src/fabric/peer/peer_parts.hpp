@@ -17,6 +17,7 @@ struct PeerParts {
   std::string address;                                                  // at which other peers reach this one
   std::vector<std::string> bootstrap;                                   // of other peers, beside the anchor peers
   std::function<SourcePtr(const std::string& channel_id)> own_orderer;  // null: none in this node has the channel
+  bool requires_client_auth = false;
 
   const std::string& msp_id() const { return signer.identity().msp_id; }
 };

@@ -20,7 +20,7 @@ struct Joined {
 
 // One of each organisation before a second of any.
 std::vector<Neighbour> receivers(std::vector<Neighbour> all, const Collection& collection, std::size_t turn) {
-  std::erase_if(all, [&](const Neighbour& one) { return !collection.organisations.contains(one.identity->msp_id); });
+  std::erase_if(all, [&](const Neighbour& one) { return !collection.admits(one.identity); });
   if (!all.empty()) std::ranges::rotate(all, all.begin() + static_cast<std::ptrdiff_t>(turn % all.size()));
   std::set<std::string> seen;
   std::vector<Neighbour> first, later;
@@ -101,13 +101,14 @@ void PrivateData::keep(std::string_view values, Done done) {
   store(std::move(told->values), std::move(done));
 }
 
-std::string PrivateData::give(const Identity& peer, std::string_view refs) const {
+std::string PrivateData::give(const IdentityPtr& peer, std::string_view refs) const {
   PrivateValues answer;
   RowReader reader(*state_.view);
   std::size_t bytes = 0;
   for (const PrivateRef& ref : decode<PrivateRefs>(refs).value_or(PrivateRefs()).refs) {
-    auto write =
-        is_member(ref.scope, peer.msp_id) && bytes < kAnswerBytesMax ? reader.private_write(ref) : std::nullopt;
+    const Collection* collection = state_.definitions->find(ref.scope);
+    if (!collection || !collection->admits(peer) || bytes >= kAnswerBytesMax) continue;
+    auto write = reader.private_write(ref);
     if (write)
       bytes += answer.values.emplace_back(PrivateValue{ref.tx_id, ref.scope, std::move(*write)}).write.value.size();
   }
@@ -125,8 +126,9 @@ void PrivateData::ask(const std::shared_ptr<Search>& search, const Neighbour& ne
       [search](const net::GrpcAnswer& answer) {
         for (const PrivateValue& value : decode<PrivateValues>(answer.value_or("")).value_or(PrivateValues()).values)
           while (auto wanted = search->open.extract(row_key(RowTag::transient, ref_of(value))))
-            search->found.writes.emplace_back(std::move(wanted.mapped()),
-                                              KeyWrite{value.write.key, false, value.write.value});
+            search->found.writes.emplace_back(
+                std::move(wanted.mapped()),
+                KeyWrite{value.write.key, value.write.is_delete, value.write.is_delete ? "" : value.write.value});
         search->end_one();
       });
 }
@@ -170,12 +172,14 @@ void PrivateData::look_for_missing(const Scope& scope, RowReader& reader, std::v
 
 void PrivateData::reconcile() {
   if (is_reconciling_) return;
+  const auto own = state_.config->msps->identify(parts_.signer.identity().serialized);
   std::vector<Scope> scopes{implicit_scope(parts_.msp_id())};
   for (const auto& [name, definition] : state_.definitions->chaincodes) {
     scopes.push_back({name, scopes.front().collection});
     for (const auto& [collection, of] : definition.collections)
-      if (of.organisations.contains(parts_.msp_id())) scopes.push_back({name, collection});
+      if (own && of.admits(*own)) scopes.push_back({name, collection});
   }
+  std::erase_if(missing_counts_, [&](const auto& one) { return std::ranges::count(scopes, one.first) == 0; });
   RowReader reader(*state_.view);
   std::vector<PrivateRef> refs;
   for (const Scope& scope : scopes) look_for_missing(scope, reader, refs);

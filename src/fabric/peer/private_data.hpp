@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Private data between peers. An endorser hands it to some members of the collection before it answers. A peer that
 // lacks it at the block asks for it, and what nobody had then is asked for again from time to time. It goes only to
-// peers of the collection's organisations, and is believed only if it fits the hashes in the block.
+// peers that satisfy the collection's member policy, and is accepted only if it matches the hashes in the block.
 #pragma once
 #include "fabric/peer/neighbours.hpp"
 #include "fabric/validator/committer.hpp"
@@ -39,7 +39,7 @@ class PrivateData {
 
   // For another peer.
   void keep(std::string_view values, Done done);
-  std::string give(const Identity& peer, std::string_view refs) const;
+  std::string give(const IdentityPtr& peer, std::string_view refs) const;
 
  private:
   struct Search;

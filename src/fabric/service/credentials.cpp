@@ -14,6 +14,21 @@ namespace hanse::fabric {
 
 namespace fs = std::filesystem;
 
+namespace {
+
+Result<std::string> read_client_cas(const RoleSettings& role) {
+  const auto config = read_node_msp(role.msp_id, role.msp_folder, role.tls_cert_file);
+  const auto msp = config ? Msp::from(*config) : pass(config);
+  if (!msp) return pass(msp);
+  if (role.client_ca_file.empty()) return msp->tls_authorities();
+  const auto named = read_pem_file(role.client_ca_file);
+  if (!named) return pass(named);
+  if (!x509::read_certificates(*named)) return fail(Code::bad_config, "{} has no PEM certificate", role.client_ca_file);
+  return msp->tls_authorities() + *named + "\n";
+}
+
+}  // namespace
+
 Result<Credentials> read_credentials(const RoleSettings& role) {
   auto config = read_msp_folder(role.msp_id, role.msp_folder);
   auto msp = config ? Msp::from(std::move(*config)) : pass(config);
@@ -25,12 +40,18 @@ Result<Credentials> read_credentials(const RoleSettings& role) {
   if (!own || !own->is_valid())
     return fail(Code::bad_certificate, "{}: its own MSP refuses the certificate in signcerts/: {}", role.msp_folder,
                 own ? own->problem : own.error().text);
-  return Credentials{std::move(*msp), *signer, *tls, *server_tls};
+  if (!role.requires_client_auth) return Credentials{std::move(*msp), *signer, *tls, *server_tls};
+  const auto cas = read_client_cas(role);
+  if (!cas) return pass(cas);
+  const auto mutual_tls =
+      net::grpc_mutual_tls({role.msp_folder + "/tlscacerts and client_ca", *cas}, tls->certificate, tls->key);
+  if (!mutual_tls) return pass(mutual_tls);
+  return Credentials{std::move(*msp), *signer, *tls, *mutual_tls, *cas};
 }
 
 Result<OrdererCredentials> read_orderer_credentials(const Settings& settings) {
   auto own = read_credentials(*settings.orderer);
-  const auto by_tls = own ? Signer::from("", own->tls.certificate.text, own->tls.key.text) : pass(own);
+  const auto by_tls = own ? Signer::from_tls(own->tls.certificate.text, own->tls.key.text) : pass(own);
   if (!by_tls) return own ? within(settings.orderer->tls_key_file, by_tls.error()) : pass(own);
   const auto admins =
       settings.admin_ca_file.empty() ? own->msp.tls_authorities() : read_pem_file(settings.admin_ca_file);
@@ -51,6 +72,7 @@ std::vector<CertificateLife> certificate_lives(const Settings& settings) {
   for (const auto& role : {settings.peer, settings.orderer}) {
     if (!role) continue;
     is_own[role->tls_cert_file] = true;
+    is_own.try_emplace(role->client_ca_file, false);
     const fs::path msp(role->msp_folder);
     if (const auto own = msp_files_in(msp / "signcerts"); !own.empty()) is_own[*own.begin()] = true;
     for (const char* kind : {"cacerts", "intermediatecerts", "tlscacerts", "tlsintermediatecerts"})

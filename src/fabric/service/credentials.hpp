@@ -11,6 +11,7 @@ struct Credentials {
   Signer signer;
   TlsIdentity tls;
   std::shared_ptr<const net::TlsContext> server_tls;  // shared with the server
+  std::string client_cas;  // PEM: the CAs that client_auth trusts besides those of the channels; empty if it is off
 };
 
 struct OrdererCredentials : Credentials {

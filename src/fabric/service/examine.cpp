@@ -6,6 +6,8 @@
 
 #include <filesystem>
 
+#include "fabric/service/unfinished_setup.hpp"
+
 namespace hanse::fabric {
 namespace {
 
@@ -64,6 +66,20 @@ void look_at_settings(const Settings& settings, TimeMs now_ms, ChannelExaminatio
     if (const auto problem = expiry_problem(one, now_ms)) add(*problem, "certificate", out);
 }
 
+void find_unfinished_setup(const fs::path& folder, ChannelExamination& out) {
+  constexpr const char* kFix = "run the same `hanse channel new` command again";
+  std::error_code absent;
+  if (fs::exists(folder / "organizations" / kStagedSettings, absent))
+    out.findings.push_back(
+        {true, "config", "`hanse channel new` was interrupted before all nodes had a fabric.ini", kFix});
+  for (const auto& entry : fs::directory_iterator(folder, absent))
+    if (entry.path().string().ends_with(kUnfinishedBlock))
+      out.findings.push_back({true, "config",
+                              fmt::format("`hanse channel new {}` was interrupted before all nodes had joined",
+                                          entry.path().stem().stem().string()),
+                              kFix});
+}
+
 }  // namespace
 
 std::optional<port::Problem> expiry_problem(const CertificateLife& certificate, TimeMs now_ms) {
@@ -97,6 +113,8 @@ ChannelExamination examine_files(const node::ChannelFiles& files, TimeMs now_ms)
   else if (const auto settings = load_settings(files.folder)) look_at_settings(*settings, now_ms, out);
   else out.findings.push_back({true, "config", settings.error().text, "put that file right"});
   for (const node::ChannelStore& store : files.lost()) add(lost_store_problem(files, store), "data", out);
+  find_unfinished_setup(files.folder, out);
+  find_unfinished_setup(fs::path(files.folder) / "..", out);
   return out;
 }
 

@@ -24,6 +24,8 @@ class ProblemReport {
   ProblemReport(Registry& metrics, Log log) : metrics_(metrics), log_(std::move(log)) {}
 
   void tell(const ChannelProblems& problems, TimeMs steady_ms);
+  // Sets hanse_channel_quorum_margin for each channel of the orderer.
+  void update_quorum_margins(const Orderer& orderer);
 
  private:
   struct Told {
@@ -33,6 +35,7 @@ class ProblemReport {
   Registry& metrics_;
   const Log log_;
   std::map<std::string, Told> told_;  // also of channels that have left
+  std::map<std::string, Gauge*> quorum_margins_;
 };
 
 }  // namespace hanse::fabric

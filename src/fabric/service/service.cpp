@@ -11,6 +11,7 @@
 #include "crypto/pem_file.hpp"
 #include "fabric/gateway/gateway.hpp"
 #include "fabric/service/backup.hpp"
+#include "fabric/service/client_trust.hpp"
 #include "fabric/service/examine.hpp"
 #include "fabric/service/marks.hpp"
 #include "fabric/service/pages.hpp"
@@ -57,6 +58,8 @@ struct Service::Impl {
   Result<void> join(const std::string& block_file);
   void join_waiting();
   void keep_marks();
+  void update_client_trust();
+  std::vector<std::string> outdated_peers(const std::string& channel_id) const;
   ChannelProblems find_problems() const;
   void look();
   void handle(port::GetProblems, port::ReplyTo<port::GetProblems> reply) const {
@@ -85,6 +88,7 @@ struct Service::Impl {
   std::optional<Endorser> endorser;
   std::optional<Gateway> gateway;
   std::vector<std::unique_ptr<net::GrpcServer>> servers;
+  std::optional<ClientTrust> orderer_trust, peer_trust;
   std::unique_ptr<net::HttpServer> admin_server;
   std::vector<console::Method> console_methods;
   const std::vector<CertificateLife> certificates = certificate_lives(settings);
@@ -116,11 +120,17 @@ Result<void> Service::Impl::start_orderer() {
   const auto own = read_orderer_credentials(settings);
   if (!own) return pass(own);
   orderer_dialer.emplace(loop, own->tls, settings.reached_at);
-  orderer.emplace(OrdererParts{
-      around, runtime, *orderer_dialer, {own->signer, own->by_tls}, settings.files.role_folder(node::kOrdererRole)});
+  orderer.emplace(OrdererParts{around,
+                               runtime,
+                               *orderer_dialer,
+                               {own->signer, own->by_tls},
+                               settings.files.role_folder(node::kOrdererRole),
+                               settings.orderer->requires_client_auth,
+                               std::bind_front(&Impl::outdated_peers, this)});
   if (auto listens = listen({settings.listen_host, settings.orderer->port}, own->server_tls, orderer->methods());
       !listens)
     return listens;
+  if (settings.orderer->requires_client_auth) orderer_trust.emplace(*servers.back(), *own, around.log);
   auto server = net::HttpServer::start(
       io, {.host = settings.listen_host, .port = settings.admin_port, .tls = own->admin_tls, .plain = net::Plain::none},
       [this](const net::HttpRequest& request, net::HttpReply reply) {
@@ -156,7 +166,7 @@ Result<void> Service::Impl::start_peer() {
   peer_dialer.emplace(loop, own->tls, settings.reached_at);
   peer.emplace(
       PeerParts{around, runtime, *peer_dialer, *chaincodes, own->signer, settings.files.role_folder(node::kPeerRole),
-                settings.peer_address, settings.bootstrap, own_orderer},
+                settings.peer_address, settings.bootstrap, own_orderer, settings.peer->requires_client_auth},
       std::move(own->msp));
   endorser.emplace(*peer);
   gateway.emplace(*peer, *endorser,
@@ -164,6 +174,7 @@ Result<void> Service::Impl::start_peer() {
   net::GrpcMethods methods = peer->methods();
   methods.merge(endorser->methods()), methods.merge(gateway->methods());
   auto listens = listen({settings.listen_host, settings.peer->port}, own->server_tls, std::move(methods));
+  if (listens && settings.peer->requires_client_auth) peer_trust.emplace(*servers.back(), *own, around.log);
   if (listens) listens = listen({kChaincodeHost, settings.chaincode_port}, nullptr, chaincodes->methods());
   if (!listens) return listens;
   peer->start();
@@ -221,6 +232,29 @@ void Service::Impl::keep_marks() {
   marks.keep(joined);
 }
 
+void Service::Impl::update_client_trust() {
+  if (peer_trust) {
+    std::vector<ConfigPtr> configs;
+    for (const auto& [id, channel] : peer->channels()) configs.push_back(channel->config());
+    peer_trust->update(std::move(configs));
+  }
+  if (orderer_trust) {
+    std::vector<ConfigPtr> configs;
+    for (const auto& [id, channel] : orderer->channels())
+      configs.push_back(channel->onboarding_config() ? channel->onboarding_config() : channel->config());
+    orderer_trust->update(std::move(configs));
+  }
+}
+
+std::vector<std::string> Service::Impl::outdated_peers(const std::string& channel_id) const {
+  const PeerChannel* channel = peer ? peer->find(channel_id) : nullptr;
+  if (!channel) return {};
+  std::vector<std::string> addresses;
+  for (const Neighbour& one : channel->neighbours().alive())
+    if (one.standing.protocol_version < kProtocolVersion) addresses.push_back(one.standing.address);
+  return addresses;
+}
+
 ChannelProblems Service::Impl::find_problems() const {
   ChannelProblems all = problems_of(roles());
   for (auto& [id, problems] : all)
@@ -240,6 +274,8 @@ ChannelProblems Service::Impl::find_problems() const {
 void Service::Impl::look() {
   join_waiting();
   keep_marks();
+  update_client_trust();
+  if (orderer) report.update_quorum_margins(*orderer);
   const ChannelProblems by_channel = find_problems();
   report.tell(by_channel, runtime.steady_ms());
   std::vector<port::Problem> found;

@@ -45,8 +45,14 @@ struct Reading {
 
   std::optional<RoleSettings> role(std::string_view section, std::uint16_t usual_port) {
     if (file.keys(section).empty()) return std::nullopt;
-    return RoleSettings{port(section, "port", usual_port), text(section, "msp_id"), path(text(section, "msp")),
-                        path(text(section, "tls_cert")), path(text(section, "tls_key"))};
+    RoleSettings role{port(section, "port", usual_port), text(section, "msp_id"), path(text(section, "msp")),
+                      path(text(section, "tls_cert")), path(text(section, "tls_key"))};
+    role.requires_client_auth = take(file.flag_or(section, "client_auth", false));
+    if (const auto named = file.text_or(section, "client_ca", ""); !named.empty()) {
+      if (!role.requires_client_auth) refuse(section, "client_ca", "has no effect without client_auth = true");
+      role.client_ca_file = path(named);
+    }
+    return role;
   }
 
   ConfigFile& file;
@@ -65,7 +71,7 @@ void read_peer(Reading& in, Settings& out) {
   out.builds_chaincode = in.take(in.file.flag_or("chaincode", "build", false));
   out.is_development = in.take(in.file.flag_or("chaincode", "development", false));
   out.chaincode_timeout_ms =
-      static_cast<std::int64_t>(in.take(in.file.number_or("chaincode", "timeout_ms", 30'000, 100, 30'000)));
+      static_cast<std::int64_t>(in.take(in.file.number_or("chaincode", "timeout_ms", 30'000, 100, 3'600'000)));
   for (const std::string& name : in.file.keys("variables")) out.variables[name] = in.text("variables", name);
 }
 

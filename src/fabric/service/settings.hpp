@@ -17,6 +17,8 @@ inline constexpr const char* kChaincodeHost = "127.0.0.1";
 struct RoleSettings {
   std::uint16_t port = 0;
   std::string msp_id, msp_folder, tls_cert_file, tls_key_file;
+  bool requires_client_auth = false;
+  std::string client_ca_file;  // CAs of clients, in addition to the TLS CAs of the MSP and the channels; may be empty
 };
 
 struct Settings {

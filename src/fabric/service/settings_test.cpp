@@ -53,6 +53,8 @@ TEST(FabricSettings, NameTheLineAndKeyOfAMistake) {
       {"[orderer]\nport = 1\n", "[orderer] msp_id"},
       {role_section("orderer", "[chaincode]\nbuild = false\n"), "[chaincode] build is for a peer"},
       {role_section("orderer", "[variables]\nhost = a\n"), "[variables] host is for a peer"},
+      {role_section("peer", "client_ca = ca.crt\n"), "[peer] client_ca has no effect without client_auth"},
+      {role_section("peer", "[chaincode]\ntimeout_ms = 3600001\n"), "[chaincode] timeout_ms"},
       {role_section("peer", "port = 65535\n"), "[chaincode] port"},
       {role_section("orderer", "port = 65534\n"), "[orderer] admin_port"}};
   for (const auto& [text, words] : mistakes) EXPECT_TRUE(problem_in(text).contains(words)) << words << problem_in(text);

@@ -56,6 +56,11 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
     begin_next();
   }
 
+  // The binding prevents another client from replaying a captured request.
+  bool is_bound(const ChannelHeader& header) const {
+    return !rules_.requires_tls_binding || header.tls_cert_hash == as_text(stream_->peer().certificate_hash);
+  }
+
   void begin_next() {
     if (is_busy_) return;
     if (requests_.empty()) return has_all_ ? stream_->finish() : void();
@@ -63,7 +68,8 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
     const auto envelope = decode<Envelope>(requests_.front());
     requests_.pop_front();
     auto payload = envelope ? open_payload(envelope->payload) : pass(envelope);
-    if (!payload || !around_.is_timely(payload->channel)) return end(Status::bad_request);
+    if (!payload || !around_.is_timely(payload->channel) || !is_bound(payload->channel))
+      return end(Status::bad_request);
     SourcePtr source = rules_.find(payload->channel.channel_id);
     if (!source) return end(Status::not_found);
     if (!source->config()) return end(Status::service_unavailable);

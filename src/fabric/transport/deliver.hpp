@@ -39,6 +39,7 @@ struct DeliverRules {
   std::function<Result<void>(const ChannelConfig&, const IdentityPtr&)> admits;
   // None: the whole block.
   std::function<Result<DeliverResponse>(const BlockSource&, std::uint64_t number, const IdentityPtr&)> render;
+  bool requires_tls_binding = false;  // a request must carry the hash of its connection's client certificate
 };
 
 net::GrpcHandler deliver_method(const Surroundings& around, DeliverRules rules);

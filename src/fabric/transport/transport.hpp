@@ -17,6 +17,10 @@ using net::GrpcStreamPtr;
 
 std::int64_t wall_ms();
 
+// Nodes announce this number to each other. A node that announces none has version 0. Version 1 accepts configurations
+// in which a consenter's TLS key is not P-256.
+inline constexpr std::uint32_t kProtocolVersion = 1;
+
 // Signatures that arrive in one turn of the loop are checked together. Answers come in the order of the questions.
 class SignatureQueue {
  public:

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The rules that an orderer applies when it receives a configuration update, in addition to apply_update().
+//
+// They must never decide whether a proposal or a block is valid: older nodes do not apply them, and stored blocks may
+// break them. A defect that the current configuration already has does not prevent other updates.
+#pragma once
+#include "fabric/config/channel_config.hpp"
+
+namespace hanse::fabric {
+
+// Fails with bad_request if the update:
+// - enters or leaves maintenance mode and changes anything else;
+// - leaves a consenter with a certificate that the orderer organisations reject, or adds one that has expired;
+// - under BFT, leaves a BlockValidation policy other than a quorum of the consenters.
+Result<void> check_update_admission(const ChannelConfig& current, const ChannelConfig& next, std::int64_t now_ms);
+
+// Checks the certificates of all consenters of a new channel, ignoring expiry. Errors: bad_request.
+Result<void> check_consenter_certificates(const ChannelConfig& config);
+
+// Returns true if a consenter's TLS key is not P-256. Nodes with protocol version 0 reject such a configuration.
+bool has_non_p256_consenter(const ChannelConfig& config);
+
+}  // namespace hanse::fabric

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/consenter/votes.hpp"
+
+#include <gtest/gtest.h>
+
+#include "fabric/wire/envelopes.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+// Takes ownership of the key.
+x509::Identity self_signed(EVP_PKEY* generated) {
+  const x509::Pkey key(generated);
+  const x509::X509Handle certificate(X509_new());
+  X509_gmtime_adj(X509_getm_notBefore(certificate.get()), 0);
+  X509_gmtime_adj(X509_getm_notAfter(certificate.get()), 60);
+  X509_set_pubkey(certificate.get(), key.get());
+  X509_sign(certificate.get(), key.get(), nullptr);
+  const x509::Bio certificate_pem(BIO_new(BIO_s_mem())), key_pem(BIO_new(BIO_s_mem()));
+  PEM_write_bio_X509(certificate_pem.get(), certificate.get());
+  PEM_write_bio_PrivateKey(key_pem.get(), key.get(), nullptr, nullptr, 0, nullptr, nullptr);
+  x509::Identity identity;
+  identity.certificate = x509::text_of(certificate_pem);
+  identity.key = x509::text_of(key_pem);
+  return identity;
+}
+
+TEST(ConsenterVotes, AreValidOnlyForTheirSignerAndDigestWithEachKeyType) {
+  const x509::Identity identities[] = {self_signed(EVP_PKEY_Q_keygen(nullptr, nullptr, "RSA", std::size_t{2048})),
+                                       self_signed(EVP_PKEY_Q_keygen(nullptr, nullptr, "EC", "P-256")),
+                                       self_signed(EVP_PKEY_Q_keygen(nullptr, nullptr, "EC", "P-384")),
+                                       self_signed(EVP_PKEY_Q_keygen(nullptr, nullptr, "ED25519"))};
+  EXPECT_FALSE(Signer::from("Org1MSP", identities[0].certificate, identities[0].key)) << "RSA is for TLS only";
+  SignatureCache cache;
+  const Hash digest = sha256_of({"vote"});
+  for (const x509::Identity& signer : identities) {
+    const Bytes signature = sign_vote(Signer::from_tls(signer.certificate, signer.key).value(), digest);
+    for (const x509::Identity& claimed : identities) {
+      const NodeId id = read_identity("", claimed.certificate).value().key_id;
+      EXPECT_EQ(cache.holds(vote_check(id, 0, digest, signature)), &claimed == &signer);
+      EXPECT_FALSE(cache.holds(vote_check(id, 0, sha256_of({"another vote"}), signature)));
+    }
+  }
+}
+
+}  // namespace
+}  // namespace hanse::fabric

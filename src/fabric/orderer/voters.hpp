@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The call by which `hanse channel update` learns which consenters vote. The request is an envelope that names the
+// channel and is signed by one of its readers.
+#pragma once
+#include <string>
+#include <vector>
+
+namespace hanse::fabric {
+
+inline constexpr const char* kGetVoters = "/hanse.Orderer/Voters";
+
+struct VotersResponse {
+  std::vector<std::string> vote_keys;  // empty if the orderer does not order the channel at the moment
+  std::string identity;                // the SerializedIdentity with which the orderer signs blocks
+  static void fields(auto& self, auto&& field) {
+    field(1, self.vote_keys);
+    field(2, self.identity);
+  }
+};
+
+}  // namespace hanse::fabric
