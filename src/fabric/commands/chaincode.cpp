@@ -79,8 +79,8 @@ Result<void> build_and_define(const ChaincodeProgram& program, const ChaincodeOp
 
 // A peer refuses this call itself, so the chaincode never sees it, and in other words once the chaincode has
 // registered.
-Result<bool> has_registered(LocalNetwork& network, const ChaincodePlan& plan) {
-  for (const LocalNode* peer : network.peers()) {
+Result<bool> has_registered(LocalNetwork& network, const ChannelPeers& peers, const ChaincodePlan& plan) {
+  for (const LocalNode* peer : peers.members) {
     const auto answer = network.ask(*peer, {plan.channel_id, plan.name, {"Init"}, true});
     if (!answer && answer.error().code == Code::unreachable) return pass(answer);
     if (!answer && !answer.error().text.contains("called as init")) return false;
@@ -98,9 +98,10 @@ Result<cli::Answer> chaincode_run(ChaincodeOptions options) {
   // No thread may be older than this: a signal would end the program there, and leave the chaincode running.
   const cli::StopSignals stop(true);
   const auto network = LocalNetwork::open(options.folder);
-  if (!network) return pass(network);
+  const auto peers = network ? (*network)->channel_peers(options.plan.channel_id) : pass(network);
+  if (!peers) return pass(peers);
   std::vector<ChaincodeProcess> processes;
-  for (const LocalNode* peer : (*network)->peers()) {
+  for (const LocalNode* peer : peers->members) {
     auto process = ChaincodeProcess::start(program, {fmt::format("127.0.0.1:{}", peer->settings.chaincode_port),
                                                      peer->settings.peer->msp_id, options.plan.package_id});
     if (!process) return pass(process);
@@ -110,7 +111,7 @@ Result<cli::Answer> chaincode_run(ChaincodeOptions options) {
     if (std::ranges::any_of(processes, &ChaincodeProcess::has_ended))
       return fail(Code::execution_failed, "the chaincode has ended");
     if (*is_ready) continue;
-    is_ready = has_registered(**network, options.plan);
+    is_ready = has_registered(**network, *peers, options.plan);
     if (!is_ready) return pass(is_ready);
     if (*is_ready)
       say(fmt::format("{} runs for {} peer(s) of {}; after an edit, Ctrl-C and run it again", options.plan.name,
@@ -128,7 +129,7 @@ std::unexpected<Error> with_hint(Error error) {
 
 Result<cli::Answer> chaincode_call(const ChaincodeOptions& options, bool submits) {
   const auto network = LocalNetwork::open(options.folder);
-  const auto peer = network ? (*network)->peer_of(options.organisation) : pass(network);
+  const auto peer = network ? (*network)->peer_of(options.organisation, options.plan.channel_id) : pass(network);
   if (!peer) return pass(peer);
   const Call call{options.plan.channel_id, options.plan.name, options.args, options.is_init};
   const auto shown = [](const std::string& result) {
@@ -151,22 +152,23 @@ Result<cli::Answer> chaincode_call(const ChaincodeOptions& options, bool submits
 
 Result<void> prepare_development(const std::string& home, const NetworkPlan& plan) {
   const auto nodes = cli::chain_nodes(home);
-  if (!nodes || std::ranges::any_of(*nodes, has_settings)) return nodes ? Result<void>() : pass(nodes);
-  const auto written = write_organisations(home, *nodes, plan);
+  if (!nodes) return pass(nodes);
+  const auto written = needs_organisations(home, *nodes) ? write_organisations(home, *nodes, plan) : Result<void>();
   const auto network = written ? LocalNetwork::open(home) : pass(written);
-  const auto block =
-      network ? genesis_of(**network, {.id = kUsualChannel,
-                                       .consensus = nodes->size() >= 4 ? ConsensusKind::pbft : ConsensusKind::raft})
-              : pass(network);
-  const auto joined = block ? join_nodes(**network, encode(*block)) : pass(block);
-  return joined ? write_small_file(fmt::format("{}/{}.block", home, kUsualChannel), encode(*block), kPublicMode)
-                : pass(joined);
+  if (!network) return pass(network);
+  const auto has_channels = [](const LocalNode& node) { return !node.settings.files.stores().empty(); };
+  if (std::error_code absent; fs::exists(fmt::format("{}/{}.block", home, kUsualChannel), absent) ||
+                              std::ranges::any_of((*network)->nodes(), has_channels))
+    return {};
+  const ConsensusKind consensus = nodes->size() >= 4 ? ConsensusKind::pbft : ConsensusKind::raft;
+  const auto created = create_channel(**network, home, {.id = kUsualChannel, .consensus = consensus}, true);
+  return created ? Result<void>() : pass(created);
 }
 
 // A chain that is kept keeps whatever has become of `basic`.
 Result<cli::Answer> finish_development(const std::string& home) {
   const auto network = LocalNetwork::open(home);
-  const auto first = network ? (*network)->peer_of("") : pass(network);
+  const auto first = network ? (*network)->peer_of("", kUsualChannel) : pass(network);
   const auto config = first ? (*network)->config(**first, kUsualChannel) : pass(first);
   if (!config) return pass(config);
   if (!(*network)->ask(**first,

@@ -25,13 +25,12 @@ struct NewOptions {
   bool does_not_join = false;
 };
 
-Result<cli::Answer> join_answer(const LocalNetwork& network, const std::string& block, std::string text, Json json) {
-  const auto outcomes = join_nodes(network, block);
-  if (!outcomes) return pass(outcomes);
-  for (std::size_t i = 0; i < outcomes->size(); ++i) {
+cli::Answer join_answer(const LocalNetwork& network, const std::vector<std::string>& outcomes, std::string text,
+                        Json json) {
+  for (std::size_t i = 0; i < outcomes.size(); ++i) {
     const std::string name = cli::folder_name(network.nodes()[i].folder);
-    text += fmt::format("  {} {}\n", name, (*outcomes)[i]);
-    json["nodes"][name] = (*outcomes)[i];
+    text += fmt::format("  {} {}\n", name, outcomes[i]);
+    json["nodes"][name] = outcomes[i];
   }
   return cli::Answer{text, json.dump()};
 }
@@ -40,7 +39,7 @@ Result<void> make_nodes(const NewOptions& options) {
   if (!cli::node_folders(options.folder))
     if (auto written = cli::write_chain(options.chain, options.folder); !written) return written;
   const auto nodes = cli::node_folders(options.folder);
-  if (!nodes || std::ranges::any_of(*nodes, has_settings)) return nodes ? Result<void>() : pass(nodes);
+  if (!nodes || !needs_organisations(options.folder, *nodes)) return nodes ? Result<void>() : pass(nodes);
   if (!cli::chain_nodes(options.folder))
     return fail(Code::bad_config, "{} is one node: name the folder of its chain, or write its fabric.ini",
                 options.folder);
@@ -58,16 +57,11 @@ Result<cli::Answer> channel_new(NewOptions options) {
   const auto made = make_nodes(options);
   const auto network = made ? LocalNetwork::open(options.folder) : pass(made);
   if (!network) return pass(network);
-  for (const auto& [folder, settings] : (*network)->nodes())
-    if (!options.does_not_join && std::ranges::count(settings.files.stores(), id, &node::ChannelStore::id) > 0)
-      return fail(Code::in_use, "{} has joined a channel {} already: `peer channel fetch 0` gives its first block",
-                  folder, id);
   const bool is_bft = options.consensus.empty() ? (*network)->nodes().size() >= 4 : options.consensus == "pbft";
   options.channel.consensus = is_bft ? ConsensusKind::pbft : ConsensusKind::raft;
-  const auto block = genesis_of(**network, options.channel);
-  const auto written = block ? write_small_file(file, encode(*block), kPublicMode) : pass(block);
-  if (!written) return pass(written);
-  const ConfigPtr config = *ChannelConfig::from(*block);
+  const auto created = create_channel(**network, options.folder, options.channel, !options.does_not_join);
+  if (!created) return pass(created);
+  const ConfigPtr& config = created->config;
   std::string text = fmt::format("{}: the channel {}, ordered by {}\n", file, id, config->consensus_in_words());
   Json json{{"channel", id}, {"block", file}, {"dir", options.folder}, {"consensus", name_of(config->consensus)}};
   for (const auto& [folder, settings] : (*network)->nodes()) {
@@ -77,10 +71,9 @@ Result<cli::Answer> channel_new(NewOptions options) {
       json["orderers"].push_back({{"address", fmt::format("localhost:{}", settings.orderer->port)},
                                   {"admin", fmt::format("localhost:{}", settings.admin_port)}});
   }
-  auto answer =
-      options.does_not_join ? cli::Answer{text, json.dump()} : join_answer(**network, encode(*block), text, json);
-  if (answer && !cli::is_serving((*network)->nodes().front().folder))
-    answer->text += "next: hanse chain start " + options.folder;
+  cli::Answer answer = join_answer(**network, created->outcomes, text, json);
+  if (!std::ranges::all_of((*network)->nodes(), cli::is_serving, &LocalNode::folder))
+    answer.text += "next: hanse chain start " + options.folder;
   return answer;
 }
 
@@ -94,7 +87,9 @@ Result<cli::Answer> channel_join(const std::string& file, const std::string& fol
   const auto network = LocalNetwork::open(folder);
   if (!network) return pass(network);
   const std::string& id = (*config)->id;
-  return join_answer(**network, *bytes,
+  const auto outcomes = join_nodes(**network, *bytes);
+  if (!outcomes) return pass(outcomes);
+  return join_answer(**network, *outcomes,
                      fmt::format("the channel {}, ordered by {}\n", id, (*config)->consensus_in_words()),
                      {{"channel", id}});
 }
@@ -107,7 +102,7 @@ void list_channels(LocalNetwork& network, const LocalNode& node, cli::Answer& an
   const std::string_view role = settings.peer ? node::kPeerRole : node::kOrdererRole;
   std::set<std::string> served;
   if (settings.peer) {
-    const auto listed = network.ask(node, {"", "cscc", {"GetChannels"}});
+    const auto listed = network.ask(node, {"", "cscc", {"GetChannels"}, false, std::chrono::seconds(10)});
     if (!listed) {
       answer.exit_code = cli::kFailed, answer.text += fmt::format("{}  {}\n", name, listed.error().text);
       return all.push_back({{"node", name}, {"role", role}, {"error", listed.error().text}});

@@ -31,9 +31,10 @@ Result<PolicyPtr> endorsement_policy(LocalNetwork& network, const LocalNode& pee
 // The anchor peers are asked, and those count that say what the own peer says.
 Result<cli::Answer> channel_prove(const ProveOptions& options) {
   const auto network = LocalNetwork::open(options.folder);
-  const auto peer = network ? (*network)->peer_of("") : pass(network);
+  const auto peer = network ? (*network)->peer_of("", options.channel_id) : pass(network);
   const auto config = peer ? (*network)->config(**peer, options.channel_id) : pass(peer);
-  const Call question{options.channel_id, "_proofs", {"GetStatement", in_lower_case(options.tx_id)}};
+  const Call question{
+      options.channel_id, "_proofs", {"GetStatement", in_lower_case(options.tx_id)}, false, std::chrono::seconds(10)};
   const auto answer = config ? (*network)->ask(**peer, question) : pass(config);
   const auto own = answer ? decode<SignedStatement>(*answer) : pass(answer);
   const auto policy = own ? endorsement_policy(**network, **peer, **config, own->chaincode) : pass(own);

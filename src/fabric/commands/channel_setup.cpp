@@ -7,6 +7,7 @@
 
 #include "base/hex.hpp"
 #include "crypto/pem_file.hpp"
+#include "fabric/config/update_admission.hpp"
 #include "fabric/consenter/consenter.hpp"
 #include "fabric/lifecycle/collections_file.hpp"
 #include "fabric/lifecycle/package.hpp"
@@ -14,6 +15,7 @@
 #include "fabric/msp/msp_folder.hpp"
 #include "fabric/policy/policy_text.hpp"
 #include "fabric/service/credentials.hpp"
+#include "fabric/service/unfinished_setup.hpp"
 #include "fabric/wire/envelopes.hpp"
 #include "management/cli/node_process.hpp"
 
@@ -72,7 +74,8 @@ Result<bool> continue_sequence(LocalNetwork& network, const LocalNode& peer, con
   if (present->collections && !present->collections->configs.empty() && wanted.collections->configs.empty())
     return fail(Code::bad_request,
                 "{} has private collections, which stay for good: name them again with --collections", wanted.name);
-  const bool is_same = present->validation_parameter == wanted.validation_parameter &&
+  const bool is_same = present->endorsement_plugin == "escc" && present->validation_plugin == "vscc" &&
+                       present->validation_parameter == wanted.validation_parameter &&
                        present->init_required == wanted.init_required && (named.empty() || named == present->version) &&
                        present->collections.value_or(CollectionConfigs()) == *wanted.collections;
   wanted.sequence = present->sequence + (is_same ? 0 : 1);
@@ -85,6 +88,49 @@ bool leaves_out_orderer(const std::string& block, const Settings& settings) {
   const auto own = read_orderer_credentials(settings);
   const auto config = ChannelConfig::from(decode<Block>(block).value_or(Block()));
   return own && config && !OrdererKeys{own->signer, own->by_tls}.votes_in(**config);
+}
+
+// Each of the next three steps may fail because the request of an interrupted run has completed in the meantime, so it
+// checks the state again before it reports an error.
+Result<void> install_package(LocalNetwork& network, const LocalNode& peer, const ChaincodePlan& plan) {
+  const Call query = lifecycle("", "QueryInstalledChaincode", encode(TextValue{plan.package_id}));
+  if (plan.package.empty() || network.ask(peer, query)) return {};
+  const auto installed = network.ask(peer, lifecycle("", "InstallChaincode", encode(TextValue{plan.package})));
+  return installed || network.ask(peer, query) ? Result<void>() : pass(installed);
+}
+
+Result<void> approve_package(LocalNetwork& network, const LocalNode& peer, const ChaincodePlan& plan,
+                             DefinitionArgs approval) {
+  approval.source = {{}, TextValue{plan.package_id}};
+  const auto is_approved = [&] {
+    const auto answer = network.ask(peer, lifecycle(plan.channel_id, "QueryApprovedChaincodeDefinition",
+                                                    encode(DefinitionName{plan.name, approval.sequence})));
+    const auto old = decode<QueriedDefinition<ChaincodeSource>>(answer.value_or(""));
+    return old && old->last.package_id && old->last.package_id->text == plan.package_id &&
+           old->version == approval.version && old->validation_parameter == approval.validation_parameter &&
+           old->collections == approval.collections && old->init_required == approval.init_required;
+  };
+  if (is_approved()) return {};
+  const auto sent =
+      network.submit(peer, lifecycle(plan.channel_id, "ApproveChaincodeDefinitionForMyOrg", encode(approval)),
+                     {peer.settings.peer->msp_id});
+  return sent || is_approved() ? Result<void>() : pass(sent);
+}
+
+Result<void> commit_chaincode(LocalNetwork& network, const LocalNode& peer, const std::string& channel_id,
+                              DefinitionArgs definition) {
+  const auto sent = network.submit(peer, lifecycle(channel_id, "CommitChaincodeDefinition", encode(definition)));
+  if (sent || continue_sequence(network, peer, channel_id, definition).value_or(false)) return {};
+  return within("the organisations of this folder have approved, and it is not committed", sent.error());
+}
+
+Result<void> stage_genesis(const LocalNetwork& network, const ChannelPlan& plan, bool joins, const std::string& file) {
+  for (const auto& [folder, settings] : network.nodes())
+    if (joins && std::ranges::count(settings.files.stores(), plan.id, &node::ChannelStore::id) > 0)
+      return fail(Code::in_use, "{} has joined a channel {} already: `peer channel fetch 0` gives its first block",
+                  folder, plan.id);
+  const auto block = genesis_of(network, plan);
+  return block ? write_small_file(file, encode(*block), kPublicMode) : pass(block);
 }
 
 }  // namespace
@@ -140,7 +186,9 @@ Result<Block> genesis_of(const LocalNetwork& network, ChannelPlan plan) {
   }
   plan.time_ms = wall_ms();
   Block block = genesis_block(plan);
-  if (const auto checked = ChannelConfig::from(block); !checked) return pass(checked);
+  const auto config = ChannelConfig::from(block);
+  if (const auto checked = config ? check_consenter_certificates(**config) : pass(config); !checked)
+    return pass(checked);
   return block;
 }
 
@@ -165,42 +213,46 @@ Result<std::vector<std::string>> join_nodes(const LocalNetwork& network, const s
   return all_joined ? Result<std::vector<std::string>>(outcomes) : pass(all_joined);
 }
 
+Result<CreatedChannel> create_channel(const LocalNetwork& network, const std::string& folder, const ChannelPlan& plan,
+                                      bool joins) {
+  const std::string staged = fmt::format("{}/{}{}", folder, plan.id, kUnfinishedBlock);
+  std::error_code error;
+  if (!fs::exists(staged, error))
+    if (const auto written = stage_genesis(network, plan, joins, staged); !written) return pass(written);
+  const auto bytes = read_small_file(staged);
+  const auto block = bytes ? decode<Block>(*bytes) : pass(bytes);
+  const auto config = block ? ChannelConfig::from(*block) : pass(block);
+  if (!config) return within(staged, config.error());
+  if ((*config)->consensus != plan.consensus || (*config)->batch.max_message_count != plan.batch.max_message_count)
+    return fail(Code::in_use,
+                "an interrupted command has started to create {}: finish it with --consensus {} --block-size {}",
+                plan.id, name_of((*config)->consensus), (*config)->batch.max_message_count);
+  const auto outcomes = joins ? join_nodes(network, *bytes) : std::vector<std::string>();
+  if (!outcomes) return fail(outcomes.error().code, "{}; fix that and run the command again", outcomes.error().text);
+  fs::rename(staged, fmt::format("{}/{}.block", folder, plan.id), error);
+  if (error) return fail(Code::io, "{} cannot be renamed: {}", staged, error.message());
+  return CreatedChannel{*config, *outcomes};
+}
+
 Result<DefinitionArgs> define_chaincode(LocalNetwork& network, const ChaincodePlan& plan) {
-  const auto first = network.peer_of("");
-  auto definition = first ? definition_of(plan) : pass(first);
+  auto definition = definition_of(plan);
+  const auto peers = definition ? network.channel_peers(plan.channel_id) : pass(definition);
   const auto is_committed =
-      definition ? continue_sequence(network, **first, plan.channel_id, *definition) : pass(definition);
+      peers ? continue_sequence(network, *peers->current, plan.channel_id, *definition) : pass(peers);
   if (!is_committed) return pass(is_committed);
-  DefinitionArgs approval = *definition;
-  approval.source = {{}, TextValue{plan.package_id}};
+  // An approval can switch an organisation to the package immediately, so all peers must have the package first.
+  for (const LocalNode* peer : peers->members)
+    if (const auto installed = install_package(network, *peer, plan); !installed) return pass(installed);
   std::set<std::string> organisations;
-  for (const LocalNode* peer : network.peers()) {
-    const std::string& msp_id = peer->settings.peer->msp_id;
-    if (!plan.package.empty() &&
-        !network.ask(*peer, lifecycle("", "QueryInstalledChaincode", encode(TextValue{plan.package_id}))))
-      if (const auto installed = network.ask(*peer, lifecycle("", "InstallChaincode", encode(TextValue{plan.package})));
-          !installed)
-        return pass(installed);
-    const auto answer = network.ask(*peer, lifecycle(plan.channel_id, "QueryApprovedChaincodeDefinition",
-                                                     encode(DefinitionName{plan.name, approval.sequence})));
-    const auto old =
-        decode<QueriedDefinition<ChaincodeSource>>(answer.value_or("")).value_or(QueriedDefinition<ChaincodeSource>());
-    const bool has_approved = old.last.package_id && old.last.package_id->text == plan.package_id &&
-                              old.version == approval.version &&
-                              old.validation_parameter == approval.validation_parameter &&
-                              old.collections == approval.collections && old.init_required == approval.init_required;
-    if (!organisations.insert(msp_id).second || has_approved) continue;
-    if (const auto sent = network.submit(
-            *peer, lifecycle(plan.channel_id, "ApproveChaincodeDefinitionForMyOrg", encode(approval)), {msp_id});
-        !sent)
-      return pass(sent);
+  const LocalNode* last = peers->current;  // the last peer to approve has all blocks with approvals
+  for (const LocalNode* peer : peers->members) {
+    if (!organisations.insert(peer->settings.peer->msp_id).second) continue;
+    if (const auto approved = approve_package(network, *peer, plan, *definition); !approved) return pass(approved);
+    last = peer;
   }
   if (*is_committed) return definition;
-  // The last to approve has all blocks with approvals.
-  const auto sent = network.submit(*network.peers().back(),
-                                   lifecycle(plan.channel_id, "CommitChaincodeDefinition", encode(*definition)));
-  if (!sent) return within("the organisations of this folder have approved, and it is not committed", sent.error());
-  return definition;
+  const auto committed = commit_chaincode(network, *last, plan.channel_id, *definition);
+  return committed ? definition : pass(committed);
 }
 
 }  // namespace hanse::fabric

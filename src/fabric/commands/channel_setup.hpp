@@ -18,6 +18,16 @@ Result<Block> genesis_of(const LocalNetwork& network, ChannelPlan plan);  // of 
 // Answers for each node "joined" or "joins at its next start". Errors: what a node that runs has answered.
 Result<std::vector<std::string>> join_nodes(const LocalNetwork& network, const std::string& block);
 
+struct CreatedChannel {
+  ConfigPtr config;
+  std::vector<std::string> outcomes;  // of join_nodes(); empty if the nodes were not to join
+};
+
+// Writes FOLDER/ID.block and joins all nodes if `joins`. After an interruption it continues with the same block, which
+// some nodes may have joined. Errors: in_use, io, and those of genesis_of() and join_nodes().
+Result<CreatedChannel> create_channel(const LocalNetwork& network, const std::string& folder, const ChannelPlan& plan,
+                                      bool joins);
+
 struct ChaincodePlan {
   std::string channel_id = kUsualChannel, name;
   std::string package;     // to install; empty: none
@@ -28,8 +38,8 @@ struct ChaincodePlan {
   bool init_required = false;
 };
 
-// Installs, approves for each organisation of the folder, and commits. Answers the definition; where all is as planned
-// already, nothing is sent.
+// Installs at the folder's peers of the channel, approves for their organisations, and commits. Returns the definition.
+// Steps that are already done are skipped.
 Result<DefinitionArgs> define_chaincode(LocalNetwork& network, const ChaincodePlan& plan);
 
 void add_channel_update(cli::Commands& commands, CLI::App& channel);

@@ -7,10 +7,13 @@
 #include "crypto/pem_file.hpp"
 #include "crypto/x509_text.hpp"
 #include "fabric/commands/channel_setup.hpp"
+#include "fabric/commands/update_safety.hpp"
 #include "fabric/config/config_update.hpp"
+#include "fabric/config/update_admission.hpp"
 #include "fabric/msp/msp_folder.hpp"
 #include "fabric/query/collation.hpp"
 #include "fabric/wire/envelopes.hpp"
+#include "management/cli/node_process.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -22,6 +25,7 @@ struct UpdateOptions {
   Assignments added, anchors, revocations, signers;
   std::vector<std::string> removed;
   std::optional<std::uint32_t> block_size;
+  bool is_forced = false;
 };
 
 constexpr std::chrono::milliseconds kTakesEffectWithin = std::chrono::seconds(30),
@@ -99,19 +103,10 @@ Result<void> change_organisations(ConfigGroup& root, const ChannelConfig& config
                              [&](const std::string& id, const std::string& file) { return revoke(root, id, file); });
 }
 
-std::vector<BftConsenter> consenters_in(const ConfigGroup& orderer, ConsensusKind kind) {
-  if (kind != ConsensusKind::raft) return decode<BftConsenters>(orderer.values.at("Orderers").value)->consenters;
-  std::vector<BftConsenter> all;
-  const auto metadata = decode<RaftMetadata>(decode<ConsensusType>(orderer.values.at("ConsensusType").value)->metadata);
-  for (const RaftConsenter& one : metadata->consenters)
-    all.push_back({0, one.host, one.port, "", "", one.client_tls_cert, one.server_tls_cert});
-  return all;
-}
-
 Result<void> change_consenters(ConfigGroup& root, const ChannelConfig& config, const UpdateOptions& options) {
   if (options.added_consenter.empty() && options.removed_consenter.empty()) return {};
   ConfigGroup& orderer = root.groups.at(kOrderer);
-  auto all = consenters_in(orderer, config.consensus);
+  auto all = get_consenters(orderer, config.consensus);
   const std::vector<BftConsenter> before = all;
   const std::uint32_t next_id = std::ranges::max(all, {}, &BftConsenter::id).id + 1;
   const auto address_of = [](const BftConsenter& one) {
@@ -168,7 +163,9 @@ Result<ConfigUpdateEnvelope> update_of(const ChannelConfig& config, const Update
   if (!changed) return pass(changed);
   if (BatchSize batch = config.batch; options.block_size)
     batch.max_message_count = *options.block_size, set_value(root.groups.at(kOrderer), "BatchSize", encode(batch));
-  if (const auto sound = ChannelConfig::from(config.id, {0, root}); !sound) return pass(sound);
+  const auto next = ChannelConfig::from(config.id, {0, root});
+  if (const auto sound = next ? check_update_admission(config, **next, wall_ms()) : pass(next); !sound)
+    return pass(sound);
   const auto update = compute_update(config.id, config.tree.channel_group, root);
   if (!update) return fail(Code::bad_request, "nothing would change");
   return ConfigUpdateEnvelope{encode(*update)};
@@ -210,49 +207,114 @@ Result<std::string> changes_in_words(const ChannelConfig& config, const ConfigUp
   return text;
 }
 
-Result<cli::Answer> channel_update(const UpdateOptions& options) {
-  const auto network = LocalNetwork::open(options.folder);
-  const auto peer = network ? (*network)->peer_of("") : pass(network);
-  const auto config = peer ? (*network)->config(**peer, options.channel_id) : pass(peer);
-  auto update = config ? update_of(**config, options) : pass(config);
-  const auto changes = update ? changes_in_words(**config, *update, options) : pass(update);
-  const auto signers = changes ? administrators(**network, **config, options) : pass(changes);
-  if (!signers) return pass(signers);
+Result<Block> query_block(LocalNetwork& network, const LocalNode& peer, const Call& query) {
+  const auto bytes = network.ask(peer, query);
+  return bytes ? decode<Block>(*bytes) : pass(bytes);
+}
+
+// Returns true if the channel's latest update is the one that `options` ask for, as after an interrupted run.
+bool is_latest_update(LocalNetwork& network, const LocalNode& peer, const UpdateOptions& options) {
+  const std::string& id = options.channel_id;
+  const auto block_at = [&](std::uint64_t number) {
+    return query_block(network, peer, {id, "qscc", {"GetBlockByNumber", id, std::to_string(number)}});
+  };
+  const auto latest = query_block(network, peer, {id, "cscc", {"GetConfigBlock", id}});
+  if (!latest || latest->header.number == 0 || !ChannelConfig::from(*latest)) return false;
+  const auto parent = block_at(latest->header.number - 1);
+  const auto number = parent ? last_config_of(*parent) : pass(parent);
+  const auto earlier = number ? block_at(*number) : pass(number);
+  const auto previous = earlier ? ChannelConfig::from(*earlier) : pass(earlier);
+  const auto wanted = previous ? update_of(**previous, options) : pass(previous);
+  const auto outer = open_payload(decode<Envelope>(latest->data->envelopes.front())->payload);
+  const auto inner = open_payload(decode<ConfigEnvelope>(outer->data)->last_update.value_or(Envelope()).payload);
+  const auto applied = inner ? decode<ConfigUpdateEnvelope>(inner->data) : pass(inner);
+  return wanted && applied && wanted->config_update == applied->config_update;
+}
+
+// Returns the number of distinct signers that the update has afterwards.
+std::size_t add_signatures(ConfigUpdateEnvelope& update, const std::vector<Signer>& signers) {
   std::set<std::string> have_signed;
-  for (const ConfigSignature& one : update->signatures)
+  for (const ConfigSignature& one : update.signatures)
     have_signed.insert(decode<SignatureHeader>(one.signature_header).value_or(SignatureHeader()).creator);
-  for (const Signer& signer : *signers)
+  for (const Signer& signer : signers)
     if (const std::string header = encode(signer.new_header()); have_signed.insert(signer.identity().serialized).second)
-      update->signatures.push_back({header, signer.sign({header, update->config_update})});
+      update.signatures.push_back({header, signer.sign({header, update.config_update})});
+  return have_signed.size();
+}
+
+// A peer whose organisation is being removed may never receive the block, so a remaining peer is preferred.
+const LocalNode& peer_to_watch(const ChannelPeers& peers, const ChannelConfig& next) {
+  if (next.organisation(peers.current->settings.peer->msp_id)) return *peers.current;
+  for (const LocalNode* peer : peers.members)
+    if (next.organisation(peer->settings.peer->msp_id) && cli::is_serving(peer->folder)) return *peer;
+  return *peers.current;
+}
+
+Result<void> wait_for_config(LocalNetwork& network, const LocalNode& peer, const ChannelConfig& next) {
+  const auto deadline = std::chrono::steady_clock::now() + kTakesEffectWithin;
+  while (std::chrono::steady_clock::now() < deadline) {
+    const auto now = network.config(peer, next.id);
+    if (!now && now.error().code == Code::refused) return {};  // the update has ended this administrator's access
+    if (now && (*now)->tree == next.tree) return {};
+    if (now && (*now)->tree.sequence >= next.tree.sequence)
+      return fail(Code::refused, "another update came at the same time: look whether this one is still needed");
+    std::this_thread::sleep_for(kAskEvery);
+  }
+  return fail(Code::timeout,
+              "an orderer has accepted the update, but {} has not committed it within 30 s: run the command again",
+              peer.folder);
+}
+
+cli::Answer update_answer(const std::string& changes, const ChannelConfig& config) {
+  return {changes + fmt::format("the channel {} is at sequence {}, and is ordered by {}", config.id,
+                                config.tree.sequence, config.consensus_in_words()),
+          Json{{"sequence", config.tree.sequence}}.dump()};
+}
+
+Result<cli::Answer> sign_and_send(LocalNetwork& network, const ChannelPeers& peers, const UpdateOptions& options) {
+  const ChannelConfig& config = *peers.config;
+  auto update = update_of(config, options);
+  const auto changes = update ? changes_in_words(config, *update, options) : pass(update);
+  const auto signers = changes ? administrators(network, config, options) : pass(changes);
+  if (!signers) return pass(signers);
+  const std::size_t signature_count = add_signatures(*update, *signers);
   const Envelope envelope =
-      user_beside(*(*peer)->settings.peer, "Admin")
+      user_beside(*peers.current->settings.peer, "Admin")
           ->envelope({HeaderType::config_update, 0, timestamp_at(wall_ms()), options.channel_id}, encode(*update));
   SignatureCache cache;
-  const auto next = apply_update(**config, envelope, cache);
+  const auto next = apply_update(config, envelope, cache);
+  // The orderer that receives the update may be of an older version, which does not check this.
+  if (next)
+    if (const auto checked = check_update_admission(config, **next, wall_ms()); !checked) return pass(checked);
   if (!options.out_file.empty()) {
     if (const auto written = write_small_file(options.out_file, encode(envelope), kPublicMode); !written)
       return pass(written);
     return cli::Answer{
         *changes + fmt::format("{} has {} signature(s): {}\nnext, at each further organisation: hanse channel "
                                "update {} --dir DIR --from {}",
-                               options.out_file, have_signed.size(), next ? "they are enough" : next.error().text,
+                               options.out_file, signature_count, next ? "they are enough" : next.error().text,
                                options.channel_id, options.out_file),
         Json{{"file", options.out_file}, {"is_complete", next.has_value()}}.dump()};
   }
   if (!next) return fail(Code::refused, "{}; --out FILE keeps it for other organisations to sign", next.error().text);
-  if (const auto sent = (*network)->broadcast(**peer, **config, envelope); !sent) return pass(sent);
-  for (auto waited = std::chrono::milliseconds(0); waited < kTakesEffectWithin;
-       waited += kAskEvery, std::this_thread::sleep_for(kAskEvery)) {
-    const auto now = (*network)->config(**peer, options.channel_id);
-    if (now && (*now)->tree.sequence == (*config)->tree.sequence) continue;
-    if (now && (*now)->tree != (*next)->tree)
-      return fail(Code::refused, "another update came at the same time: look whether this one is still needed");
-    return cli::Answer{
-        *changes + fmt::format("the channel {} is at sequence {}, and is ordered by {}", options.channel_id,
-                               (*next)->tree.sequence, (*next)->consensus_in_words()),
-        Json{{"sequence", (*next)->tree.sequence}}.dump()};
-  }
-  return fail(Code::timeout, "an orderer has taken the update, and no block has brought it within 30 s");
+  const auto warning = options.is_forced ? "" : check_update_safety(network, *peers.current, config, **next);
+  if (!warning) return pass(warning);
+  if (!warning->empty()) fmt::print(stderr, "{}\n", *warning);
+  auto done = network.broadcast(*peers.current, config, envelope);
+  if (done) done = wait_for_config(network, peer_to_watch(peers, **next), **next);
+  if (!done) return pass(done);
+  return update_answer(*changes, **next);
+}
+
+Result<cli::Answer> channel_update(const UpdateOptions& options) {
+  const auto network = LocalNetwork::open(options.folder);
+  const auto peers = network ? (*network)->channel_peers(options.channel_id) : pass(network);
+  if (!peers) return pass(peers);
+  auto answer = sign_and_send(**network, *peers, options);
+  if (answer || !options.out_file.empty()) return answer;
+  const auto config = (*network)->config(*peers->current, options.channel_id);
+  if (!config || !is_latest_update(**network, *peers->current, options)) return answer;
+  return update_answer("this update has already been applied\n", **config);
 }
 
 }  // namespace
@@ -283,6 +345,7 @@ void add_channel_update(cli::Commands& commands, CLI::App& channel) {
       ->excludes(from);
   several("--sign", options->signers, "MSPID=FOLDER: a further administrator, by its MSP folder");
   app.add_option("--out", options->out_file, "write it to this file instead of sending it");
+  app.add_flag("--force", options->is_forced, "proceed even if the channel would lose its quorum");
 }
 
 }  // namespace hanse::fabric

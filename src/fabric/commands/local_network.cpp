@@ -13,6 +13,7 @@
 #include "crypto/x509_text.hpp"
 #include "fabric/msp/msp_folder.hpp"
 #include "fabric/transport/deliver.hpp"
+#include "fabric/transport/stores.hpp"
 #include "fabric/wire/envelopes.hpp"
 #include "management/cli/chain_files.hpp"
 #include "management/cli/node_process.hpp"
@@ -24,6 +25,20 @@ namespace fs = std::filesystem;
 
 constexpr auto kAnswerWithin = std::chrono::seconds(60), kInstallWithin = std::chrono::seconds(900);
 constexpr auto kSlowAfter = std::chrono::seconds(5);
+constexpr auto kProbeTimeout = std::chrono::seconds(10);  // so that a node that hangs is skipped
+
+// A gateway runs a proposal at one peer first, and then at the others.
+std::chrono::milliseconds default_timeout(const std::string& path, const Settings& settings) {
+  if (path == kProcessProposal) return kInstallWithin;
+  if (path != kEndorse && path != kEvaluate) return kAnswerWithin;
+  return kAnswerWithin + std::chrono::milliseconds(2 * settings.chaincode_timeout_ms);
+}
+
+Code error_code_of(const GrpcStatus& status) {
+  if (status.code == GrpcCode::unimplemented) return Code::not_supported;
+  const bool has_no_response = status.code == GrpcCode::unavailable || status.code == GrpcCode::deadline_exceeded;
+  return has_no_response && status.details.empty() ? Code::unreachable : Code::refused;
+}
 
 std::pair<SignedProposal, std::string> proposal_of(const Signer& signer, const Call& call) {
   const SignatureHeader creator = signer.new_header();
@@ -119,13 +134,44 @@ std::vector<const LocalNode*> LocalNetwork::peers() const {
   return all;
 }
 
-Result<const LocalNode*> LocalNetwork::peer_of(const std::string& msp_id) const {
-  std::vector<const LocalNode*> fitting = peers();
-  std::erase_if(fitting,
-                [&](const LocalNode* node) { return !msp_id.empty() && node->settings.peer->msp_id != msp_id; });
-  std::ranges::stable_partition(fitting, cli::is_serving, &LocalNode::folder);
-  if (!fitting.empty()) return fitting.front();
-  return fail(Code::not_found, "the folder has no peer{}", msp_id.empty() ? "" : " of " + msp_id);
+// If none has joined, all are returned, so that the caller reports a peer's own error.
+std::vector<const LocalNode*> LocalNetwork::joined_peers(const std::string& msp_id,
+                                                         const std::string& channel_id) const {
+  std::vector<const LocalNode*> all, joined;
+  for (const LocalNode* peer : peers()) {
+    if (!msp_id.empty() && peer->settings.peer->msp_id != msp_id) continue;
+    all.push_back(peer);
+    if (std::ranges::count(channels_in(peer->settings.files.role_folder(node::kPeerRole)), channel_id) > 0)
+      joined.push_back(peer);
+  }
+  return joined.empty() ? all : joined;
+}
+
+Result<const LocalNode*> LocalNetwork::peer_of(const std::string& msp_id, const std::string& channel_id) {
+  std::vector<const LocalNode*> candidates = joined_peers(msp_id, channel_id);
+  if (candidates.empty())
+    return fail(Code::not_found, "the folder has no peer{}", msp_id.empty() ? "" : " of " + msp_id);
+  std::ranges::stable_partition(candidates, cli::is_serving, &LocalNode::folder);
+  for (const LocalNode* peer : candidates)
+    if (candidates.size() == 1 || config(*peer, channel_id)) return peer;
+  return candidates.front();
+}
+
+Result<ChannelPeers> LocalNetwork::channel_peers(const std::string& channel_id) {
+  ChannelPeers found{.members = joined_peers("", channel_id)};
+  std::ranges::stable_partition(found.members, cli::is_serving, &LocalNode::folder);
+  Error error{Code::not_found, "the folder has no peer"};
+  for (const LocalNode* peer : found.members) {
+    const auto known = config(*peer, channel_id);
+    if (!known && peer == found.members.front()) error = known.error();
+    if (!known || (found.config && (*known)->tree.sequence <= found.config->tree.sequence)) continue;
+    found.config = *known;
+    found.current = peer;
+  }
+  if (!found.config) return std::unexpected(error);
+  std::erase_if(found.members,
+                [&](const LocalNode* peer) { return !found.config->organisation(peer->settings.peer->msp_id); });
+  return found;
 }
 
 Result<std::string> LocalNetwork::call(const LocalNode& from, const Target& to, const std::string& path,
@@ -147,14 +193,14 @@ Result<std::string> LocalNetwork::call(const LocalNode& from, const Target& to, 
     const auto client =
         dialers_.try_emplace(&from, loop_, *tls, reached_at).first->second.client(target.address, target.authorities);
     if (!client) return answered.set_value(pass(client));
-    (*client)->call(
-        path, request, path == kProcessProposal ? kInstallWithin : kAnswerWithin, [&](net::GrpcAnswer answer) {
-          if (answer) return answered.set_value(std::move(*answer));
-          const bool is_away = answer.error().code == GrpcCode::unavailable && answer.error().details.empty();
-          const std::string why = in_words(answer.error());
-          answered.set_value(fail(is_away ? Code::unreachable : Code::refused, "{}{}",
-                                  is_away && !why.starts_with(target.address) ? target.address + ": " : "", why));
-        });
+    (*client)->call(path, request, to.timeout.value_or(default_timeout(path, settings)), [&](net::GrpcAnswer answer) {
+      if (answer) return answered.set_value(std::move(*answer));
+      const Code code = error_code_of(answer.error());
+      const std::string why = in_words(answer.error());
+      answered.set_value(
+          fail(code, "{}{}", code == Code::unreachable && !why.starts_with(target.address) ? target.address + ": " : "",
+               why));
+    });
   });
   auto future = answered.get_future();
   if (!if_slow.empty() && future.wait_for(kSlowAfter) == std::future_status::timeout)
@@ -169,9 +215,9 @@ Result<std::string> LocalNetwork::call(const LocalNode& from, const Target& to, 
 Result<std::string> LocalNetwork::ask_at(const LocalNode& from, const std::string& address,
                                          const std::string& authorities, const Call& what) {
   const auto admin = user_beside(*from.settings.peer, "Admin");
-  const auto answer =
-      admin ? call(from, {address, authorities}, kProcessProposal, encode(proposal_of(*admin, what).first))
-            : pass(admin);
+  const auto answer = admin ? call(from, {address, authorities, what.timeout}, kProcessProposal,
+                                   encode(proposal_of(*admin, what).first))
+                            : pass(admin);
   auto response = answer ? decode<ProposalResponse>(*answer) : pass(answer);
   if (!response) return pass(response);
   const auto& [status, message, payload] = response->response;
@@ -217,7 +263,7 @@ Result<Committed> LocalNetwork::submit(const LocalNode& peer, const Call& what,
 }
 
 Result<ConfigPtr> LocalNetwork::config(const LocalNode& peer, const std::string& channel_id) {
-  const auto bytes = ask(peer, {channel_id, "cscc", {"GetChannelConfig", channel_id}});
+  const auto bytes = ask(peer, {channel_id, "cscc", {"GetChannelConfig", channel_id}, false, kProbeTimeout});
   auto tree = bytes ? decode<Config>(*bytes) : pass(bytes);
   return tree ? ChannelConfig::from(channel_id, std::move(*tree)) : pass(tree);
 }
@@ -230,15 +276,27 @@ Result<std::uint64_t> LocalNetwork::height(const LocalNode& node, const std::str
     return info->height;
   }
   const auto own = read_signer(node.settings.orderer->msp_id, node.settings.orderer->msp_folder);
-  const auto answer =
-      own ? call(node, {}, kOrdererDeliver, encode(seek_envelope(*own, channel_id, "", seek_newest_header())))
-          : pass(own);
+  const auto tls = own ? read_tls(*node.settings.orderer) : pass(own);
+  if (!tls) return pass(tls);
+  const Envelope seek =
+      seek_envelope(*own, channel_id, Dialer(loop_, *tls, {}).certificate_hash(), seek_newest_header());
+  const auto answer = call(node, {}, kOrdererDeliver, encode(seek));
   const auto response = answer ? decode<DeliverResponse>(*answer) : pass(answer);
   if (response && !response->block)
     return fail(Code::refused, "its orderer answers {}", name_of(response->status.value_or(Status())));
   const auto block = response ? decode<Block>(*response->block) : pass(response);
   if (!block) return pass(block);
   return block->header.number + 1;
+}
+
+Result<VotersResponse> LocalNetwork::voters_at(const LocalNode& from, const ChannelConfig& config,
+                                               const std::string& address) {
+  const auto admin = user_beside(*from.settings.peer, "Admin");
+  if (!admin) return pass(admin);
+  const Envelope request = admin->envelope({.timestamp = timestamp_at(wall_ms()), .channel_id = config.id}, "");
+  const auto answer =
+      call(from, {address, config.tls_authorities(config.orderers), kProbeTimeout}, kGetVoters, encode(request));
+  return answer ? decode<VotersResponse>(*answer) : pass(answer);
 }
 
 Result<void> LocalNetwork::broadcast(const LocalNode& from, const ChannelConfig& config, const Envelope& envelope) {

@@ -3,6 +3,7 @@
 // The Fabric nodes in a chain's folder, or the one of a node's, and a client that calls them as their administrators.
 // Every call waits for its answer.
 #pragma once
+#include "fabric/orderer/voters.hpp"
 #include "fabric/service/settings.hpp"
 #include "fabric/wire/lifecycle.hpp"
 
@@ -17,6 +18,13 @@ struct Call {
   std::string channel_id, chaincode;
   std::vector<std::string> args;
   bool is_init = false;
+  std::optional<std::chrono::milliseconds> timeout;  // for ask(); the default allows for building a package
+};
+
+struct ChannelPeers {
+  ConfigPtr config;                       // the newest configuration that a local peer has
+  const LocalNode* current = nullptr;     // a peer that has `config`
+  std::vector<const LocalNode*> members;  // the local peers that have joined and whose organisations are in `config`
 };
 
 struct Committed {
@@ -41,7 +49,11 @@ class LocalNetwork {
 
   const std::vector<LocalNode>& nodes() const { return nodes_; }
   std::vector<const LocalNode*> peers() const;
-  Result<const LocalNode*> peer_of(const std::string& msp_id) const;  // empty: of any; the first that runs
+  // Returns a peer of that organisation, or of any if `msp_id` is empty. Prefers one that has joined the channel and
+  // responds to its administrator.
+  Result<const LocalNode*> peer_of(const std::string& msp_id, const std::string& channel_id);
+  // Queries all local peers of the channel. Fails with the first peer's error if none responds.
+  Result<ChannelPeers> channel_peers(const std::string& channel_id);
 
   // Errors: what the chaincode, a peer or an orderer answered, in words.
   Result<std::string> ask(const LocalNode& peer, const Call& call);  // that peer alone
@@ -52,10 +64,15 @@ class LocalNetwork {
   Result<void> broadcast(const LocalNode& from, const ChannelConfig& config, const Envelope& envelope);
   Result<std::string> ask_at(const LocalNode& from, const std::string& address, const std::string& authorities,
                              const Call& call);
+  // Errors: unreachable, not_supported (the orderer runs an older version), refused (it has not joined, for example).
+  Result<VotersResponse> voters_at(const LocalNode& from, const ChannelConfig& config, const std::string& address);
 
  private:
+  std::vector<const LocalNode*> joined_peers(const std::string& msp_id, const std::string& channel_id) const;
+
   struct Target {
     std::string address, authorities;  // empty: the node's own peer, else its orderer
+    std::optional<std::chrono::milliseconds> timeout;
   };
   Result<std::string> call(const LocalNode& from, const Target& to, const std::string& path, const std::string& request,
                            const std::string& if_slow = "");

@@ -9,10 +9,14 @@
 #include "crypto/pem_file.hpp"
 #include "crypto/x509_text.hpp"
 #include "fabric/service/settings.hpp"
+#include "fabric/service/unfinished_setup.hpp"
 #include "management/cli/folder_writer.hpp"
+#include "management/cli/local_node.hpp"
 
 namespace hanse::fabric {
 namespace {
+
+namespace fs = std::filesystem;
 
 using cli::FolderWriter;
 using Certified = x509::Identity;
@@ -123,15 +127,45 @@ std::string section(std::string_view name, unsigned port, const std::string& msp
       name, port, msp_id, folder);
 }
 
-}  // namespace
+fs::path staging_folder(const std::string& chain_folder) {
+  return fs::path(chain_folder) / "organizations" / kStagedSettings;
+}
 
-Result<void> write_organisations(const std::string& chain_folder, std::span<const std::string> node_folders,
-                                 const NetworkPlan& plan) {
+// A node with both a standby and a fabric.ini does not start.
+Result<void> check_no_standbys(std::span<const std::string> node_folders) {
+  for (const std::string& folder : node_folders) {
+    const auto node = cli::load_node(folder);
+    if (!node) return pass(node);
+    if (node->config.failover.port)
+      return fail(
+          Code::bad_config,
+          "{} has a standby, and a standby cannot take over channels: create the channel on nodes without standbys",
+          folder);
+  }
+  return {};
+}
+
+Result<void> install_settings(const fs::path& staging, std::span<const std::string> node_folders, bool is_durable) {
+  for (const std::string& folder : node_folders) {
+    const fs::path staged = staging / fs::path(folder).filename();
+    if (std::error_code absent; has_settings(folder) || !fs::exists(staged, absent)) continue;
+    const auto text = read_small_file(staged);
+    auto written = text ? write_small_file(settings_file_in(folder), *text, kPublicMode, is_durable) : pass(text);
+    if (!written) return written;
+  }
+  std::error_code error;
+  fs::remove_all(staging, error);
+  if (error) return fail(Code::io, "{} cannot be removed: {}", staging.string(), error.message());
+  return {};
+}
+
+// The keys and the staged settings appear in one rename.
+Result<void> create_organisations(const std::string& chain_folder, std::span<const std::string> node_folders,
+                                  const NetworkPlan& plan) {
   if (plan.first_port + kPortsApart * (node_folders.size() - 1) + 3 > 65535)
     return fail(Code::bad_config, "{} nodes, {} ports apart from {} on, do not fit below 65536", node_folders.size(),
                 kPortsApart, plan.first_port);
-  std::vector<std::string> settings;
-  auto written = cli::write_folder(chain_folder + "/organizations", !plan.is_development, [&](FolderWriter& files) {
+  return cli::write_folder(chain_folder + "/organizations", !plan.is_development, [&](FolderWriter& files) {
     OrganisationWriter orderers(files, "ordererOrganizations", "example.com");
     orderers.add("users", "Admin@example.com", "admin");
     for (unsigned i = 0; i < node_folders.size(); ++i) {
@@ -139,18 +173,33 @@ Result<void> write_organisations(const std::string& chain_folder, std::span<cons
       const unsigned port = plan.first_port + kPortsApart * i;
       OrganisationWriter peers(files, "peerOrganizations", domain);
       peers.add("users", "Admin@" + domain, "admin"), peers.add("users", "User1@" + domain, "client");
-      settings.push_back(
+      files.file(
+          kStagedSettings / fs::path(node_folders[i]).filename(),
           section("orderer", port, "OrdererMSP",
                   orderers.add("orderers", fmt::format("orderer{}.example.com", i == 0 ? "" : std::to_string(i + 1)),
                                "orderer")) +
-          section("peer", port + 1, fmt::format("Org{}MSP", i + 1), peers.add("peers", "peer0." + domain, "peer")) +
-          fmt::format("[chaincode]\nbuild = {0}\ndevelopment = {0}\n", plan.is_development));
+              section("peer", port + 1, fmt::format("Org{}MSP", i + 1), peers.add("peers", "peer0." + domain, "peer")) +
+              fmt::format("[chaincode]\nbuild = {0}\ndevelopment = {0}\n", plan.is_development),
+          kPublicMode);
     }
     return Result<void>();
   });
-  for (std::size_t i = 0; written && i < node_folders.size(); ++i)
-    written = write_small_file(settings_file_in(node_folders[i]), settings[i], kPublicMode, !plan.is_development);
-  return written;
+}
+
+}  // namespace
+
+bool needs_organisations(const std::string& chain_folder, std::span<const std::string> node_folders) {
+  std::error_code absent;
+  return std::ranges::none_of(node_folders, has_settings) || fs::exists(staging_folder(chain_folder), absent);
+}
+
+Result<void> write_organisations(const std::string& chain_folder, std::span<const std::string> node_folders,
+                                 const NetworkPlan& plan) {
+  const fs::path staging = staging_folder(chain_folder);
+  auto done = check_no_standbys(node_folders);
+  if (std::error_code absent; done && !fs::exists(staging, absent))
+    done = create_organisations(chain_folder, node_folders, plan);
+  return done ? install_settings(staging, node_folders, !plan.is_development) : done;
 }
 
 }  // namespace hanse::fabric

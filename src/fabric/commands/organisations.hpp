@@ -14,7 +14,11 @@ struct NetworkPlan {
   bool is_development = false;
 };
 
-// Writes `organizations/`, and a fabric.ini for each node. Errors: bad_config (ports), io.
+// Returns true if no node has a fabric.ini, or if write_organisations() was interrupted.
+bool needs_organisations(const std::string& chain_folder, std::span<const std::string> node_folders);
+
+// Writes `organizations/` and a fabric.ini for each node, or finishes an interrupted call with that call's plan.
+// Errors: bad_config (ports, a node with a standby), io.
 Result<void> write_organisations(const std::string& chain_folder, std::span<const std::string> node_folders,
                                  const NetworkPlan& plan);
 
