@@ -7,6 +7,7 @@ const { Probe, probeArgs } = await load('chaincode/probe.mjs');
 const { define, gatewaysReady, install } = await load('wire/lifecycle.mjs');
 const { nameOf, peer } = await load('wire/messages.mjs');
 const { Network, payloadOf } = await load('wire/network.mjs');
+const { chaincodePackage } = await load('wire/packages.mjs');
 const { signPayload } = await load('wire/transactions.mjs');
 
 class ProbedNetwork extends Network {
@@ -26,9 +27,11 @@ class ProbedNetwork extends Network {
   }
 }
 
-export async function withProbe(descriptor, { definition, joins = false, deadlineMs = 60_000 }, body) {
+// `files` are further files of the package, such as indexes.
+export async function withProbe(descriptor, { definition, files, joins = false, deadlineMs = 60_000 }, body) {
   const network = new ProbedNetwork(descriptor, { deadlineMs });
   network.probe = await Probe.start('probe');
+  if (files) network.probe.package = chaincodePackage('probe', { 'connection.json': JSON.stringify({ address: network.probe.address }), ...files });
   try {
     await (joins ? network.join() : network.ordering());
     await install(network, network.probe.package);

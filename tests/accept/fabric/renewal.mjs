@@ -3,11 +3,10 @@
 // One of four orderers gets a new TLS key, then a new signing key, as the manual says. Then its store does not open for a
 // while, and at last it is lost.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { X509Certificate } from 'node:crypto';
-import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { until } from '../chain.mjs';
+import { giveNewKey, onlyFile } from './administration.mjs';
 import { acceptChannel, load } from './channel.mjs';
 
 const { common, encode } = await load('wire/messages.mjs');
@@ -15,14 +14,6 @@ const { Network } = await load('wire/network.mjs');
 const { envelope } = await load('wire/transactions.mjs');
 
 const kWithinMs = 60_000;
-const onlyFile = (folder, ending) => join(folder, readdirSync(folder).find(name => name.endsWith(ending)));
-
-function giveNewKey(certificate, key, authority) {
-  const subject = `/${new X509Certificate(readFileSync(certificate)).subject.replaceAll('\n', '/')}`;
-  execFileSync('openssl', ['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-noenc', '-keyout', key, '-out', certificate,
-    '-subj', subject, '-addext', 'basicConstraints=critical,CA:FALSE', '-addext', 'subjectAltName=DNS:localhost',
-    '-CA', onlyFile(authority, '.pem'), '-CAkey', onlyFile(authority, '_sk')], { stdio: 'pipe' });
-}
 
 export const run = () => acceptChannel('fabric, renewal', { nodes: 4 }, async (chain, descriptor) => {
   const node = join(chain.dir, 'node2'), authorities = join(chain.dir, 'organizations/ordererOrganizations/example.com');

@@ -15,7 +15,22 @@ const { blockHash, codesOf, dataHash } = await load('wire/blocks.mjs');
 const { collections, or } = await load('wire/policies.mjs');
 
 const kFolder = join(fabricTests, 'stored'), kWithinMs = 60_000, kNodes = 4;
-const kDefinition = { collections: collections({ name: 'pair', members: or('Org1MSP.member', 'Org2MSP.member'), maximumPeerCount: 1 }) };
+export const kDefinition = { collections: collections({ name: 'pair', members: or('Org1MSP.member', 'Org2MSP.member'), maximumPeerCount: 1 }) };
+const kIndex = JSON.stringify({ index: { fields: ['size'] }, ddoc: 'bySize', name: 'bySize', type: 'json' });
+const kIndexFiles = { 'META-INF/statedb/couchdb/indexes/size.json': kIndex, 'META-INF/statedb/couchdb/collections/pair/indexes/size.json': kIndex };
+
+// Writes {key: size} to the public state and to the collection.
+const putSizes = sizes => Object.entries(sizes).flatMap(([key, size]) => ['', 'pair'].map(collection => ['put', key, JSON.stringify({ size }), collection]));
+
+// The query has no sort, so its rows are in the order of their sizes only if the index serves it.
+async function checkIndexes(network, keys) {
+  for (const [i, collection] of [[0, ''], [1, ''], [2, ''], [3, ''], [0, 'pair'], [1, 'pair']])
+    await until(`peer ${i} uses the index of '${collection}'`, kWithinMs, async () => {
+      const [page] = await network.read(i, [['query', { selector: { size: { $gt: 1 } } }, { collection }]]);
+      assert.deepEqual(page.rows?.map(([key]) => key) ?? page, keys);
+      return true;
+    });
+}
 
 async function blocksAt(node, network, last) {
   const blocks = [];
@@ -38,19 +53,21 @@ async function answersOf(network, { last, proposals }) {
   return { peers: await Promise.all(network.peers.map(ofPeer)), orderers: await Promise.all(network.orderers.map(node => blocksAt(node, network, last))) };
 }
 
-// Blocks that are short and one that is packed, an invalid transaction, private data, and a second configuration.
+// Blocks that are short and one that is packed, an invalid transaction, private data, indexes, and a second configuration.
 async function story(chain, network) {
   const proposals = [], propose = (...operations) => { const one = network.propose(operations); proposals.push(one.txId); return one; };
   await network.transact(propose(['put', 'kept', '1'], ['put', 'deleted', '1'], ['put', 'price', '17', 'pair']));
+  await network.transact(propose(...putSizes({ A: 30, B: 1, C: 4, D: 'é', E: 20 })));
+  await checkIndexes(network, ['C', 'E', 'A', 'D']);
   const late = propose(['get', 'kept'], ['put', 'never', '1']), prepared = await network.prepare(0, late);
   await network.transact(propose(['put', 'kept', '2'], ['delete', 'deleted']));
   assert.equal((await network.send(0, late, prepared)).code, 'MVCC_READ_CONFLICT');
   await chain.jsonLater('channel', 'update', 'mychannel', '--dir', chain.dir, '--block-size', '7');
-  return { last: await network.transact(propose(['fill', 'z-long', 40_000])), proposals };
+  return { last: await network.transact(propose(['fill', 'z-long', 40_000])), proposals, hasIndexes: true };
 }
 
 const record = commit => acceptChannel(`fabric, stored by ${commit}`, { nodes: kNodes }, async (chain, descriptor) => {
-  const recorded = await withProbe(descriptor, { definition: kDefinition }, async network => {
+  const recorded = await withProbe(descriptor, { definition: kDefinition, files: kIndexFiles }, async network => {
     const told = await story(chain, network);
     return { ...told, answers: await answersOf(network, told) };
   });
@@ -61,7 +78,7 @@ const record = commit => acceptChannel(`fabric, stored by ${commit}`, { nodes: k
 });
 
 // The configuration keeps its addresses, and [addresses] leads them to free ports.
-async function onFreePorts(chain, { channel, peers, orderers }) {
+export async function onFreePorts(chain, { channel, peers, orderers }) {
   const portOf = address => Number(address.split(':')[1]), shift = await freeFabricPort(kNodes) - portOf(orderers[0].address);
   const moved = address => `localhost:${portOf(address) + shift}`;
   const addresses = [...peers, ...orderers].map(({ address }) => `${address} = ${moved(address)}\n`).join('');
@@ -79,9 +96,13 @@ async function open(name) {
     const recorded = JSON.parse(readFileSync(join(chain.dir, 'recorded.json'))), descriptor = await onFreePorts(chain, recorded);
     chain.start();
     // The service of the stored package is gone, so a second definition names another.
-    await withProbe(descriptor, { definition: { ...kDefinition, sequence: 2 } }, async network => {
+    await withProbe(descriptor, { definition: { ...kDefinition, sequence: 2 }, files: kIndexFiles }, async network => {
       assert.deepEqual(await answersOf(network, recorded), recorded.answers);
       await until('a new transaction', kWithinMs, () => network.transact(network.propose([['get', 'kept'], ['put', 'kept', '3']])));
+      if (!recorded.hasIndexes) return;
+      await checkIndexes(network, ['C', 'E', 'A', 'D']);
+      await network.transact(network.propose(putSizes({ A: 2, D: 0, F: 10 })));
+      await checkIndexes(network, ['A', 'C', 'F', 'E']);
     });
     console.log(`fabric, stored: ${name} opens whole, and goes on`);
   } finally { chain.end(); }

@@ -62,9 +62,10 @@ export class Stream {
 const same = bytes => bytes;
 
 export class Connection {
-  constructor(address, tlsRoot, deadlineMs) {
+  // `key` and `cert` are the client's, for mutual TLS.
+  constructor(address, tlsRoot, deadlineMs, { key, cert } = {}) {
     Object.assign(this, { address, deadlineMs });
-    this.client = new grpc.Client(address, grpc.credentials.createSsl(tlsRoot), {
+    this.client = new grpc.Client(address, grpc.credentials.createSsl(tlsRoot, key, cert), {
       'grpc.ssl_target_name_override': 'localhost',
       'grpc.enable_http_proxy': 0,
       'grpc.max_receive_message_length': -1,

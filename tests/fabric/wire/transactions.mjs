@@ -5,9 +5,9 @@ import { randomBytes } from 'node:crypto';
 import { common, decode, encode, make, orderer, peer, sha256, timestamp } from './messages.mjs';
 
 // A `time` of null leaves the timestamp out.
-export function header({ signer, type, channel = '', extension, time = Date.now(), epoch, nonce = randomBytes(24), creator = signer.creator,
+export function header({ signer, type, channel = '', extension, time = Date.now(), epoch, tlsCertHash, nonce = randomBytes(24), creator = signer.creator,
   txId = sha256(nonce, creator).toString('hex'),
-  channelHeader = encode(common.ChannelHeader, { type, timestamp: time === null ? undefined : timestamp(time), channelId: channel, txId, epoch, extension }),
+  channelHeader = encode(common.ChannelHeader, { type, timestamp: time === null ? undefined : timestamp(time), channelId: channel, txId, epoch, extension, tlsCertHash }),
   signatureHeader = encode(common.SignatureHeader, { creator, nonce }) }) {
   return { txId, header: make(common.Header, { channelHeader, signatureHeader }) };
 }

@@ -15,6 +15,14 @@ class Shelf extends Contract {
     ctx.stub.setEvent('Put', Buffer.from(id));
   }
 
+  Pid(ctx, delayMs) { return new Promise(done => setTimeout(() => done(String(process.pid)), Number(delayMs))); }
+  Fail(ctx, message) { throw new Error(message); }
+
+  Crash(ctx, message) {
+    console.error(message);
+    process.exit(1);
+  }
+
   Find(ctx, query) { return all(ctx.stub.getQueryResult(query), row => row.key); }
   History(ctx, id) { return all(ctx.stub.getHistoryForKey(id), row => JSON.parse(Buffer.from(row.value)).size); }
 
