@@ -1,0 +1,181 @@
+#!/usr/bin/env node
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The manual's recovery procedures lose no receipt and leave no group stalled, with each consensus kind and with other features.
+// --stages pbft,raft,rpbft,groups,volumes,founder,standby,channels,kills   For kills: --stride N   --syscalls rename,unlink,mkdir
+import assert from 'node:assert/strict';
+import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { accept, freePorts, option, setKey, until } from './chain.mjs';
+import { acceptChannel } from './fabric/channel.mjs';
+import { requireStrace } from './interrupt.mjs';
+import { interruptRecovery, interruptStorageCommands } from './recovery/interruptions.mjs';
+import { Operator, kWithinMs } from './recovery/operator.mjs';
+import { runProcedures } from './recovery/procedures.mjs';
+import { Pair, expectOutput } from './site/pair.mjs';
+
+// node0 is not in `trade`, `idle` has no block, and node1 is a site, so its RPC service answers the probes.
+async function severalGroups(operator) {
+  const { chain } = operator, traders = [1, 2, 3, 4];
+  chain.run('site', 'split', operator.node(1), '--rpcs', '1', '--gateways', '1', '--site-port', String(await freePorts(28500, 16)));
+  await operator.continues();
+  chain.run('group', 'new', chain.dir, 'idle', '--open');
+  chain.run('group', 'new', chain.dir, 'trade', '--open', '--node', traders.map(i => `node${i}`).join());
+  await operator.continues(traders, 'trade');
+  chain.stop();
+  for (const i of [3, 4]) operator.loseDisk(i, 'trade');
+  chain.start();
+  const servicePort = readFileSync(join(operator.node(1), 'rpc0/config.ini'), 'utf8').match(/^console_port = (\d+)/m)[1];
+  const statuses = { 'group=group0': 200, 'group=group0&group=idle&t=1': 200, 'group=trade': 503, '': 503, 'group=group0&group=trade': 503,
+    'group=other': 503, 'group=': 503, 'group=group0&channel=other': 503, 'grup=group0': 400 };
+  for (const url of [chain.console(1), chain.console(2), `http://127.0.0.1:${servicePort}`])
+    for (const [query, status] of Object.entries(statuses))
+      await until(`${url}/readyz?${query} is ${status}`, kWithinMs, async () => (await fetch(`${url}/readyz?${query}`)).status === status);
+  chain.stop();
+  operator.loseDisk(4);   // group0 tolerates this
+  expectOutput(1, /no node .* has a group other/, 'recover', 'chain', chain.dir, '--group', 'other');
+  expectOutput(0, /trade {2}node3, node4: will fetch/, 'recover', 'chain', chain.dir);
+  await operator.continues(traders, 'trade');
+  for (const group of ['group0', 'idle']) await operator.continues(operator.everyone, group);
+}
+
+async function volumesAndSettings(operator) {
+  const { chain } = operator, node = operator.node(0), volume = operator.path('volume');
+  const replaceVolume = () => {
+    rmSync(volume, { recursive: true, force: true });
+    mkdirSync(join(volume, 'lost+found'), { recursive: true });
+  };
+  replaceVolume();
+  symlinkSync(volume, operator.data(0, 'trade'));
+  await operator.continues([0], 'trade');
+  operator.backUp(0);
+  await operator.commit();
+  chain.stop();
+
+  const file = join(node, 'config.ini'), config = readFileSync(file, 'utf8');
+  for (const name of ['genesis', 'node.key']) cpSync(join(node, 'groups/trade', name), operator.path(`elsewhere/${name}`));
+  for (const [key, value, cause] of [['engine', 'memory', /engine back to rocksdb/], ['trade', operator.path('elsewhere'), /ledger of group trade is in/]]) {
+    writeFileSync(file, setKey(key, value)(config));
+    expectOutput(1, cause, 'doctor', node);
+    expectOutput(1, cause, 'chain', 'start', node);
+  }
+  writeFileSync(file, config);
+
+  replaceVolume();
+  chain.run('encryption', 'on', node, '--password-file', operator.path('password'));
+  expectOutput(1, /has no group other/, 'restore', operator.path('backup0'), node, '--group', 'other');
+  expectOutput(1, /nothing was restored/, 'restore', operator.path('backup0'), node, '--group', 'group0');
+  assert.deepEqual(operator.restore(0).groups.map(one => one.group), ['trade']);
+  assert.ok(existsSync(join(volume, 'CURRENT.enc')));
+  for (const group of ['trade', 'group0']) await operator.continues([0], group);
+}
+
+// The backup is from when node0 was the only sealer, so by its blocks node0 could continue alone.
+async function founder(operator) {
+  const { chain } = operator;
+  await operator.continues();
+  operator.backUp(0);
+  chain.run('node', 'add', chain.dir);
+  chain.start();
+  await operator.hasReceipts(1);
+  await until('node1 is a sealer', kWithinMs, () => chain.jsonLater('node', 'promote', chain.dir, 'node1'));
+  await operator.continues([0, 1]);
+  chain.stop();
+  operator.deleteData(0);
+  operator.restore(0);
+  operator.start(0);
+  await operator.shows(0, 'readyz', /^503/);
+  await operator.continues([0, 1]);
+}
+
+async function standby(operator) {
+  const { chain } = operator, pair = await Pair.prepare(chain);
+  const nodes = [3, 2, 1, 0];   // node0's own process may stand by, so the probes go to node3
+  const losePair = () => {
+    for (const member of [pair.node, pair.standby])
+      for (const name of ['data', 'data.initialised']) rmSync(join(member, 'groups/group0', name), { recursive: true });
+  };
+  const promoteAsTold = output => chain.run(...output.match(/hanse (site promote .*)/)[1].split(' '));
+  chain.run(...pair.split);
+  chain.run(...pair.addStandby);
+  await operator.continues(nodes);
+  await pair.lead('standby0');
+  process.kill(Number(readFileSync(join(pair.node, 'node.pid'), 'utf8')), 'SIGKILL');
+  chain.run('chain', 'stop', operator.node(1));
+  await operator.commit(2);
+  await operator.hasReceipts(0);
+  chain.stop();
+  for (const i of [2, 3]) operator.loseDisk(i);
+  renameSync(pair.standby, operator.path('remote'));
+  expectOutput(1, /was not the last primary/, 'recover', 'chain', chain.dir);
+  expectOutput(1, /was not the last primary/, 'archive', 'make', pair.node, '--to', operator.path('archive'), '--keep', '9999');
+  renameSync(operator.path('remote'), pair.standby);
+  chain.run('recover', 'chain', chain.dir);
+  await operator.continues(nodes);
+  await operator.allVote();
+
+  console.log('both members of the pair and another sealer lose their disks');
+  await pair.ready();
+  chain.stop();
+  losePair();
+  operator.loseDisk(1);
+  promoteAsTold(chain.run('recover', 'chain', chain.dir));
+  await operator.continues(nodes);
+
+  console.log('both members lose their disks, and a backup is restored');
+  await pair.ready();
+  operator.backUp(0);
+  await operator.allVote();
+  chain.stop();
+  losePair();
+  promoteAsTold(chain.run('restore', operator.path('backup0'), pair.node));
+  await operator.continues(nodes);
+}
+
+// Each update of the batch size is a block. The groups keep their databases.
+async function allOrderersRestore(operator) {
+  const { chain, everyone } = operator;
+  const updateChannel = async round => {
+    for (const i of everyone) await operator.shows(i, 'readyz?channel=mychannel', /^200/);
+    await chain.jsonLater('channel', 'update', 'mychannel', '--dir', chain.dir, '--block-size', String(20 + round));
+    await until(`all peers have block ${round + 1}`, kWithinMs, () =>
+      chain.run('channel', 'list', '--dir', chain.dir).split(`  ${round + 2} block(s)`).length === everyone.length + 1);
+  };
+  for (const i of everyone) {
+    await updateChannel(i);
+    operator.backUp(i);
+  }
+  await operator.commit();
+  chain.stop();
+  for (const i of everyone) {
+    rmSync(join(operator.node(i), 'fabric'), { recursive: true });
+    mkdirSync(join(operator.node(i), 'fabric/orderer/mychannel'), { recursive: true });
+    assert.equal(operator.restore(i, '--votes').channels.length, 2);
+  }
+  await operator.continues();
+  await updateChannel(everyone.length);
+}
+
+const stage = (name, options, body) => accept(`recovery, ${name}`, options, chain => body(new Operator(chain)));
+const twoGroups = ['--group', 'group0', '--group', 'trade'];
+const stages = {
+  pbft: () => stage('pbft', { consensus: 'pbft' }, runProcedures),
+  raft: () => stage('raft', { consensus: 'raft' }, runProcedures),
+  rpbft: () => stage('rpbft', { consensus: 'rpbft', nodes: 5, args: ['--epoch-sealers', '4', '--epoch-blocks', '30'] }, runProcedures),
+  groups: () => stage('groups', { nodes: 5 }, severalGroups),
+  volumes: () => stage('volumes', { nodes: 1, args: twoGroups }, volumesAndSettings),
+  founder: () => stage('founder', { nodes: 1, room: 1 }, founder),
+  standby: () => stage('standby', {}, standby),
+  async channels() {
+    for (const [consensus, nodes] of [['pbft', 4], ['raft', 3]])
+      await acceptChannel(`recovery, ${consensus} channel`, { nodes, args: ['--consensus', consensus] }, chain => allOrderersRestore(new Operator(chain)));
+  },
+  async kills() {
+    await stage('killed storage commands', { nodes: 1, consensus: 'raft', args: twoGroups }, interruptStorageCommands);
+    await stage('killed recovery', {}, interruptRecovery);
+  },
+};
+
+const chosen = option('stages', Object.keys(stages).join()).split(',');
+if (chosen.includes('kills')) requireStrace();
+for (const name of chosen) await stages[name]();
