@@ -21,10 +21,10 @@ class Funds {
   // web3 transactions, and may be null.
   bool can_afford(const TxSummary& tx, const Sender* sender) const;
 
-  // Reserves the entry's cost, or updates its reservation. Returns false if the sender is now overdrawn.
+  // Reserves the entry's cost, or updates its reservation. Returns false if the sender is overdrawn.
   bool reserve(Entry& entry);
   void release(Entry& entry);
-  // Records a balance after block `number`. Returns false if the sender is now overdrawn.
+  // Records a balance after block `number`. Returns false if the sender is overdrawn.
   bool update_balance(const Address& sender, const U256& balance, BlockNumber number);
 
   // Returns those of one sender's entries that its balance does not cover when they run in the given order. Entries in
