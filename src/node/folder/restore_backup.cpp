@@ -104,7 +104,7 @@ Result<BackedUpGroup> fill_store(ConfigFile& facts, const fs::path& from, const 
   return out;
 }
 
-// The index may describe blocks that no longer exist. A snapshot or data.lost would replace the restored database.
+// The index may describe blocks above the backup. A snapshot or data.lost would replace the restored database.
 Result<void> activate_store(ConfigFile& facts, const GroupFolder& group) {
   const std::string& data = group.data_folder;
   if (auto written = write_small_file(data + ".initialised", facts.text_or(group.id, "node", ""), kPublicMode);
@@ -134,7 +134,7 @@ Result<BackedUpGroups> restore_groups(ConfigFile& facts, const std::string& from
   if (const auto added = more ? more(facts) : Result<void>(); !added) return pass(added);
   for (const GroupFolder& group : groups)
     if (const auto activated = activate_store(facts, group); !activated) return pass(activated);
-  // After a rollback of all members, data.config may be of an epoch that no longer exists. The node writes it again.
+  // After a rollback of all members, data.config may be of an epoch above all backups. The node writes it again.
   for (const GroupFolder& group : groups)
     if (std::error_code ignored; options.votes) fs::remove(group.data_folder + ".config", ignored);
   return restored;

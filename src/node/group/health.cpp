@@ -28,9 +28,8 @@ constexpr char kTooManySilent[] =
     "device of its key, bring that back instead";
 
 constexpr char kRestoreWaits[] =
-    "restore and start every member of the group. If a sealer will never return, see docs/OPERATIONS.md, \"Every "
-    "member "
-    "lost its database\"";
+    "restore and start every member of the group. If a sealer will never return, see "
+    "docs/OPERATIONS.md, \"Every member lost its database\"";
 
 std::string at(TimeMs ms) { return fmt::format("{:%FT%TZ}", fmt::gmtime(static_cast<std::time_t>(ms / 1000))); }
 
