@@ -9,6 +9,7 @@ import { choose, go, look, press, search, see, shownFor, type, withBrowser } fro
 import { api, saved, scratch, shell, utf16, walletAt, withChain, withProgram } from './nodes.mjs';
 
 const RECEIVER = `0x${'12'.repeat(20)}`;
+const GAS_PRICE = 7, SPEND_MAX = 100 + 1.5 * 21_000 * GAS_PRICE;   // the signer counts the highest possible fee
 
 async function pay(page, to, wei, group = 'group0') {
   await go(page, `${group}/address/${to}`);
@@ -68,7 +69,7 @@ async function bySigner(page, url, { standard, sm, token, smToken }) {
   await connect(page, token, standard);
   await look(page, 'keys');
   await pay(page, RECEIVER, '101');
-  await see(page, 'payments may spend at most 100 wei');
+  await see(page, `payments may spend at most ${SPEND_MAX} wei`);
   await pay(page, accounts[1].address, '1');
   await see(page, `payments may only send to ${RECEIVER}`);
   await pay(page, RECEIVER, '100');
@@ -95,7 +96,7 @@ async function makeSigner(port) {
   const json = async line => JSON.parse(await shell(`hanse signer ${line} -o json`));
   const standard = (await json('add-key signer --from test6 --password-file password')).address, sm = (await json('add-key signer --sm --password-file password')).address;
   await assert.rejects(shell(`echo other > other; hanse signer add-key signer --password-file other`), /all keys of a signer have one password/);
-  const { token } = await json(`allow signer payments --as ${standard} --to ${RECEIVER} --value-max 100`);
+  const { token } = await json(`allow signer payments --as ${standard} --to ${RECEIVER} --value-max ${SPEND_MAX}`);
   await shell(`sed -i 's/^port = .*/port = ${port}/' signer/signer.ini`);
   return { standard, sm, token, allowSm: async () => (await json(`allow signer settings --as ${sm} --unlimited`)).token };
 }
@@ -110,6 +111,7 @@ export async function run() {
     await withChain({ nodes: 1, args: ['--console', 'developer', '--group', 'group0', '--group', 'national:sm'] }, chain => withBrowser(async newTab => {
       chain.edit(0, text => text.replace(/^signers =.*/m, `signers = ${origin}`));
       chain.start();
+      await shell(`hanse contract send ${ethers.toBeHex(0x1000, 20)} 'setValueByKey(string,string)' tx_gas_price ${ethers.toQuantity(GAS_PRICE)} --check-code --from test0 --rpc ${chain.web3(0)}`);
       const page = await newTab(), url = chain.console(0), toNode = [];
       page.on('request', request => request.url().startsWith(url) && toNode.push(JSON.stringify([request.url(), request.headers(), request.postData()])));
       await page.goto(`${url}/#/group0/keys`);
