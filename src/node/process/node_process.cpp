@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
+// long: it connects all parts of a node, and the order in which they start and stop must be readable in one place.
 #include "node/process/node_process.hpp"
 
 #include "access/amop/amop.hpp"
