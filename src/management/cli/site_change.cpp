@@ -144,6 +144,15 @@ Result<void> stop_for_resuming(SiteJournal& steps) {
   return stopped ? Result<void>() : pass(stopped);
 }
 
+// Restarting a node for a second time would make its standby take over. Such a node is only waited for.
+void skip_restarted_nodes(SiteJournal& steps) {
+  for (LocalProcess& process : std::exchange(steps.restarts, {})) {
+    const auto pid = running_process(process.folder);
+    const bool has_restarted = is_node(process.role) && pid && *pid != process.pid;
+    (has_restarted ? steps.starts : steps.restarts).push_back(std::move(process));
+  }
+}
+
 // The journal is removed even if a process does not start: it must not block the command that would fix the cause.
 Result<Answer> conclude_change(const std::string& site, const SiteJournal& steps, const Result<void>& started) {
   const CertificateReport report = reload_and_retire(steps);
@@ -179,6 +188,7 @@ Result<std::optional<Answer>> resume_site_journal(const std::string& site, const
       fmt::print(stderr, "warning: `hanse {}` was interrupted in {}: run it again\n", steps->command, site);
     return std::nullopt;
   }
+  skip_restarted_nodes(*steps);
   auto answer = conclude_change(site, *steps, start_processes(*steps));
   if (!answer) return pass(answer);
   if (steps->command == command) return std::move(*answer);
