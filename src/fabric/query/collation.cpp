@@ -31,6 +31,7 @@ void append_text(std::string& out, std::string_view text) {
   std::u16string units(text.size(), 0);
   std::int32_t unit_count = 0;
   UErrorCode status = U_ZERO_ERROR;
+  // NOLINTNEXTLINE(bugprone-suspicious-stringview-data-usage): byte_count is the size
   u_strFromUTF8WithSub(units.data(), byte_count, &unit_count, text.data(), byte_count, kReplacementCharacter, nullptr,
                        &status);
   CHECK(U_SUCCESS(status));

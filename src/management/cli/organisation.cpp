@@ -100,7 +100,7 @@ RequestedNode paths_of_node(const Organisation& organisation, const std::string&
 Result<std::optional<RequestedNode>> finish_node_request(const Organisation& organisation, ChangeJournal& journal) {
   const std::vector<std::string> state = journal.pending().value_or(JournalRecord()).state;
   if (state.size() != 2) return std::nullopt;
-  const RequestedNode paths = paths_of_node(organisation, state[0]);
+  RequestedNode paths = paths_of_node(organisation, state[0]);
   if (std::error_code ignored; !fs::exists(paths.folder, ignored)) return std::nullopt;
   CertificateChange change;
   change.write(paths.request_file, state[1], kPublicMode);
