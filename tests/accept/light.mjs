@@ -61,14 +61,17 @@ async function startProxy(node) {
   return proxy;
 }
 
-// The size of a block is what a node's store took, which no header commits to.
+// The size of a block is what a node's store took, which no header commits to. Nor does the receipts trie hold the reason of a
+// failure, so the light client must omit it.
 async function sameAs(node, light, method, ...params) {
   const told = url => rpc(url, method, ...params).then(
     result => ({ result: result?.size ? { ...result, size: 0 } : result }),
     ({ code, message, data }) => ({ code, message, data }),
   );
-  const answer = await told(light.url);
-  deepStrictEqual(answer, await told(node), `${method} ${JSON.stringify(params)}: ${JSON.stringify(answer)}\n${light.log}`);
+  const answer = await told(light.url), expected = await told(node);
+  delete expected.result?.revertReason;
+  delete expected.result?.failureReason;
+  deepStrictEqual(answer, expected, `${method} ${JSON.stringify(params)}: ${JSON.stringify(answer)}\n${light.log}`);
   return answer;
 }
 
