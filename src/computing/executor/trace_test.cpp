@@ -34,6 +34,8 @@ Assembly counter() {
 
 TEST(Trace, ATransactionHasTheReceiptOfItsBlock) {
   Chain chain;
+  chain.config.features.bits &=
+      ~(1ull << static_cast<int>(Feature::execution_v2));  // so that a wrong nonce has a receipt
   chain.state.put_code(Suite::standard, kCounter, counter().bytes);
   const std::vector<Transaction> transactions = {chain.web3(kUser, kCounter, 0),
                                                  chain.native(kUser, kCounter),

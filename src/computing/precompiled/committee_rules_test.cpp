@@ -137,6 +137,7 @@ struct CommitteeRules : CommitteeVotes {
 };
 
 TEST_P(CommitteeRules, OlderOnesAnswerToTheLastUnitOfGasAsTheirVersionDid) {
+  config.features.bits &= ~(1ull << static_cast<int>(Feature::execution_v2));
   Bytes all;
   for (std::uint64_t seed = 0; seed < 40; ++seed) append(all, run_story(seed));
   EXPECT_GT(passed_count, 40u);

@@ -26,7 +26,7 @@ Result<executor::ExecutedBlock> RemoteBlocks::execute(const executor::BlockConte
   if (!block) return block;
   if (threads == 0 && parallel.threads < 2)  // a single thread has no use for the history, and does not keep it
     for (std::size_t index = 0; index < block->receipts.size(); ++index)
-      parallel.gas_history.record(*transactions[index], block->receipts[index].gas_used);
+      parallel.gas_history.record(*transactions[block->run[index]], block->receipts[index].gas_used);
   if (rounds.run_us + rounds.wait_us > 0) learn(context.head.number, rounds.wait_us > rounds.run_us);
   executors_.diffs.add(context.parent_header, block->header_hash, block->diff);
   return block;

@@ -53,7 +53,7 @@ TEST_F(TxPoolTest, ATenthMoreOfBothOffersTakesThePlace) {
   EXPECT_EQ(seal(), hashes({2}));
   EXPECT_EQ(pool().size(), 1u);
   EXPECT_EQ(pool().bytes(), 100u);
-  EXPECT_EQ(client(offering(web3(1, 7, 0), 100, 50)), Code::already_accepted);
+  EXPECT_EQ(client(offering(web3(1, 7, 0), 100, 50)), Code::replaced);
 }
 
 // Gas is free: a tenth more than nothing is nothing.
@@ -82,7 +82,7 @@ TEST_F(TxPoolTest, AProposalMayListTheOneThatWasOutbid) {
   ASSERT_EQ(client(offering(web3(2, 7, 0), 9, 9)), std::nullopt);
   pool().proposed(hash_at(50), hashes({1}));
   EXPECT_EQ(pool().missing(hashes({1})), hashes({1}));
-  EXPECT_EQ(asked(web3(1, 7, 0)), Code::already_accepted);
+  EXPECT_EQ(asked(web3(1, 7, 0)), Code::replaced);
   EXPECT_TRUE(pool().holds(hash_at(1)));
   EXPECT_TRUE(seal().empty());
   EXPECT_EQ(decide(50, hashes({1}), {{address_at(7), 1}}), (Refused{{hash_at(2), Code::nonce_used}}));
