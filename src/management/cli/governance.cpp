@@ -183,19 +183,6 @@ Result<void> read_details(GroupClient& group, Committee& committee) {
   return {};
 }
 
-Result<std::optional<NumberedProposal>> find_open(GroupClient& group, const Committee& committee,
-                                                  const std::vector<ProposedChange>& changes) {
-  const auto count = ask_proposal_count(group);
-  if (!count) return pass(count);
-  for (std::uint64_t id = *count; id > 0 && id + kLookedAt > *count; --id) {
-    auto found = ask_proposal(group, committee, id);
-    if (!found) return pass(found);
-    if (found->proposal.status == ProposalStatus::open && found->proposal.changes() == changes)
-      return std::move(*found);
-  }
-  return std::nullopt;
-}
-
 }  // namespace
 
 Result<std::string> ask_setting(GroupClient& group, std::string_view key) {
@@ -301,6 +288,19 @@ Result<NumberedProposal> vote(GroupClient& group, const Committee& committee, st
     now = ask_proposal(group, committee, wanted.id);
   }
   return now;
+}
+
+Result<std::optional<NumberedProposal>> find_open(GroupClient& group, const Committee& committee,
+                                                  const std::vector<ProposedChange>& changes) {
+  const auto count = ask_proposal_count(group);
+  if (!count) return pass(count);
+  for (std::uint64_t id = *count; id > 0 && id + kLookedAt > *count; --id) {
+    auto found = ask_proposal(group, committee, id);
+    if (!found) return pass(found);
+    if (found->proposal.status == ProposalStatus::open && found->proposal.changes() == changes)
+      return std::move(*found);
+  }
+  return std::nullopt;
 }
 
 Result<NumberedProposal> propose(GroupClient& group, const Committee& committee, std::span<const KeyPair> keys,

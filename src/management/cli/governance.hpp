@@ -45,6 +45,9 @@ struct WantedProposal {
   std::vector<ProposedChange> changes;
   BlockNumber voting_blocks = precompiled::kVotingBlocks;
 };
+// Looks among the latest proposals for an open one with exactly these changes.
+Result<std::optional<NumberedProposal>> find_open(GroupClient& group, const Committee& committee,
+                                                  const std::vector<ProposedChange>& changes);
 // The first key proposes, or votes for an open proposal of the same changes; the others vote until it is decided.
 Result<NumberedProposal> propose(GroupClient& group, const Committee& committee, std::span<const KeyPair> keys,
                                  const WantedProposal& wanted);
