@@ -67,8 +67,9 @@ const servesSite = () => withChain({ nodes: 1, form: 'pro', args: ['--console', 
     await press(page.getByRole('dialog'), 'Stop');
     await see(trade, 'stopped');
     await press(page, 'Start: trade');
-    await shell(await shownFor(page.getByRole('dialog')));
-    await press(page, 'Close');
+    const start = await shownFor(page.getByRole('dialog'));
+    await press(page, 'Close');   // first, because the dialog disappears once the page sees the group running
+    await shell(start);
     await see(trade, 'running');
     await go(page, 'trade/');
     await page.locator('[data-block="0"]').waitFor();
