@@ -28,8 +28,8 @@ constexpr std::chrono::seconds kTurnWaitMax{10};  // a call that never returns m
 struct Attempts {
   std::mutex mutex;
   std::condition_variable ended;
-  std::set<std::string> busy;     // devices
-  std::map<Hash, Error> refused;  // by device, PIN and the time of its file
+  std::set<std::string> busy;       // devices
+  std::map<Hash, Error> refused;    // by device, PIN and the time of its file
   std::set<std::string> rejecting;  // devices whose latest attempt was rejected
   std::set<std::filesystem::path> record_directories;
 };

@@ -20,7 +20,7 @@ struct Module {
   CK_FUNCTION_LIST* calls = nullptr;
   std::mutex mutex;  // of the members below; C_Initialize and C_Finalize run under it
   std::size_t sessions = 0;
-  bool is_ours = false;  // no other code of this process had initialised it
+  bool is_ours = false;     // no other code of this process had initialised it
   bool is_failing = false;  // the latest attempt to open a session failed
   std::condition_variable finalized;
 };

@@ -58,7 +58,7 @@ struct PeerHead {
   NodeId node;
   BlockNumber number = 0;
   Hash header;
-  BlockNumber first_whole = 0;  // it does not keep the blocks below; 0: it keeps all
+  BlockNumber first_whole = 0;           // it does not keep the blocks below; 0: it keeps all
   std::uint64_t supported_features = 0;  // Features::known() of its version; 0: an older version, which does not say
   bool operator==(const PeerHead&) const = default;
   static void fields(auto& self, auto&& field) {

@@ -92,7 +92,7 @@ class Params {
   LogFilterParam log_filter(std::size_t place);
   // Or absent. `with_scripts`: the client may send a tracer of its own.
   port::TraceOptions trace_options(std::size_t place, bool with_scripts, bool of_call = false);
-  TraceCallParam trace_call_options(std::size_t place);               // what only a call has, of the same object
+  TraceCallParam trace_call_options(std::size_t place);  // what only a call has, of the same object
   TransactionParam transaction(std::size_t place);
   TraceFilterParam trace_filter(std::size_t place);
   std::vector<AccessListEntry> slots_by_account(std::size_t place);

@@ -35,9 +35,7 @@ net::HttpResponse preflight(const net::HttpRequest& request) {
 net::HttpHandler jsonrpc_handler(JsonRpc facade, std::size_t body_bytes_max) {
   return [facade = std::move(facade), body_bytes_max](net::HttpRequest request, net::HttpReply reply) {
     if (request.body.size() > body_bytes_max)  // where messages of a session may be longer
-      return reply({.status = 413,
-                    .content_type = "text/plain; charset=utf-8",
-                    .body = "the request is too long\n"});
+      return reply({.status = 413, .content_type = "text/plain; charset=utf-8", .body = "the request is too long\n"});
     if (request.method == "OPTIONS") return reply(preflight(request));
     if (request.method != "POST") {
       return reply({.status = 405,

@@ -145,8 +145,8 @@ struct Outcome {
   std::uint64_t gas_used = 0;
   Bytes output;
   std::optional<Address> created;
-  std::string text;          // why, for a person; on success, what a native contract remarked
-  std::int32_t refusal = 0;  // with Reason::refused: the number that `permits` gave
+  std::string text;              // why, for a person; on success, what a native contract remarked
+  std::int32_t refusal = 0;      // with Reason::refused: the number that `permits` gave
   std::uint64_t peak_gas = 0;    // of a transaction: the gas used before refunds
   std::uint8_t last_opcode = 0;  // of a transaction that halted
 };

@@ -14,9 +14,9 @@
 namespace hanse::cli {
 
 struct Invitation {
-  std::vector<Genesis> groups;     // by id, of one chain
-  std::string authorities;         // PEM, one after the other
-  std::vector<std::string> peers;  // host:port
+  std::vector<Genesis> groups;        // by id, of one chain
+  std::string authorities;            // PEM, one after the other
+  std::vector<std::string> peers;     // host:port
   std::string revocation_lists = {};  // PEM, signed by these CAs
 };
 

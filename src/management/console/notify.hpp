@@ -13,7 +13,7 @@ namespace hanse::console {
 struct Receiver {
   std::string kind;  // webhook, wecom, dingtalk, feishu, slack, mail
   std::string url, mail_from, mail_to;
-  std::string login;  // name:password; empty: none
+  std::string login;    // name:password; empty: none
   std::string secret;   // signs messages to DingTalk and Feishu; empty: they are not signed
   std::string ca_file;  // the CAs that may certify the server; empty: those of the system
 };

@@ -22,7 +22,7 @@ struct BackedUpGroup {
   std::string id;
   BlockNumber number = 0;  // the last block
   Hash block;
-  bool silent = false;  // restored: it does not vote at first
+  bool silent = false;             // restored: it does not vote at first
   bool waits_for_members = false;  // restored: it votes once it has the blocks of all other members
 };
 using BackedUpGroups = std::vector<BackedUpGroup>;

@@ -15,7 +15,7 @@ struct BackedUpChannel {
   ChannelStore store;
   std::uint64_t number = 0;  // the last block
   Hash block;
-  bool silent = false;  // a restored orderer: it does not vote at first
+  bool silent = false;             // a restored orderer: it does not vote at first
   bool waits_for_members = false;  // a restored orderer: it votes once it has the blocks of all other consenters
 };
 using BackedUpChannels = std::vector<BackedUpChannel>;

@@ -86,12 +86,12 @@ class NodeService {
   template <class Request, class Value, class Query>
   void query_in_job(Request request, port::OneReply<Value> reply, Query query);
 
-  GroupHost& host_;                  // outlives the service
+  GroupHost& host_;  // outlives the service
   const std::string node_name_;
   const RunWatcher watcher_;
   const PoolReader read_pool_;
   const std::shared_ptr<PendingState> pending_ = std::make_shared<PendingState>();  // shared with client jobs
-  const std::shared_ptr<Prover> prover_ = std::make_shared<Prover>();  // shared with the jobs that prove
+  const std::shared_ptr<Prover> prover_ = std::make_shared<Prover>();               // shared with the jobs that prove
   const std::shared_ptr<trace_process::Processes> trace_processes_ =
       std::make_shared<trace_process::Processes>();         // shared with the jobs that trace
   const std::shared_ptr<executors::RemoteQueries> remote_;  // shared with copies of this; null without executors
