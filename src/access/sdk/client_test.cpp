@@ -36,10 +36,11 @@ std::string result(const std::string& json) { return R"({"jsonrpc":"2.0","id":1,
 TEST(JsonRpcText, ReadsResultsAndErrors) {
   EXPECT_EQ(result_of(result(R"({"a": [1, null]})")).value(), R"({"a":[1,null]})");
   const auto refused = result_of(R"({"jsonrpc":"2.0","id":1,"error":{"code":10001,"message":"BlockLimitCheckFail","data":"it has passed"}})");
-  EXPECT_EQ(refused.error().code, Code::refused);
+  EXPECT_EQ(refused.error().code, Code::block_limit_failed);
   EXPECT_EQ(refused.error().text, "BlockLimitCheckFail: it has passed");
   const auto both = result_of(
       R"({"jsonrpc":"2.0","id":1,"error":{"code":10013,"message":"MaxInitCodeSizeExceeded: it is long","data":"it is long"}})");
+  EXPECT_EQ(both.error().code, Code::refused);
   EXPECT_EQ(both.error().text, "MaxInitCodeSizeExceeded: it is long") << "the reason once";
   const auto reverted = result_of(R"({"jsonrpc":"2.0","id":1,"error":{"code":3,"message":"execution reverted: no","data":"0x08c379a0"}})");
   EXPECT_EQ(reverted.error().code, Code::execution_reverted);
