@@ -35,7 +35,7 @@ include(cmake/bridge.cmake)      # the Rust static library behind bridge/hanse_b
 include(cmake/version.cmake)     # the object that knows the commit
 include(cmake/together.cmake)    # sources that are compiled as one
 include(cmake/planted_cores.cmake) # the cores with planted bugs, for the simulator only
-include(cmake/room.cmake)        # one library, test and benchmark for each line of src/ROOMS
+include(cmake/module.cmake)        # one library, test and benchmark for each line of src/MODULES
 include(cmake/page.cmake)        # the console's page, built from web/
 include(cmake/headers.cmake)     # what nearly every source includes, compiled once
 include(cmake/programs.cmake)    # the executables and the checks that run as tests

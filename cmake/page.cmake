@@ -11,4 +11,4 @@ add_custom_command(
   COMMENT "page (vite)" VERBATIM)
 enable_language(ASM)
 add_library(page STATIC EXCLUDE_FROM_ALL ${CMAKE_BINARY_DIR}/page.s)
-target_link_libraries(room_management_console PUBLIC ZLIB::ZLIB INTERFACE page)   # programs wait for it, and no library does
+target_link_libraries(module_management_console PUBLIC ZLIB::ZLIB INTERFACE page)   # programs wait for it, and no library does

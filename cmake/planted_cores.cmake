@@ -19,7 +19,7 @@ else()
 endif()
 target_compile_definitions(planted_cores ${planted_scope} HANSE_PLANTS)
 target_include_directories(planted_cores ${planted_scope} ${CMAKE_SOURCE_DIR}/src)
-target_link_libraries(planted_cores ${planted_scope} room_protocol room_codec room_crypto room_base)
+target_link_libraries(planted_cores ${planted_scope} module_protocol module_codec module_crypto module_base)
 
 # The dispatcher of a group once more, for the same reason: group_host and what it drives, without threads and processes.
 file(GLOB planted_host_sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/node/group/*.cpp ${CMAKE_SOURCE_DIR}/src/node/queries/*.cpp
@@ -28,11 +28,11 @@ list(FILTER planted_host_sources EXCLUDE REGEX "(_test|_bench|_fuzz|/etcd)\\.cpp
 compile_together(planted_host planted_host_sources)
 add_library(planted_host STATIC EXCLUDE_FROM_ALL ${planted_host_sources})
 # The executors' archive alone: as a target it would bring the product's cores, which have no plants.
-target_link_libraries(planted_host PUBLIC planted_cores $<TARGET_FILE:room_node_executors> room_computing_trace_process
-                      room_computing_executor room_computing_vm room_storage_ledger room_storage_state room_storage_kv room_access_site)
+target_link_libraries(planted_host PUBLIC planted_cores $<TARGET_FILE:module_node_executors> module_computing_trace_process
+                      module_computing_executor module_computing_vm module_storage_ledger module_storage_state module_storage_kv module_access_site)
 
 # What counts votes in the committee's contracts, and what rotates the sealers.
-# As objects they come before the room's own, which then link nowhere.
+# As objects they come before the module's own, which then link nowhere.
 set(planted_committee_files committee.cpp committee_change.cpp committee_count.cpp committee_vote.cpp sealers_act.cpp
     working_sealers.cpp)
 list(TRANSFORM planted_committee_files PREPEND ${CMAKE_SOURCE_DIR}/src/computing/precompiled/)
@@ -50,4 +50,4 @@ file(GLOB channel_world_sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/sim/channe
 compile_together(channel_world channel_world_sources)
 add_library(channel_world STATIC EXCLUDE_FROM_ALL ${channel_world_sources})
 target_compile_options(channel_world PRIVATE $<$<CONFIG:Release>:-O1>)   # its time goes into OpenSSL
-target_link_libraries(channel_world PUBLIC planted_consenter yaml room_sim)
+target_link_libraries(channel_world PUBLIC planted_consenter yaml module_sim)

@@ -4,7 +4,7 @@
 if(EXISTS ${CMAKE_SOURCE_DIR}/src/program/hanse_main.cpp)
   add_executable(hanse src/program/hanse_main.cpp)
   # glibc's malloc takes longer the longer a node runs; the sanitizers bring their own.
-  target_link_libraries(hanse PRIVATE room_fabric_commands $<$<CONFIG:Release>:PkgConfig::jemalloc>)
+  target_link_libraries(hanse PRIVATE module_fabric_commands $<$<CONFIG:Release>:PkgConfig::jemalloc>)
   # Packages for other systems than the Debian that it is built on carry its libraries there, ahead of LD_LIBRARY_PATH. A build
   # id would also stand for the symbols, which packages leave out and in which two builds of a commit may differ.
   set_target_properties(hanse PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR} BUILD_RPATH "$ORIGIN/../lib/hanse")
@@ -15,17 +15,17 @@ if(EXISTS ${CMAKE_SOURCE_DIR}/src/program/hanse_main.cpp)
     target_link_options(hanse PRIVATE LINKER:-z,pack-relative-relocs)
   endif()
   if(CMAKE_BUILD_TYPE STREQUAL "Release")   # the precompiled headers do not fit -Os
-    set(small_rooms management_cli management_console management_light management_signer fabric_commands)
-    foreach(room IN LISTS small_rooms)
-      target_compile_options(room_${room} PRIVATE -Os)
-      set_target_properties(room_${room} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
+    set(small_modules management_cli management_console management_light management_signer fabric_commands)
+    foreach(module IN LISTS small_modules)
+      target_compile_options(module_${module} PRIVATE -Os)
+      set_target_properties(module_${module} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
     endforeach()
     # Of a template that many sources compile the linker keeps the first copy, which must not be a small and slow one.
-    set(fast_rooms ${HANSE_ROOMS})
-    list(REMOVE_ITEM fast_rooms program sim ${small_rooms})
-    list(REVERSE fast_rooms)
-    list(TRANSFORM fast_rooms REPLACE ".+" "$<TARGET_FILE:room_\\0>")
-    target_link_options(hanse PRIVATE LINKER:--whole-archive ${fast_rooms} LINKER:--no-whole-archive)
+    set(fast_modules ${HANSE_MODULES})
+    list(REMOVE_ITEM fast_modules program sim ${small_modules})
+    list(REVERSE fast_modules)
+    list(TRANSFORM fast_modules REPLACE ".+" "$<TARGET_FILE:module_\\0>")
+    target_link_options(hanse PRIVATE LINKER:--whole-archive ${fast_modules} LINKER:--no-whole-archive)
   endif()
 endif()
 if(EXISTS ${CMAKE_SOURCE_DIR}/sim/hanse_sim_main.cpp)
@@ -34,19 +34,19 @@ if(EXISTS ${CMAKE_SOURCE_DIR}/sim/hanse_sim_main.cpp)
   file(STRINGS ${signature_cache} cached_functions REGEX "^ +\"_ZN")
   list(TRANSFORM cached_functions REPLACE "^ +\"(.*)\"$" "LINKER:--wrap=\\1")
   target_link_options(hanse-sim PRIVATE ${cached_functions})
-  # Fabric's lower rooms as objects: as targets they would bring the product's cores, which have no plants.
-  target_sources(hanse-sim PRIVATE $<TARGET_OBJECTS:room_fabric_config> $<TARGET_OBJECTS:room_fabric_policy>
-                 $<TARGET_OBJECTS:room_fabric_msp> $<TARGET_OBJECTS:room_fabric_wire>)
-  target_link_libraries(hanse-sim PRIVATE channel_world room_sim $<$<CONFIG:Release>:PkgConfig::jemalloc>)
+  # Fabric's lower modules as objects: as targets they would bring the product's cores, which have no plants.
+  target_sources(hanse-sim PRIVATE $<TARGET_OBJECTS:module_fabric_config> $<TARGET_OBJECTS:module_fabric_policy>
+                 $<TARGET_OBJECTS:module_fabric_msp> $<TARGET_OBJECTS:module_fabric_wire>)
+  target_link_libraries(hanse-sim PRIVATE channel_world module_sim $<$<CONFIG:Release>:PkgConfig::jemalloc>)
   set_target_properties(hanse-sim PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 endif()
 add_executable(hanse-statetest tests/state/hanse_statetest_main.cpp tests/state/case.cpp tests/state/run_file.cpp
                tests/state/trace_lines.cpp)
-target_link_libraries(hanse-statetest PRIVATE room_computing_tracing room_computing_vm room_storage_commitment CLI11::CLI11 nlohmann_json::nlohmann_json)
+target_link_libraries(hanse-statetest PRIVATE module_computing_tracing module_computing_vm module_storage_commitment CLI11::CLI11 nlohmann_json::nlohmann_json)
 set_target_properties(hanse-statetest PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 
 add_executable(hanse-random-blocks EXCLUDE_FROM_ALL tests/proofs/random_blocks_main.cpp)
-target_link_libraries(hanse-random-blocks PRIVATE room_storage_commitment)
+target_link_libraries(hanse-random-blocks PRIVATE module_storage_commitment)
 set_target_properties(hanse-random-blocks PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 
 # The device of the tests of keys in hardware. They load copies of it, which must not share their variables.
@@ -63,8 +63,8 @@ add_dependencies(node_group_test test-device)
 set_source_files_properties(sim/hanse_sim_main.cpp tests/state/hanse_statetest_main.cpp
                             src/program/hanse_main.cpp PROPERTIES COMPILE_OPTIONS -O1)
 
-# What a script can check of the house itself.
-add_test(NAME tools/rooms COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/rooms)
+# What a script can check of the project itself.
+add_test(NAME tools/modules COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/modules)
 add_test(NAME tools/tidy COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/tidy)
 add_test(NAME tools COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/tools_test)
 

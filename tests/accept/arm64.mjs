@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The package for arm64, in qemu on this machine: the tests of the rooms that compute and store bytes; a chain of one, whose folder
+// The package for arm64, in qemu on this machine: the tests of the modules that compute and store bytes; a chain of one, whose folder
 // this machine's build opens too; and a chain of two, where no block is decided unless both kinds of CPU execute it alike.
 //   --tests 0: only the chains
 import { execFileSync, spawnSync } from 'node:child_process';
@@ -15,7 +15,7 @@ import { goOn } from '../released/go_on.mjs';
 import { accept, assert, hanse, now, option, root, rpc, until } from './chain.mjs';
 
 const built = join(root, 'build/arm64'), packages = join(root, 'build/packages/arm64');
-const rooms = ['base', 'crypto', 'codec', 'protocol', 'storage/kv'];
+const modules = ['base', 'crypto', 'codec', 'protocol', 'storage/kv'];
 const glibc = /^(ld-linux.*|lib(c|m|dl|rt|pthread|resolv))\.so/;
 
 function run(program, ...args) {
@@ -82,8 +82,8 @@ async function runTogether(chain, programs) {
 if (option('tests', 1)) {
   // Disks fail alike whatever the CPU, and qemu keeps memory of every thread that ended: hundreds of openings take all there is.
   process.env.GTEST_FILTER = '-*ARefusedOperation*:*AFlippedBit*';
-  run('cmake', '--build', built, '--target', ...rooms.map(room => `${room.replace('/', '_')}_test`));
-  run('ctest', '--test-dir', built, '--output-on-failure', '-R', `^(${rooms.join('|')})$`);
+  run('cmake', '--build', built, '--target', ...modules.map(module => `${module.replace('/', '_')}_test`));
+  run('ctest', '--test-dir', built, '--output-on-failure', '-R', `^(${modules.join('|')})$`);
 }
 const system = mkdtempSync(join(tmpdir(), 'hanse-arm64-'));
 try {

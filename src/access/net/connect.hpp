@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Opens a TCP connection without blocking the loop. For sources of this room.
+// Opens a TCP connection without blocking the loop. For sources of this module.
 #pragma once
 
 #include <functional>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// One HTTP/2 connection that carries gRPC calls, of a server or of a client. For the sources of this room.
+// One HTTP/2 connection that carries gRPC calls, of a server or of a client. For the sources of this module.
 #pragma once
 #include <nghttp2/nghttp2.h>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What is inside an IoLoop. Only sources of this room include this: Asio costs seconds a file.
+// What is inside an IoLoop. Only sources of this module include this: Asio costs seconds a file.
 #pragma once
 
 #include <boost/asio/executor_work_guard.hpp>

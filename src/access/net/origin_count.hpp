@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // How many connections each address has open, so that one address cannot take all of them. An IPv6 client owns a /64 at
-// least, so its first eight bytes count. Any thread. For sources of this room.
+// least, so its first eight bytes count. Any thread. For sources of this module.
 #pragma once
 
 #include <map>

@@ -28,7 +28,7 @@ namespace hanse::net {
 // have no peer(): who they are, a login tells.
 enum class TlsPeers : std::uint8_t { nodes, clients, browsers };
 
-// For the sources of this room.
+// For the sources of this module.
 class TlsTrust;
 class TlsMethod;
 class TlsSession;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Our own certificates, each with its key, sorted by what they are good for. For the sources of this room.
+// Our own certificates, each with its key, sorted by what they are good for. For the sources of this module.
 #pragma once
 
 #include "access/net/tls.hpp"

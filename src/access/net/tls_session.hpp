@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // What a TlsEngine asks of the library that speaks a protocol: OpenSSL for TLS (tls_openssl.cpp), Tongsuo for the two
-// with SM2 (tls_tongsuo.cpp). For the sources of this room.
+// with SM2 (tls_tongsuo.cpp). For the sources of this module.
 #pragma once
 
 #include "access/net/tls_credentials.hpp"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Whom TLS lets in: those whom one of our authorities certified and none of their revocation lists names. For the
-// sources of this room.
+// sources of this module.
 #pragma once
 
 #include <openssl/x509.h>

@@ -11,7 +11,7 @@
 
 namespace hanse::net {
 
-class WebSocketSession;  // web_socket_session.hpp, for the sources of this room
+class WebSocketSession;  // web_socket_session.hpp, for the sources of this module
 
 struct WebSocketMessage {
   std::string bytes;  // UTF-8 unless it is binary

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Where keys and nonces come from. The caller brings it, so this room stays pure and tests can be repeated.
+// Where keys and nonces come from. The caller brings it, so this module stays pure and tests can be repeated.
 #pragma once
 
 #include <functional>

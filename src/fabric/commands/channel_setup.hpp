@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What makes a channel of the nodes in a folder, and puts a chaincode on it. For the sources of this room.
+// What makes a channel of the nodes in a folder, and puts a chaincode on it. For the sources of this module.
 #pragma once
 #include "fabric/commands/local_network.hpp"
 #include "fabric/config/genesis.hpp"

@@ -10,7 +10,7 @@ namespace hanse::fabric {
 bool is_system_chaincode(std::string_view name);
 void invoke_system_chaincode(Peer& peer, const Invocation& invocation, Completed completed);
 
-// For the sources of this room. An error is a response with the status 500, or 404 for not_found of `_lifecycle`.
+// For the sources of this module. An error is a response with the status 500, or 404 for not_found of `_lifecycle`.
 void call_lifecycle(Peer& peer, const Invocation& invocation, std::move_only_function<void(Result<std::string>)> then);
 Result<std::string> call_proofs(const Peer& peer, const Invocation& invocation);
 Result<void> check_local(const Peer& peer, const Invocation& invocation, Role role);  // by the peer's own MSP

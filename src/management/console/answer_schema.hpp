@@ -15,7 +15,7 @@
 
 namespace hanse::console {
 
-Json answer_schema(std::string_view shape);  // shapes are constants of this room: a wrong one fails a CHECK
+Json answer_schema(std::string_view shape);  // shapes are constants of this module: a wrong one fails a CHECK
 Json named_schemas();                        // what those refer to, for OpenAPI's components
 
 }  // namespace hanse::console

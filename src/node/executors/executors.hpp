@@ -64,7 +64,7 @@ class Executors {
                                        const std::string& build);
   std::vector<port::Problem> problems() const;
 
-  // The rest is for this room.
+  // The rest is for this module.
   bool has_threads() const { return thread_count_.load(std::memory_order_relaxed) > 0; }  // takes no lock
   std::size_t capacity(executors::JobKind kind) const;  // how many jobs could be given out now
   executors::Seats reserve(executors::JobKind kind);

@@ -8,7 +8,7 @@
 //                                          └───▶ jobs ──▶ inbox, network        (verified, blocks served)
 //
 // The group strand never blocks and never reads the disk. Reads of clients go past it: view() and bodies(). In a
-// process each strand is a thread (threads.hpp); "thread" in this room means a strand.
+// process each strand is a thread (threads.hpp); "thread" in this module means a strand.
 #pragma once
 
 #include <functional>

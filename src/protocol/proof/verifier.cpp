@@ -16,7 +16,7 @@ std::unexpected<Error> wrong(fmt::format_string<Args...> text, Args&&... args) {
   return fail(Code::bad_encoding, text, std::forward<Args>(args)...);
 }
 
-struct Vote {  // ordering::Commit, which lies in a layer that this room cannot see
+struct Vote {  // ordering::Commit, which lies in a layer that this module cannot see
   Epoch epoch = 0;
   View view = 0;
   BlockNumber number = 0;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a GroupCore is made of. For the sources of this room alone.
+// What a GroupCore is made of. For the sources of this module alone.
 #pragma once
 
 #include <deque>

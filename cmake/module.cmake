@@ -1,15 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright the Hanse authors
-# A room is a folder under src/ with a line in src/ROOMS:
+# A module is a folder under src/ with a line in src/MODULES:
 #   path | level | kind | libraries | sentence
-# Its *.cpp become the library room_<path>, its *_test.cpp the test <path>, its *_bench.cpp the program bench_<path>,
+# Its *.cpp become the library module_<path>, its *_test.cpp the test <path>, its *_bench.cpp the program bench_<path>,
 # its *_fuzz.cpp the program fuzz_<path> (presets fuzz and coverage); the test replays their corpora (fuzz/). Adding a
-# file edits no CMake; adding a room adds one line to src/ROOMS.
+# file edits no CMake; adding a module adds one line to src/MODULES.
 # A *_ifma.cpp is compiled for AVX-512 IFMA, a *_fma512.cpp for AVX-512 without it, a *_fma.cpp for AVX2 and FMA, whatever the
 # rest is compiled for: their callers ask the CPU first. Only x86-64 has these instructions and these sources.
-# A room links every room of a lower level that tools/rooms lets it include; what it does not use costs nothing.
+# A module links every module of a lower level that tools/modules lets it include; what it does not use costs nothing.
 
-function(room_layer path out)
+function(module_layer path out)
   string(REGEX MATCH "^[^/]+" layer ${path})
   if(layer STREQUAL "computing" OR layer STREQUAL "storage")
     set(layer "state")            # computing and storage are one side of the dependency rule
@@ -21,7 +21,7 @@ configure_file(${CMAKE_SOURCE_DIR}/cmake/source_dir.cpp.in ${CMAKE_BINARY_DIR}/s
 add_library(source_dir STATIC EXCLUDE_FROM_ALL ${CMAKE_BINARY_DIR}/source_dir.cpp)
 target_include_directories(source_dir PRIVATE ${CMAKE_SOURCE_DIR}/src)
 
-# What a room's fuzz targets are linked with: libFuzzer, or the tests.
+# What a module's fuzz targets are linked with: libFuzzer, or the tests.
 if(HANSE_FUZZ)
   add_library(fuzz_entry OBJECT EXCLUDE_FROM_ALL ${CMAKE_SOURCE_DIR}/fuzz/libfuzzer_entry.cpp ${CMAKE_SOURCE_DIR}/fuzz/memory_meter.cpp)
   target_include_directories(fuzz_entry PUBLIC ${CMAKE_SOURCE_DIR}/src ${CMAKE_SOURCE_DIR})
@@ -39,11 +39,11 @@ if(HANSE_COVERAGE)
   add_link_options(--coverage)
 endif()
 
-set(HANSE_ROOMS "")
-file(STRINGS ${CMAKE_SOURCE_DIR}/src/ROOMS room_lines REGEX "^[a-z]")
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/ROOMS)
+set(HANSE_MODULES "")
+file(STRINGS ${CMAKE_SOURCE_DIR}/src/MODULES module_lines REGEX "^[a-z]")
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/MODULES)
 
-foreach(line IN LISTS room_lines)
+foreach(line IN LISTS module_lines)
   string(REPLACE "|" ";" columns "${line}")
   list(TRANSFORM columns STRIP)
   list(GET columns 0 path)
@@ -58,11 +58,11 @@ foreach(line IN LISTS room_lines)
     set(folder ${CMAKE_SOURCE_DIR}/src/${path})
   endif()
   string(REPLACE "/" "_" name ${path})
-  room_layer(${path} layer)
+  module_layer(${path} layer)
 
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${folder}/*.cpp)
-  # A folder that has a line of its own in src/ROOMS is not part of the room above it.
-  foreach(other_line IN LISTS room_lines)
+  # A folder that has a line of its own in src/MODULES is not part of the module above it.
+  foreach(other_line IN LISTS module_lines)
     string(REGEX MATCH "^[^| ]+" other ${other_line})
     if(other MATCHES "^${path}/")
       list(FILTER sources EXCLUDE REGEX "${folder}/.*" )
@@ -91,35 +91,35 @@ foreach(line IN LISTS room_lines)
   endforeach()
 
   set(links "")
-  foreach(lower IN LISTS HANSE_ROOMS)
+  foreach(lower IN LISTS HANSE_MODULES)
     get_property(lower_level GLOBAL PROPERTY level_${lower})
     get_property(lower_layer GLOBAL PROPERTY layer_${lower})
     if(lower_level LESS level AND (lower_layer MATCHES "^(base|crypto|codec|protocol)$" OR lower_layer STREQUAL layer
        OR path MATCHES "^(node|management|fabric)/"))
-      list(PREPEND links room_${lower})
+      list(PREPEND links module_${lower})
     endif()
   endforeach()
   if(NOT path MATCHES "^(fabric/.*|node/process)$")
-    list(FILTER links EXCLUDE REGEX "^room_fabric_")
+    list(FILTER links EXCLUDE REGEX "^module_fabric_")
   endif()
   if(path STREQUAL "sim")
     list(PREPEND links planted_host planted_cores)   # instead of node and scheduling: one build of them in one program
   endif()
 
   if(path MATCHES "^(sim|management/.*|fabric/.*)$")
-    compile_together(room_${name} sources)
+    compile_together(module_${name} sources)
   endif()
   if(sources)
-    add_library(room_${name} STATIC ${sources})
+    add_library(module_${name} STATIC ${sources})
     set(scope PUBLIC)
   else()
-    add_library(room_${name} INTERFACE)
+    add_library(module_${name} INTERFACE)
     set(scope INTERFACE)
   endif()
-  target_include_directories(room_${name} ${scope} ${CMAKE_SOURCE_DIR}/src ${CMAKE_SOURCE_DIR})
-  target_link_libraries(room_${name} ${scope} ${links} ${libraries})
+  target_include_directories(module_${name} ${scope} ${CMAKE_SOURCE_DIR}/src ${CMAKE_SOURCE_DIR})
+  target_link_libraries(module_${name} ${scope} ${links} ${libraries})
   if(kind STREQUAL "core" AND sources)
-    target_compile_options(room_${name} PRIVATE -fno-exceptions)
+    target_compile_options(module_${name} PRIVATE -fno-exceptions)
   endif()
 
   if(tests)
@@ -135,7 +135,7 @@ foreach(line IN LISTS room_lines)
     if(CMAKE_BUILD_TYPE STREQUAL "Release")
       target_compile_options(${name}_test PRIVATE -O1 $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overread>)   # they run once; it saves a third of their build
     endif()
-    target_link_libraries(${name}_test PRIVATE room_${name} ${links} source_dir GTest::gtest_main)
+    target_link_libraries(${name}_test PRIVATE module_${name} ${links} source_dir GTest::gtest_main)
     if(fuzzers)
       target_link_libraries(${name}_test PRIVATE replay_corpus)
     endif()
@@ -143,16 +143,16 @@ foreach(line IN LISTS room_lines)
   endif()
   if(benches)
     add_executable(bench_${name} EXCLUDE_FROM_ALL ${benches})
-    target_link_libraries(bench_${name} PRIVATE room_${name} ${links} benchmark::benchmark_main)
+    target_link_libraries(bench_${name} PRIVATE module_${name} ${links} benchmark::benchmark_main)
   endif()
   if(HANSE_FUZZ AND fuzzers)
     add_executable(fuzz_${name} EXCLUDE_FROM_ALL ${fuzzers})
-    target_link_libraries(fuzz_${name} PRIVATE fuzz_entry room_${name} ${links})
+    target_link_libraries(fuzz_${name} PRIVATE fuzz_entry module_${name} ${links})
     target_link_options(fuzz_${name} PRIVATE -fsanitize=fuzzer)
   endif()
 
   set_property(GLOBAL PROPERTY level_${name} ${level})
   set_property(GLOBAL PROPERTY kind_${name} ${kind})
   set_property(GLOBAL PROPERTY layer_${name} ${layer})
-  list(APPEND HANSE_ROOMS ${name})
+  list(APPEND HANSE_MODULES ${name})
 endforeach()
