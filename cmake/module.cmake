@@ -125,7 +125,7 @@ foreach(line IN LISTS module_lines)
   if(tests)
     # Its words check each step themselves; optimised or with sanitizers besides gcc takes minutes for it.
     set(checked_tests ${tests})
-    list(FILTER checked_tests INCLUDE REGEX "lanes/walk_test\\.cpp$")
+    list(FILTER checked_tests INCLUDE REGEX "simd/walk_test\\.cpp$")
     set_source_files_properties(${checked_tests} PROPERTIES COMPILE_OPTIONS "-O0;-fno-sanitize=all")
     set(test_sources ${tests} ${fuzzers})
     list(REMOVE_ITEM test_sources ${checked_tests})

@@ -22,7 +22,7 @@ target_include_directories(planted_cores ${planted_scope} ${CMAKE_SOURCE_DIR}/sr
 target_link_libraries(planted_cores ${planted_scope} module_protocol module_codec module_crypto module_base)
 
 # The dispatcher of a group once more, for the same reason: group_host and what it drives, without threads and processes.
-file(GLOB planted_host_sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/node/group/*.cpp ${CMAKE_SOURCE_DIR}/src/node/queries/*.cpp
+file(GLOB_RECURSE planted_host_sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/node/group/*.cpp ${CMAKE_SOURCE_DIR}/src/node/queries/*.cpp
      ${CMAKE_SOURCE_DIR}/src/node/failover/*.cpp)
 list(FILTER planted_host_sources EXCLUDE REGEX "(_test|_bench|_fuzz|/etcd)\\.cpp$")
 compile_together(planted_host planted_host_sources)
@@ -35,7 +35,7 @@ target_link_libraries(planted_host PUBLIC planted_cores $<TARGET_FILE:module_nod
 # As objects they come before the module's own, which then link nowhere.
 set(planted_committee_files committee.cpp committee_change.cpp committee_count.cpp committee_vote.cpp sealers_act.cpp
     working_sealers.cpp)
-list(TRANSFORM planted_committee_files PREPEND ${CMAKE_SOURCE_DIR}/src/computing/precompiled/)
+list(TRANSFORM planted_committee_files PREPEND ${CMAKE_SOURCE_DIR}/src/computing/precompiled/governance/)
 add_library(planted_committee OBJECT EXCLUDE_FROM_ALL ${planted_committee_files} ${CMAKE_SOURCE_DIR}/src/protocol/rotation.cpp)
 target_link_libraries(planted_committee PRIVATE planted_cores)
 target_link_libraries(planted_host INTERFACE $<TARGET_OBJECTS:planted_committee>)

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include "sim/whole/claimants.hpp"
 
-#include "node/group/envelope.hpp"
+#include "node/group/peers/envelope.hpp"
 #include "protocol/rotation.hpp"
 #include "sim/whole/world.hpp"
 

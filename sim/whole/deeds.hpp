@@ -5,8 +5,8 @@
 
 #include <variant>
 
-#include "computing/precompiled/committee_proposal.hpp"
-#include "computing/precompiled/sealers_act.hpp"
+#include "computing/precompiled/governance/committee_proposal.hpp"
+#include "computing/precompiled/governance/sealers_act.hpp"
 
 namespace hanse::whole {
 

@@ -7,7 +7,7 @@
 #include "base/hex.hpp"
 #include "codec/abi.hpp"
 #include "codec/tars.hpp"
-#include "computing/precompiled/committee_record.hpp"
+#include "computing/precompiled/governance/committee_record.hpp"
 #include "sim/whole/world.hpp"
 
 namespace hanse::whole {

@@ -5,7 +5,7 @@
 #include <map>
 
 #include "crypto/suite.hpp"
-#include "crypto/x509_text.hpp"
+#include "crypto/x509/x509_text.hpp"
 #include "sim/whole/signature_cache.hpp"
 
 // clang-format off: CMake reads these lines

@@ -8,7 +8,7 @@
 #include <map>
 #include <tuple>
 
-#include "node/group/envelope.hpp"
+#include "node/group/peers/envelope.hpp"
 #include "sim/whole/disk.hpp"
 #include "sim/whole/violation.hpp"
 

@@ -3,7 +3,7 @@
 #include "sim/whole/world.hpp"
 
 #include "base/hex.hpp"
-#include "node/group/group_metrics.hpp"
+#include "node/group/health/group_metrics.hpp"
 #include "protocol/rotation.hpp"
 #include "scheduling/ordering/sealer_set.hpp"
 #include "sim/whole/claimants.hpp"

@@ -7,11 +7,11 @@
 #include <openssl/obj_mac.h>
 
 #include "base/check.hpp"
-#include "crypto/lanes/chunks.hpp"
-#include "crypto/lanes/curves.hpp"
-#include "crypto/lanes/known_p256.hpp"
-#include "crypto/lanes/repeat_p256.hpp"
-#include "crypto/lanes/scalars.hpp"
+#include "crypto/simd/chunks.hpp"
+#include "crypto/simd/arithmetic/curves.hpp"
+#include "crypto/simd/known_p256.hpp"
+#include "crypto/simd/repeat_p256.hpp"
+#include "crypto/simd/arithmetic/scalars.hpp"
 #include "crypto/openssl_handle.hpp"
 
 namespace hanse::p256 {

@@ -10,9 +10,9 @@
 #include "base/hex.hpp"
 #include "base/prng.hpp"
 #include "base/uint256.hpp"
-#include "crypto/lanes/known_p256.hpp"
-#include "crypto/lanes/repeat_p256.hpp"
-#include "crypto/lanes/test_numbers.hpp"
+#include "crypto/simd/known_p256.hpp"
+#include "crypto/simd/repeat_p256.hpp"
+#include "crypto/simd/arithmetic/test_numbers.hpp"
 #include "crypto/openssl_handle.hpp"
 
 namespace hanse::p256 {

@@ -10,7 +10,7 @@
 #include <functional>
 
 #include "base/check.hpp"
-#include "crypto/lanes/engine.hpp"
+#include "crypto/simd/engine.hpp"
 #include "crypto/openssl_handle.hpp"
 #include "crypto/p256.hpp"
 

@@ -9,7 +9,7 @@
 #include "base/hex.hpp"
 #include "base/prng.hpp"
 #include "base/uint256.hpp"
-#include "crypto/lanes/hash_each.hpp"
+#include "crypto/simd/hash_each.hpp"
 #include "crypto/sm2.hpp"
 
 namespace hanse {

@@ -5,8 +5,8 @@
 
 #include "codec/tars.hpp"
 #include "protocol/block.hpp"
-#include "protocol/native_transaction.hpp"
-#include "protocol/web3_transaction.hpp"
+#include "protocol/transactions/native_transaction.hpp"
+#include "protocol/transactions/web3_transaction.hpp"
 
 namespace hanse {
 namespace {

@@ -5,9 +5,9 @@
 #include <algorithm>
 
 #include "base/hex.hpp"
-#include "protocol/native_transaction.hpp"
+#include "protocol/transactions/native_transaction.hpp"
 #include "protocol/rotation.hpp"
-#include "protocol/web3_transaction.hpp"
+#include "protocol/transactions/web3_transaction.hpp"
 
 namespace hanse {
 namespace {

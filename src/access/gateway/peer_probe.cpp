@@ -6,7 +6,7 @@
 #include <future>
 
 #include "access/net/address.hpp"
-#include "access/net/link.hpp"
+#include "access/net/link/link.hpp"
 
 namespace hanse::gateway {
 namespace {

@@ -16,7 +16,7 @@
 #include <set>
 
 #include "access/gateway/admission.hpp"
-#include "access/net/link.hpp"
+#include "access/net/link/link.hpp"
 #include "access/net/rate_limit.hpp"
 
 namespace hanse::gateway {

@@ -5,11 +5,11 @@
 
 #include <mutex>
 
-#include "access/net/frame.hpp"
-#include "access/net/http_server.hpp"
+#include "access/net/link/frame.hpp"
+#include "access/net/http/http_server.hpp"
 #include "access/net/raw_client.hpp"
-#include "access/net/test_certificates.hpp"
-#include "access/net/tls.hpp"
+#include "access/net/tls/test_certificates.hpp"
+#include "access/net/tls/tls.hpp"
 
 namespace hanse::net {
 namespace {

@@ -12,7 +12,7 @@
 
 #include "access/amop/access_list.hpp"
 #include "access/amop/message.hpp"
-#include "access/net/web_socket_client.hpp"
+#include "access/net/websocket/web_socket_client.hpp"
 #include "access/rpc/fisco/wire_message.hpp"
 
 namespace hanse::sdk {

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include "access/sdk/client.hpp"
 
-#include "access/net/http_client.hpp"
+#include "access/net/http/http_client.hpp"
 #include "access/sdk/jsonrpc_text.hpp"
 
 namespace hanse::sdk {

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include "access/site/site_link.hpp"
 
-#include "crypto/x509.hpp"
+#include "crypto/x509/x509.hpp"
 
 namespace hanse::site {
 namespace {

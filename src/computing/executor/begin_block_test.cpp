@@ -6,8 +6,8 @@
 
 #include "base/hex.hpp"
 #include "computing/executor/chain_fixture.hpp"
-#include "computing/executor/simulate.hpp"
-#include "computing/executor/trace.hpp"
+#include "computing/executor/calls/simulate.hpp"
+#include "computing/executor/calls/trace.hpp"
 #include "computing/vm/assembler.hpp"
 
 namespace hanse::executor {

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "base/check.hpp"
-#include "computing/executor/call.hpp"
+#include "computing/executor/calls/call.hpp"
 #include "computing/executor/execute_block.hpp"
 #include "storage/state/map_state.hpp"
 

@@ -6,7 +6,7 @@
 #include "base/hex.hpp"
 #include "codec/abi.hpp"
 #include "computing/executor/chain_fixture.hpp"
-#include "computing/precompiled/members.hpp"
+#include "computing/precompiled/governance/members.hpp"
 #include "protocol/status.hpp"
 #include "storage/ledger/genesis_block.hpp"
 

@@ -5,8 +5,8 @@
 
 #include "base/hex.hpp"
 #include "computing/executor/chain_fixture.hpp"
-#include "computing/executor/simulate.hpp"
-#include "computing/executor/trace.hpp"
+#include "computing/executor/calls/simulate.hpp"
+#include "computing/executor/calls/trace.hpp"
 #include "computing/tracing/tracers.hpp"
 #include "computing/vm/assembler.hpp"
 #include "protocol/settings.hpp"

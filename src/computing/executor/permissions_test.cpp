@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Permissions in whole blocks: what receipts say, and that parts beside each other give what serial order gives. Random
 // chains of calls are held against a plain model of the rules.
-#include "computing/precompiled/permissions.hpp"
+#include "computing/precompiled/permissions/permissions.hpp"
 
 #include <gtest/gtest.h>
 

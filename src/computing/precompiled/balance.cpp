@@ -7,7 +7,7 @@
 
 #include "base/hex.hpp"
 #include "codec/tars.hpp"
-#include "computing/precompiled/committee.hpp"
+#include "computing/precompiled/governance/committee.hpp"
 #include "protocol/settings.hpp"
 
 namespace hanse::precompiled {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "computing/precompiled/committee_fixture.hpp"
-#include "computing/precompiled/committee_record.hpp"
+#include "computing/precompiled/governance/committee_fixture.hpp"
+#include "computing/precompiled/governance/committee_record.hpp"
 
 namespace hanse::precompiled {
 namespace {

@@ -7,7 +7,7 @@
 #include "base/fuzz_target.hpp"
 #include "computing/precompiled/contract.hpp"
 #include "computing/precompiled/precompiled.hpp"
-#include "computing/precompiled/table_rows.hpp"
+#include "computing/precompiled/tables/table_rows.hpp"
 #include "storage/state/map_state.hpp"
 
 namespace hanse::precompiled {

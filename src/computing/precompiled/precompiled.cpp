@@ -5,12 +5,12 @@
 #include <algorithm>
 #include <map>
 
-#include "computing/precompiled/committee.hpp"
+#include "computing/precompiled/governance/committee.hpp"
 #include "computing/precompiled/contract.hpp"
-#include "computing/precompiled/permission_gate.hpp"
-#include "computing/precompiled/privacy_contracts.hpp"
-#include "computing/precompiled/sender_rules.hpp"
-#include "computing/precompiled/table_rows.hpp"
+#include "computing/precompiled/permissions/permission_gate.hpp"
+#include "computing/precompiled/privacy/privacy_contracts.hpp"
+#include "computing/precompiled/permissions/sender_rules.hpp"
+#include "computing/precompiled/tables/table_rows.hpp"
 #include "protocol/rotation.hpp"
 
 namespace hanse::precompiled {

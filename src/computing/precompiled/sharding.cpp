@@ -3,8 +3,8 @@
 // Sharding tells FISCO BCOS which contracts to run beside each other. The executor finds that out by itself: here the
 // names are kept and answered, as folders under /shards with a link for each contract.
 #include "base/hex.hpp"
-#include "computing/precompiled/committee.hpp"
-#include "computing/precompiled/files.hpp"
+#include "computing/precompiled/governance/committee.hpp"
+#include "computing/precompiled/tables/files.hpp"
 
 namespace hanse::precompiled {
 namespace {

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "codec/tars.hpp"
-#include "computing/executor/trace.hpp"
+#include "computing/executor/calls/trace.hpp"
 
 namespace hanse::trace_process {
 

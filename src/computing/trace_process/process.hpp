@@ -5,7 +5,7 @@
 
 #include <atomic>
 
-#include "computing/executor/trace.hpp"
+#include "computing/executor/calls/trace.hpp"
 
 namespace hanse::trace_process {
 

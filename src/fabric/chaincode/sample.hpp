@@ -3,7 +3,7 @@
 // A chaincode that is part of this program, for a first try: assets with a colour, a size, an owner and a value, under
 // the function names of Fabric's asset-transfer-basic. It reaches its peer as any other does, by the shim protocol.
 #pragma once
-#include "access/net/grpc.hpp"
+#include "access/net/grpc/grpc.hpp"
 
 namespace hanse::fabric {
 

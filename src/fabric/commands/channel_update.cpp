@@ -5,7 +5,7 @@
 #include <thread>
 
 #include "crypto/pem_file.hpp"
-#include "crypto/x509_text.hpp"
+#include "crypto/x509/x509_text.hpp"
 #include "fabric/commands/channel_setup.hpp"
 #include "fabric/commands/update_safety.hpp"
 #include "fabric/config/config_update.hpp"

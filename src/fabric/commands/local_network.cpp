@@ -10,7 +10,7 @@
 #include <ranges>
 
 #include "base/text_encoding.hpp"
-#include "crypto/x509_text.hpp"
+#include "crypto/x509/x509_text.hpp"
 #include "fabric/msp/msp_folder.hpp"
 #include "fabric/transport/deliver.hpp"
 #include "fabric/transport/stores.hpp"

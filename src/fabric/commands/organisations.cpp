@@ -7,7 +7,7 @@
 
 #include "base/check.hpp"
 #include "crypto/pem_file.hpp"
-#include "crypto/x509_text.hpp"
+#include "crypto/x509/x509_text.hpp"
 #include "fabric/service/settings.hpp"
 #include "fabric/service/unfinished_setup.hpp"
 #include "management/cli/folder_writer.hpp"

@@ -6,7 +6,7 @@
 
 #include <ctime>
 
-#include "crypto/x509_revocation.hpp"
+#include "crypto/x509/x509_revocation.hpp"
 #include "fabric/config/genesis.hpp"
 
 namespace hanse::fabric {

@@ -4,7 +4,7 @@
 #pragma once
 #include <memory>
 
-#include "crypto/x509_text.hpp"
+#include "crypto/x509/x509_text.hpp"
 #include "fabric/wire/configuration.hpp"
 
 namespace hanse::fabric {

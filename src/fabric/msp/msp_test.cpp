@@ -5,7 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "base/hex.hpp"
-#include "crypto/x509_revocation.hpp"
+#include "crypto/x509/x509_revocation.hpp"
 #include "fabric/msp/signatures.hpp"
 
 namespace hanse::fabric {

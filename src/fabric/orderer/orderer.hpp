@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // The ordering service of a node: the channels that it has joined, and what it lets into them.
 #pragma once
-#include "access/net/http_message.hpp"
+#include "access/net/http/http_message.hpp"
 #include "fabric/orderer/ordered_channel.hpp"
 #include "fabric/wire/envelopes.hpp"
 

@@ -11,7 +11,7 @@
 #include "fabric/service/marks.hpp"
 #include "fabric/service/waiting_packages.hpp"
 #include "fabric/wire/envelopes.hpp"
-#include "node/folder/copy_request.hpp"
+#include "node/folder/recovery/copy_request.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/open_store.hpp"
 #include "node/folder/store_directory.hpp"

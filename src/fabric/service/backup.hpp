@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A node's channels in its backup (node/folder/backup.hpp): each store as of one moment, the marks, the packages and
+// A node's channels in its backup (node/folder/recovery/backup.hpp): each store as of one moment, the marks, the packages and
 // fabric.ini. Builds are left out: a restored package waits in fabric/install, and the peer installs it again.
 #pragma once
 #include <map>
 
 #include "base/config_file.hpp"
 #include "node/folder/channel_reports.hpp"
-#include "node/folder/restore_backup.hpp"
+#include "node/folder/recovery/restore_backup.hpp"
 #include "storage/kv/kv_store.hpp"
 
 namespace hanse::fabric {

@@ -6,7 +6,7 @@
 #include <map>
 
 #include "crypto/pem_file.hpp"
-#include "crypto/x509.hpp"
+#include "crypto/x509/x509.hpp"
 #include "fabric/msp/msp_folder.hpp"
 #include "fabric/wire/envelopes.hpp"
 

@@ -4,7 +4,7 @@
 #pragma once
 #include "fabric/orderer/orderer.hpp"
 #include "fabric/peer/peer.hpp"
-#include "node/group/health.hpp"
+#include "node/group/health/health.hpp"
 
 namespace hanse::fabric {
 

@@ -6,7 +6,7 @@
 
 #include <filesystem>
 
-#include "access/net/http_server.hpp"
+#include "access/net/http/http_server.hpp"
 #include "base/text_encoding.hpp"
 #include "crypto/pem_file.hpp"
 #include "fabric/gateway/gateway.hpp"

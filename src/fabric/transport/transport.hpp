@@ -3,7 +3,7 @@
 // What a peer and an orderer work with. Both live on one loop, so nothing of theirs needs a lock; what takes long goes
 // to strands and jobs, and comes back through the loop.
 #pragma once
-#include "access/net/grpc.hpp"
+#include "access/net/grpc/grpc.hpp"
 #include "base/log.hpp"
 #include "base/metrics.hpp"
 #include "fabric/config/channel_config.hpp"

@@ -3,7 +3,7 @@
 // What a peer is handed in blocks: configurations and transactions. Signatures and hashes are put right around the
 // input, or a fuzzer would not get past them.
 #include "base/fuzz_target.hpp"
-#include "crypto/x509.hpp"
+#include "crypto/x509/x509.hpp"
 #include "fabric/config/config_update.hpp"
 #include "fabric/config/genesis.hpp"
 #include "fabric/validator/examine.hpp"

@@ -11,7 +11,7 @@
 #include "base/text_encoding.hpp"
 #include "crypto/device_reference.hpp"
 #include "crypto/pem_file.hpp"
-#include "crypto/pkcs12_file.hpp"
+#include "crypto/x509/pkcs12_file.hpp"
 #include "management/cli/test_accounts.hpp"
 
 namespace hanse::cli {

@@ -10,7 +10,7 @@
 #include <map>
 
 #include "crypto/pem_file.hpp"
-#include "crypto/x509_keys.hpp"
+#include "crypto/x509/x509_keys.hpp"
 #include "management/cli/change_journal.hpp"
 #include "management/cli/identity_files.hpp"
 #include "management/cli/password.hpp"

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "crypto/x509_revocation.hpp"
+#include "crypto/x509/x509_revocation.hpp"
 #include "management/cli/certificate_files.hpp"
 
 namespace CLI {

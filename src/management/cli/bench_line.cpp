@@ -10,7 +10,7 @@
 #include <thread>
 #include <vector>
 
-#include "access/net/web_socket_client.hpp"
+#include "access/net/websocket/web_socket_client.hpp"
 #include "access/rpc/fisco/wire_message.hpp"
 
 namespace hanse::cli {

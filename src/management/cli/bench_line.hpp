@@ -9,7 +9,7 @@
 #include <memory>
 #include <string>
 
-#include "access/net/http_client.hpp"
+#include "access/net/http/http_client.hpp"
 
 namespace hanse::cli {
 

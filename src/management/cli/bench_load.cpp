@@ -12,7 +12,7 @@
 #include <thread>
 #include <unordered_map>
 
-#include "access/net/http_client.hpp"
+#include "access/net/http/http_client.hpp"
 #include "access/sdk/client.hpp"
 #include "access/sdk/jsonrpc_text.hpp"
 #include "base/cores.hpp"

@@ -6,7 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "access/net/http_server.hpp"
+#include "access/net/http/http_server.hpp"
 #include "access/rpc/fisco/wire_message.hpp"
 #include "base/check.hpp"
 #include "base/hex.hpp"

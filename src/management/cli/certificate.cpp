@@ -6,10 +6,10 @@
 #include <filesystem>
 #include <set>
 
-#include "access/net/tls.hpp"
+#include "access/net/tls/tls.hpp"
 #include "codec/json_writer.hpp"
 #include "crypto/pem_file.hpp"
-#include "crypto/x509_keys.hpp"
+#include "crypto/x509/x509_keys.hpp"
 #include "management/cli/authority_files.hpp"
 #include "management/cli/certificate_trust.hpp"
 #include "management/cli/pki_change.hpp"

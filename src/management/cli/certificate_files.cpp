@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "access/net/tls.hpp"
+#include "access/net/tls/tls.hpp"
 #include "codec/json_writer.hpp"
 #include "crypto/pem_file.hpp"
 #include "management/cli/chain_files.hpp"

@@ -9,16 +9,16 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "access/net/tls.hpp"
+#include "access/net/tls/tls.hpp"
 #include "base/temporary_folder.hpp"
 #include "crypto/pem_file.hpp"
-#include "crypto/x509_revocation.hpp"
+#include "crypto/x509/x509_revocation.hpp"
 #include "management/cli/chain_files.hpp"
 #include "management/cli/command.hpp"
 #include "management/cli/new_node.hpp"
 #include "management/cli/test_organisations.hpp"
 #include "node/folder/certificates.hpp"
-#include "node/group/expiry.hpp"
+#include "node/group/health/expiry.hpp"
 
 namespace hanse::cli {
 namespace {

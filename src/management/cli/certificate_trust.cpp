@@ -8,7 +8,7 @@
 #include <map>
 #include <set>
 
-#include "access/net/tls.hpp"
+#include "access/net/tls/tls.hpp"
 #include "base/hex.hpp"
 #include "crypto/pem_file.hpp"
 #include "management/cli/authority_files.hpp"

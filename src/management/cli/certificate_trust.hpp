@@ -6,7 +6,7 @@
 #include <functional>
 #include <string>
 
-#include "crypto/x509.hpp"
+#include "crypto/x509/x509.hpp"
 #include "management/cli/certificate_files.hpp"
 
 namespace CLI {

@@ -10,7 +10,7 @@
 #include "access/net/address.hpp"
 #include "crypto/key_file.hpp"
 #include "crypto/pem_file.hpp"
-#include "crypto/x509.hpp"
+#include "crypto/x509/x509.hpp"
 #include "management/cli/certificate_trust.hpp"
 #include "management/cli/config_text.hpp"
 #include "management/cli/pki_change.hpp"

@@ -7,11 +7,11 @@
 
 #include <fstream>
 
-#include "access/net/tls.hpp"
+#include "access/net/tls/tls.hpp"
 #include "crypto/key_file.hpp"
 #include "crypto/pem_file.hpp"
-#include "crypto/x509.hpp"
-#include "crypto/x509_revocation.hpp"
+#include "crypto/x509/x509.hpp"
+#include "crypto/x509/x509_revocation.hpp"
 #include "management/cli/config_text.hpp"
 #include "management/cli/new_node.hpp"
 #include "management/cli/test_organisations.hpp"

@@ -12,7 +12,7 @@
 #include "base/temporary_folder.hpp"
 #include "crypto/key_file.hpp"
 #include "crypto/pem_file.hpp"
-#include "crypto/x509.hpp"
+#include "crypto/x509/x509.hpp"
 #include "management/cli/new_node.hpp"
 #include "protocol/genesis.hpp"
 

@@ -7,7 +7,7 @@
 #include <filesystem>
 
 #include "crypto/pem_file.hpp"
-#include "crypto/x509.hpp"
+#include "crypto/x509/x509.hpp"
 
 namespace hanse::cli {
 namespace {

@@ -22,7 +22,7 @@ std::vector<std::string> client_bundles(const std::string& chain_folder);  // ea
 // As one text; what cannot be read is left out.
 std::string read_client_certificates(const std::string& folder);
 
-// The parts of these texts (crypto/x509.hpp), each in its file. A text may be empty.
+// The parts of these texts (crypto/x509/x509.hpp), each in its file. A text may be empty.
 std::vector<ClientFile> client_files(std::string_view authorities, std::string_view certificates,
                                      std::string_view keys);
 Result<std::string> read_client_keys(const std::string& folder);  // as one text

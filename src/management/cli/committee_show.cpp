@@ -4,7 +4,7 @@
 
 #include "base/hex.hpp"
 #include "codec/json_writer.hpp"
-#include "computing/precompiled/members.hpp"
+#include "computing/precompiled/governance/members.hpp"
 #include "management/cli/local_group.hpp"
 #include "management/cli/signed_act.hpp"
 

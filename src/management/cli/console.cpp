@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "access/net/address.hpp"
-#include "access/net/http_client.hpp"
+#include "access/net/http/http_client.hpp"
 #include "base/text_encoding.hpp"
 #include "crypto/pem_file.hpp"
 #include "management/cli/command.hpp"

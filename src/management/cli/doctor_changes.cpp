@@ -7,7 +7,7 @@
 #include <set>
 
 #include "crypto/pem_file.hpp"
-#include "crypto/x509_keys.hpp"
+#include "crypto/x509/x509_keys.hpp"
 #include "management/cli/authority_files.hpp"
 #include "management/cli/chain_files.hpp"
 #include "management/cli/change_journal.hpp"

@@ -7,7 +7,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "access/net/http_server.hpp"
+#include "access/net/http/http_server.hpp"
 #include "management/cli/doctor.hpp"
 
 namespace hanse::cli {

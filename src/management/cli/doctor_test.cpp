@@ -14,7 +14,7 @@
 #include "base/temporary_folder.hpp"
 #include "crypto/key_file.hpp"
 #include "crypto/pem_file.hpp"
-#include "crypto/x509.hpp"
+#include "crypto/x509/x509.hpp"
 #include "management/cli/chain_files.hpp"
 #include "storage/kv/format.hpp"
 

@@ -6,7 +6,7 @@
 #include <filesystem>
 
 #include "base/hex.hpp"
-#include "computing/precompiled/committee_record.hpp"
+#include "computing/precompiled/governance/committee_record.hpp"
 #include "management/cli/account_store.hpp"
 
 namespace hanse::cli {

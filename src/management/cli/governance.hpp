@@ -6,7 +6,7 @@
 
 #include <span>
 
-#include "computing/precompiled/committee_proposal.hpp"
+#include "computing/precompiled/governance/committee_proposal.hpp"
 #include "crypto/key_file.hpp"
 #include "management/cli/group_client.hpp"
 #include "management/cli/local_node.hpp"

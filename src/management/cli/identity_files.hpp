@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-#include "crypto/x509.hpp"
+#include "crypto/x509/x509.hpp"
 #include "management/cli/folder_writer.hpp"
 
 namespace hanse::cli {

@@ -8,7 +8,7 @@
 #include "base/config_file.hpp"
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
-#include "crypto/x509_revocation.hpp"
+#include "crypto/x509/x509_revocation.hpp"
 #include "management/cli/node_request.hpp"
 #include "management/cli/trust_bundle.hpp"
 

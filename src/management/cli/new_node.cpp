@@ -7,7 +7,7 @@
 #include <set>
 
 #include "access/net/address.hpp"
-#include "access/net/tls.hpp"
+#include "access/net/tls/tls.hpp"
 #include "crypto/key_file.hpp"
 #include "crypto/pem_file.hpp"
 #include "management/cli/certificate_trust.hpp"

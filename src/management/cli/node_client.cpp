@@ -8,7 +8,7 @@
 #include "access/net/address.hpp"
 #include "access/sdk/client.hpp"
 #include "base/hex.hpp"
-#include "computing/precompiled/members.hpp"
+#include "computing/precompiled/governance/members.hpp"
 #include "crypto/key_file.hpp"
 #include "management/cli/node_pair.hpp"
 #include "management/cli/node_problems.hpp"

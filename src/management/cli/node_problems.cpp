@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <ranges>
 
-#include "access/net/http_client.hpp"
+#include "access/net/http/http_client.hpp"
 #include "management/cli/name_list.hpp"
 
 namespace hanse::cli {

@@ -11,7 +11,7 @@
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
 #include "crypto/device_key.hpp"
-#include "crypto/x509.hpp"
+#include "crypto/x509/x509.hpp"
 #include "management/cli/trust_bundle.hpp"
 #include "protocol/bound_hash.hpp"
 

@@ -11,7 +11,7 @@
 //                                   above, so that a node that is moved to its machine does not take it along
 #pragma once
 
-#include "crypto/x509.hpp"
+#include "crypto/x509/x509.hpp"
 #include "management/cli/chain_files.hpp"
 
 namespace hanse::cli {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "computing/precompiled/committee_proposal.hpp"
+#include "computing/precompiled/governance/committee_proposal.hpp"
 
 namespace hanse::cli {
 

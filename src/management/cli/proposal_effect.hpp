@@ -5,7 +5,7 @@
 
 #include <span>
 
-#include "computing/precompiled/committee_proposal.hpp"
+#include "computing/precompiled/governance/committee_proposal.hpp"
 #include "management/cli/node_client.hpp"
 
 namespace hanse::cli {

@@ -14,7 +14,7 @@
 #include "management/cli/chain_files.hpp"
 #include "management/cli/command.hpp"
 #include "management/cli/node_pair.hpp"
-#include "node/folder/group_recovery.hpp"
+#include "node/folder/recovery/group_recovery.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/open_store.hpp"
 #include "node/folder/pending_operation.hpp"

@@ -5,14 +5,14 @@
 
 #include <functional>
 
-#include "access/net/tls.hpp"
+#include "access/net/tls/tls.hpp"
 #include "base/hex.hpp"
 #include "base/temporary_folder.hpp"
 #include "base/test_savings.hpp"
 #include "base/text_encoding.hpp"
 #include "crypto/key_file.hpp"
 #include "crypto/pem_file.hpp"
-#include "crypto/x509.hpp"
+#include "crypto/x509/x509.hpp"
 #include "management/cli/account_store.hpp"
 #include "management/cli/chain_files.hpp"
 #include "management/cli/contract_code.hpp"

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// An act of the sealers (computing/precompiled/sealers_act.hpp) on its way from one operator to the next: a text file
+// An act of the sealers (computing/precompiled/governance/sealers_act.hpp) on its way from one operator to the next: a text file
 // with the act and the signatures that it has so far, and what a running group says about it.
 #pragma once
 
 #include <map>
 
-#include "computing/precompiled/sealers_act.hpp"
+#include "computing/precompiled/governance/sealers_act.hpp"
 #include "management/cli/group_client.hpp"
 
 namespace hanse::cli {

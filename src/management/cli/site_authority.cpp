@@ -4,9 +4,9 @@
 
 #include <filesystem>
 
-#include "access/net/tls.hpp"
+#include "access/net/tls/tls.hpp"
 #include "crypto/pem_file.hpp"
-#include "crypto/x509_revocation.hpp"
+#include "crypto/x509/x509_revocation.hpp"
 #include "management/cli/chain_config.hpp"
 #include "management/cli/identity_files.hpp"
 #include "management/cli/site_addresses.hpp"

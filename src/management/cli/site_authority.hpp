@@ -4,7 +4,7 @@
 // (site_folder.hpp) and writes none.
 #pragma once
 
-#include "crypto/x509.hpp"
+#include "crypto/x509/x509.hpp"
 #include "management/cli/site_change.hpp"
 
 namespace hanse::cli {

@@ -7,7 +7,7 @@
 #include <future>
 #include <thread>
 
-#include "crypto/x509.hpp"
+#include "crypto/x509/x509.hpp"
 #include "management/cli/certificate_files.hpp"
 #include "management/cli/name_list.hpp"
 #include "management/cli/node_process.hpp"

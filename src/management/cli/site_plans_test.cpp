@@ -10,7 +10,7 @@
 #include "base/temporary_folder.hpp"
 #include "base/test_savings.hpp"
 #include "crypto/pem_file.hpp"
-#include "crypto/x509_revocation.hpp"
+#include "crypto/x509/x509_revocation.hpp"
 #include "management/cli/new_node.hpp"
 #include "management/cli/site_health.hpp"
 #include "management/cli/site_log.hpp"

@@ -6,7 +6,7 @@
 #include <random>
 #include <ranges>
 
-#include "access/net/tls.hpp"
+#include "access/net/tls/tls.hpp"
 #include "base/hex.hpp"
 #include "crypto/key_file.hpp"
 #include "crypto/pem_file.hpp"

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <set>
 
-#include "crypto/x509.hpp"
+#include "crypto/x509/x509.hpp"
 
 namespace hanse::cli {
 

@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "crypto/x509.hpp"
+#include "crypto/x509/x509.hpp"
 
 namespace hanse::cli {
 namespace {

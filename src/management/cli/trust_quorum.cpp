@@ -9,7 +9,7 @@
 #include "access/gateway/peer_probe.hpp"
 #include "base/hex.hpp"
 #include "crypto/key_file.hpp"
-#include "crypto/x509_revocation.hpp"
+#include "crypto/x509/x509_revocation.hpp"
 #include "management/cli/node_pair.hpp"
 #include "management/cli/node_problems.hpp"
 #include "management/cli/quorum_check.hpp"

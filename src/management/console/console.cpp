@@ -4,7 +4,7 @@
 
 #include <sys/stat.h>
 
-#include "access/net/tls.hpp"
+#include "access/net/tls/tls.hpp"
 #include "crypto/pem_file.hpp"
 #include "management/console/api.hpp"
 #include "management/console/explorer_links.hpp"

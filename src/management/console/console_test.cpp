@@ -7,11 +7,11 @@
 #include "base/temporary_folder.hpp"
 #include "crypto/encryption/node_keys.hpp"
 #include "crypto/pem_file.hpp"
-#include "management/console/alert_queue.hpp"
+#include "management/console/alerts/alert_queue.hpp"
 #include "management/console/arguments.hpp"
 #include "management/console/explorer_links.hpp"
 #include "management/console/log_tail.hpp"
-#include "management/console/notify.hpp"
+#include "management/console/alerts/notify.hpp"
 #include "management/console/users.hpp"
 
 namespace hanse::console {

@@ -12,7 +12,7 @@
 #include "management/console/amop_tester.hpp"
 #include "management/console/arguments.hpp"
 #include "management/console/users.hpp"
-#include "management/console/watch.hpp"
+#include "management/console/alerts/watch.hpp"
 
 namespace hanse::console {
 

@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-#include "access/net/http_message.hpp"
+#include "access/net/http/http_message.hpp"
 
 namespace hanse::console {
 

@@ -5,7 +5,7 @@
 
 #include "access/rpc/server.hpp"
 #include "node/folder/node_config.hpp"
-#include "node/group/network.hpp"
+#include "node/group/peers/network.hpp"
 #include "node/index/group_index.hpp"
 
 namespace hanse::console {

@@ -3,7 +3,7 @@
 // Who asks, as far as the request alone tells.
 #pragma once
 
-#include "access/net/http_message.hpp"
+#include "access/net/http/http_message.hpp"
 #include "node/folder/console_config.hpp"
 
 namespace hanse::console {

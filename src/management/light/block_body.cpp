@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include "management/light/block_body.hpp"
 
-#include "computing/precompiled/sender_rules.hpp"
+#include "computing/precompiled/permissions/sender_rules.hpp"
 #include "protocol/created_address.hpp"
 #include "protocol/ethereum_header.hpp"
 #include "protocol/status.hpp"

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include "management/light/light_client.hpp"
 
-#include "access/net/http_server.hpp"
+#include "access/net/http/http_server.hpp"
 #include "access/rpc/jsonrpc.hpp"
 #include "management/light/methods.hpp"
 #include "node/runtime/client_jobs.hpp"

@@ -6,7 +6,7 @@
 
 #include <memory>
 
-#include "access/net/origin_policy.hpp"
+#include "access/net/http/origin_policy.hpp"
 #include "base/log.hpp"
 #include "protocol/genesis.hpp"
 

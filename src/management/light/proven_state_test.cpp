@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "access/net/http_server.hpp"
+#include "access/net/http/http_server.hpp"
 #include "access/rpc/jsonrpc.hpp"
 #include "node/queries/proofs.hpp"
 #include "node/queries/test_chain.hpp"

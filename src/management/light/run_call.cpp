@@ -2,8 +2,8 @@
 // Copyright the Hanse authors
 #include "management/light/run_call.hpp"
 
-#include "computing/executor/call.hpp"
-#include "computing/executor/overridden_state.hpp"
+#include "computing/executor/calls/call.hpp"
+#include "computing/executor/calls/overridden_state.hpp"
 #include "management/light/proven_state.hpp"
 
 namespace hanse::light {

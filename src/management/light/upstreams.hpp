@@ -9,7 +9,7 @@
 #include <span>
 
 #include "access/net/address.hpp"
-#include "access/net/http_client.hpp"
+#include "access/net/http/http_client.hpp"
 #include "access/rpc/answer.hpp"
 #include "base/log.hpp"
 

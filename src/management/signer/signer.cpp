@@ -10,8 +10,8 @@
 #include <mutex>
 #include <set>
 
-#include "access/net/http_server.hpp"
-#include "access/net/tls.hpp"
+#include "access/net/http/http_server.hpp"
+#include "access/net/tls/tls.hpp"
 #include "access/rpc/jsonrpc.hpp"
 #include "access/sdk/account.hpp"
 #include "codec/json_writer.hpp"

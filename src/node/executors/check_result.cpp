@@ -64,7 +64,7 @@ Result<executor::PartResult> checked_part_result(const GroupConfig& config,
 }
 
 bool changes_config(const state::StateDiff& diff) {
-  const Bytes table = state::table_key("config", {});  // of computing/precompiled/configuration.cpp
+  const Bytes table = state::table_key("config", {});  // of computing/precompiled/governance/configuration.cpp
   for (std::size_t i = diff.size(); i > 0 && diff[i - 1].key[0] == 't'; --i)  // tables come last
     if (as_text(diff[i - 1].key).starts_with(as_text(table))) return true;
   return false;

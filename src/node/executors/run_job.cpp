@@ -4,7 +4,7 @@
 
 #include <chrono>
 
-#include "computing/executor/overridden_state.hpp"
+#include "computing/executor/calls/overridden_state.hpp"
 
 namespace hanse::node::executors {
 namespace {

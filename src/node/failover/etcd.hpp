@@ -4,7 +4,7 @@
 // read it with `etcdctl get`.
 #pragma once
 
-#include "access/net/http_client.hpp"
+#include "access/net/http/http_client.hpp"
 #include "node/failover/election.hpp"
 
 namespace hanse::failover {

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "access/net/tls.hpp"
-#include "crypto/x509_revocation.hpp"
+#include "access/net/tls/tls.hpp"
+#include "crypto/x509/x509_revocation.hpp"
 
 namespace hanse::node {
 namespace {

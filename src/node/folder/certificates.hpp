@@ -5,7 +5,7 @@
 #pragma once
 
 #include "node/folder/node_config.hpp"
-#include "node/group/network.hpp"
+#include "node/group/peers/network.hpp"
 
 namespace hanse::node {
 

@@ -13,7 +13,7 @@
 #include <set>
 
 #include "access/net/address.hpp"
-#include "access/net/tls_protocol.hpp"
+#include "access/net/tls/tls_protocol.hpp"
 #include "access/site/config.hpp"
 #include "base/config_file.hpp"
 #include "base/hex.hpp"

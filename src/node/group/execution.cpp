@@ -10,7 +10,7 @@
 #include "base/check.hpp"
 #include "base/plant.hpp"
 #include "codec/tars.hpp"
-#include "computing/precompiled/sender_rules.hpp"
+#include "computing/precompiled/permissions/sender_rules.hpp"
 #include "node/executors/remote_blocks.hpp"
 #include "storage/ledger/rows.hpp"
 #include "storage/ledger/trie_rows.hpp"

@@ -7,9 +7,9 @@
 
 #include "base/metrics.hpp"
 #include "crypto/device_requests.hpp"
-#include "node/group/envelope.hpp"
+#include "node/group/peers/envelope.hpp"
 #include "node/group/header_signatures.hpp"
-#include "node/group/peers.hpp"
+#include "node/group/peers/peers.hpp"
 
 namespace hanse::node {
 

@@ -4,7 +4,7 @@
 
 #include "base/check.hpp"
 #include "base/rotation_plant.hpp"
-#include "node/group/envelope.hpp"
+#include "node/group/peers/envelope.hpp"
 #include "protocol/rotation.hpp"
 
 namespace hanse::node {

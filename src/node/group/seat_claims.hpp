@@ -4,7 +4,7 @@
 // sealers again and again. The claim bypasses the node's own pool, which may be full. On the group strand.
 #pragma once
 
-#include "node/group/network.hpp"
+#include "node/group/peers/network.hpp"
 #include "protocol/group_config.hpp"
 
 namespace hanse::node {

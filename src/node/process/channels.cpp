@@ -5,7 +5,7 @@
 #include "fabric/service/backup.hpp"
 #include "fabric/service/examine.hpp"
 #include "fabric/service/service.hpp"
-#include "node/folder/copy_request.hpp"
+#include "node/folder/recovery/copy_request.hpp"
 
 namespace hanse::node {
 namespace {

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "node/folder/channel_reports.hpp"
-#include "node/folder/restore_backup.hpp"
+#include "node/folder/recovery/restore_backup.hpp"
 
 namespace hanse::fabric {
 class Service;

@@ -7,7 +7,7 @@
 namespace hanse::node {
 namespace {
 
-constexpr std::uint8_t kDigest = 0x30, kText = 0x31;  // beside the kinds of node/group/envelope.cpp
+constexpr std::uint8_t kDigest = 0x30, kText = 0x31;  // beside the kinds of node/group/peers/envelope.cpp
 constexpr std::size_t kTextBytesMax = 512u << 10;     // fits every frame; a longer genesis is cut
 constexpr std::size_t kPeersMax = 4'096, kDifferenceBytesMax = 400;
 constexpr std::string_view kTextAwaited = "the digests differ";

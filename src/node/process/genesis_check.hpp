@@ -8,7 +8,7 @@
 #include <mutex>
 #include <set>
 
-#include "node/group/network.hpp"
+#include "node/group/peers/network.hpp"
 #include "protocol/genesis.hpp"
 
 namespace hanse::node {

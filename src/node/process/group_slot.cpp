@@ -3,7 +3,7 @@
 #include "node/process/group_slot.hpp"
 
 #include "crypto/key_file.hpp"
-#include "node/folder/copy_request.hpp"
+#include "node/folder/recovery/copy_request.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/ledger_location.hpp"
 #include "node/folder/open_store.hpp"

@@ -5,7 +5,7 @@
 
 #include "access/amop/amop.hpp"
 #include "access/gateway/device_identity.hpp"
-#include "access/net/tls.hpp"
+#include "access/net/tls/tls.hpp"
 #include "computing/executor/code_caches.hpp"
 #include "fabric/service/service.hpp"
 #include "management/console/console.hpp"

@@ -13,7 +13,7 @@
 #include "access/gateway/hello.hpp"
 #include "base/hex.hpp"
 #include "base/source_dir.hpp"
-#include "node/group/envelope.hpp"
+#include "node/group/peers/envelope.hpp"
 
 namespace hanse::node {
 namespace {

@@ -4,7 +4,7 @@
 
 #include "access/site/service_listener.hpp"
 #include "base/cores.hpp"
-#include "crypto/x509.hpp"
+#include "crypto/x509/x509.hpp"
 #include "node/executors/executors.hpp"
 
 namespace hanse::node {

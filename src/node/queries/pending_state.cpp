@@ -5,7 +5,7 @@
 #include <chrono>
 #include <map>
 
-#include "computing/executor/trace.hpp"
+#include "computing/executor/calls/trace.hpp"
 
 namespace hanse::node {
 namespace {

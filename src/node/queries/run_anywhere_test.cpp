@@ -6,7 +6,7 @@
 #include <set>
 
 #include "node/executors/test_site.hpp"
-#include "node/group/group_metrics.hpp"
+#include "node/group/health/group_metrics.hpp"
 #include "node/queries/node_service.hpp"
 #include "node/runtime/threads.hpp"
 

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include "node/queries/state_point.hpp"
 
-#include "protocol/any_sender.hpp"
+#include "protocol/transactions/any_sender.hpp"
 #include "storage/ledger/state_history.hpp"
 
 namespace hanse::node {

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // What clients ask of the state: accounts, slots, calls.
 #include "codec/tars.hpp"
-#include "computing/executor/overridden_state.hpp"
+#include "computing/executor/calls/overridden_state.hpp"
 #include "computing/tracing/console.hpp"
 #include "node/queries/node_service.hpp"
 #include "node/queries/run_anywhere.hpp"

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "computing/executor/make_header.hpp"
-#include "protocol/native_transaction.hpp"
-#include "protocol/web3_transaction.hpp"
+#include "protocol/transactions/native_transaction.hpp"
+#include "protocol/transactions/web3_transaction.hpp"
 #include "scheduling/ordering/commit.hpp"
 #include "storage/commitment/test_state.hpp"
 #include "storage/ledger/ledger.hpp"

@@ -4,7 +4,7 @@
 
 #include <chrono>
 
-#include "computing/executor/simulate.hpp"
+#include "computing/executor/calls/simulate.hpp"
 
 namespace hanse::node {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <map>
 
-#include "node/group/group_metrics.hpp"
+#include "node/group/health/group_metrics.hpp"
 #include "node/queries/node_service.hpp"
 
 namespace hanse::node {

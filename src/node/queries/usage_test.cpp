@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include "node/queries/usage.hpp"
 
-#include "protocol/tars_native.hpp"
+#include "protocol/transactions/tars_native.hpp"
 #include "storage/ledger/test_block.hpp"
 
 namespace hanse::node {

@@ -11,7 +11,7 @@
 
 namespace hanse::node::snapshot {
 
-constexpr std::uint8_t kQuestionKind = 0x40, kAnswerKind = 0x41;  // beside the kinds of node/group/envelope.cpp
+constexpr std::uint8_t kQuestionKind = 0x40, kAnswerKind = 0x41;  // beside the kinds of node/group/peers/envelope.cpp
 constexpr std::size_t kAskedMax = 256;                            // parts, codes or blocks in one question
 constexpr std::size_t kAnswerBytes = 1u << 20;                    // with so many an answer ends
 

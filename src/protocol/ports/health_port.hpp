@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The health port: what is wrong with a node and its group, as its operator is told. One place judges
-// (node/group/health.hpp); the pages of the metrics port, the metrics, the log and the commands say what it found.
+// (node/group/health/health.hpp); the pages of the metrics port, the metrics, the log and the commands say what it found.
 #pragma once
 
 #include <array>

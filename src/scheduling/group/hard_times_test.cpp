@@ -93,7 +93,7 @@ TEST(HardTimes, AsksForManyBodiesInPiecesAndEverMoreSeldom) {
                          Bytes{1}});
   const auto first = those<BodyRequest>(node.tick(100));
   ASSERT_EQ(first.size(), 2u);
-  EXPECT_EQ(first[0].hashes.size(), 10'000u);  // node/group/envelope.hpp takes no more
+  EXPECT_EQ(first[0].hashes.size(), 10'000u);  // node/group/peers/envelope.hpp takes no more
   EXPECT_EQ(first[1].hashes.size(), 2'000u);
   EXPECT_LE(those<BodyRequest>(node.tick(5'000)).size(), 2 * 6u);
 }

@@ -22,7 +22,7 @@ struct PoolLimits {
   std::uint64_t nonce_gap_max = 1'000;         // web3: how far above the account nonce
 };
 
-// A block must fit one message to a node that catches up (node/group/envelope.hpp), with what stands beside each
+// A block must fit one message to a node that catches up (node/group/peers/envelope.hpp), with what stands beside each
 // transaction in it. Who proposes stays well below what others refuse: parts of a transaction that nobody signed may be
 // longer elsewhere.
 inline constexpr std::size_t kBesideBytes = 100;

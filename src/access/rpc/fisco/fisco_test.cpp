@@ -6,7 +6,7 @@
 #include "access/rpc/fisco/errors.hpp"
 #include "access/rpc/fisco/shapes.hpp"
 #include "protocol/checksum_address.hpp"
-#include "protocol/tars_native.hpp"
+#include "protocol/transactions/tars_native.hpp"
 
 namespace hanse::rpc {
 namespace {

@@ -4,8 +4,8 @@
 
 #include "base/hex.hpp"
 #include "protocol/checksum_address.hpp"
-#include "protocol/tars_native.hpp"
-#include "protocol/web3_transaction.hpp"
+#include "protocol/transactions/tars_native.hpp"
+#include "protocol/transactions/web3_transaction.hpp"
 
 namespace hanse::rpc::fisco {
 namespace {

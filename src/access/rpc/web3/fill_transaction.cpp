@@ -5,7 +5,7 @@
 #include "access/rpc/web3/errors.hpp"
 #include "access/rpc/web3/handlers.hpp"
 #include "access/rpc/web3/shapes.hpp"
-#include "protocol/web3_transaction.hpp"
+#include "protocol/transactions/web3_transaction.hpp"
 
 namespace hanse::rpc::web3 {
 namespace {

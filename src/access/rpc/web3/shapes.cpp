@@ -5,7 +5,7 @@
 #include "base/hex.hpp"
 #include "protocol/created_address.hpp"
 #include "protocol/ethereum_header.hpp"
-#include "protocol/web3_transaction.hpp"
+#include "protocol/transactions/web3_transaction.hpp"
 
 namespace hanse::rpc::web3 {
 namespace {

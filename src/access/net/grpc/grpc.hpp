@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// gRPC over HTTP/2, by nghttp2: every call is a stream of messages each way and a status at the end. A server, a client
+// and their streams live on one loop, and are used from its thread alone. No handler is called from within a call to
+// this interface. They may be destroyed on the loop, or after it has stopped.
+#pragma once
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+
+#include "access/net/address.hpp"
+#include "access/net/io.hpp"
+#include "access/net/tls/tls.hpp"
+
+namespace hanse::net {
+
+enum class GrpcCode : std::uint8_t {
+  ok = 0,
+  cancelled = 1,
+  unknown = 2,
+  invalid_argument = 3,
+  deadline_exceeded = 4,
+  not_found = 5,
+  permission_denied = 7,
+  resource_exhausted = 8,
+  failed_precondition = 9,
+  aborted = 10,
+  unimplemented = 12,
+  internal = 13,
+  unavailable = 14,
+};
+
+struct GrpcStatus {
+  GrpcCode code = GrpcCode::ok;
+  std::string message;
+  std::string details;  // a google.rpc.Status
+};
+
+// Returns the bytes that the message and the details of a status take in HTTP/2 trailers.
+std::size_t encoded_size(const GrpcStatus& status);
+
+using GrpcAnswer = std::expected<std::string, GrpcStatus>;
+using GrpcReply = std::move_only_function<void(GrpcAnswer)>;
+
+inline constexpr std::size_t kGrpcMessageBytesMax = 100u << 20;
+
+class GrpcConnection;
+
+// Shared by its connection, until it ends, and by whoever answers it.
+class GrpcStream {
+ public:
+  // Set before the loop goes on. All are dropped at the end, so they may hold the stream.
+  std::function<void(std::string)> on_message;
+  std::function<void()> on_half_close;            // the client has sent all
+  std::function<void()> on_drained;               // nothing is queued
+  std::function<void(const GrpcStatus&)> on_end;  // once, for any reason
+
+  // Each does nothing once the stream has been finished or has ended.
+  void send(std::string_view message);
+  void finish(GrpcStatus status = {});  // after what is queued; a client sends no status
+  void cancel(GrpcStatus why = {GrpcCode::cancelled, "the call was cancelled"});
+
+  bool is_open() const { return connection_ != nullptr && !last_status_; }
+  std::size_t queued_bytes() const { return out_.size() - out_sent_; }
+  const TlsPeer& peer() const { return *peer_; }  // on a server; empty without a client's certificate
+  // Returns the largest encoded_size() of a status that the client accepts. A larger status is truncated.
+  std::size_t status_bytes_max() const;
+
+ private:
+  friend class GrpcConnection;
+
+  GrpcConnection* connection_ = nullptr;  // null: it has ended
+  std::shared_ptr<const TlsPeer> peer_;   // shared with the connection
+  std::int32_t id_ = 0;
+  std::string path_, in_, out_;
+  std::size_t out_sent_ = 0;
+  bool has_begun_answer_ = false, is_cancelled_ = false;
+  std::optional<GrpcStatus> last_status_;   // to send
+  std::optional<GrpcStatus> final_status_;  // for on_end
+  std::optional<std::chrono::steady_clock::time_point> deadline_;
+};
+
+using GrpcStreamPtr = std::shared_ptr<GrpcStream>;
+using GrpcHandler = std::function<void(const GrpcStreamPtr&)>;
+using GrpcMethods = std::map<std::string, GrpcHandler, std::less<>>;  // by path: "/package.Service/Method"
+
+// For a method that takes one message.
+GrpcHandler with_request(std::function<void(const GrpcStreamPtr&, std::string request)> handler);
+// Sends the one answer of a call, or its failure.
+void answer(GrpcStream& stream, GrpcAnswer answer);
+
+// A server asks for a client's certificate, and takes any or none: what it means is the handler's affair.
+Result<std::shared_ptr<const TlsContext>> grpc_server_tls(const PemFile& certificate, const PemFile& key);
+// Creates a server context whose handshake fails unless the client has a certificate from one of `client_cas`.
+Result<std::shared_ptr<const TlsContext>> grpc_mutual_tls(const PemFile& client_cas, const PemFile& certificate,
+                                                          const PemFile& key);
+// A client checks the server against `authorities`, and against `host` unless that is empty.
+Result<std::shared_ptr<const TlsContext>> grpc_client_tls(const PemFile& authorities, const std::string& host,
+                                                          const PemFile& certificate, const PemFile& key);
+
+struct GrpcServerConfig {
+  HostPort address;
+  std::shared_ptr<const TlsContext> tls;        // none: plain
+  std::size_t connection_count_max = 4096;      // then a new one takes the place of one without calls
+  std::size_t incoming_bytes_max = 512u << 20;  // of messages that have come in part, on all connections
+  std::chrono::seconds arrival_time{60};        // of a message that has begun, and a second more for each 128 KiB
+};
+
+class GrpcServer {
+ public:
+  // Errors: bad_config (host), io (the port is taken).
+  static Result<std::unique_ptr<GrpcServer>> start(IoLoop& loop, GrpcServerConfig config, GrpcMethods methods);
+  ~GrpcServer();
+  std::uint16_t port() const;
+  // Uses `tls` for new connections. Open connections are not affected.
+  void set_tls(std::shared_ptr<const TlsContext> tls);
+
+ private:
+  struct Impl;
+  explicit GrpcServer(std::shared_ptr<Impl> impl) : impl_(std::move(impl)) {}
+  std::shared_ptr<Impl> impl_;  // second owner: the accept that waits
+};
+
+// Connects at its first call, and again after the connection was lost.
+class GrpcClient {
+ public:
+  GrpcClient(IoLoop& loop, HostPort address, std::shared_ptr<const TlsContext> tls)
+      : loop_(loop), address_(std::move(address)), tls_(std::move(tls)) {}
+  GrpcClient(const GrpcClient&) = delete;
+  ~GrpcClient();  // its streams end, later
+
+  GrpcStreamPtr open(const std::string& path, std::optional<std::chrono::milliseconds> time_max = {});
+  // Replies with the first message that comes back.
+  void call(const std::string& path, std::string_view request, std::chrono::milliseconds time_max, GrpcReply reply);
+  const HostPort& address() const { return address_; }
+
+ private:
+  IoLoop& loop_;
+  const HostPort address_;
+  const std::shared_ptr<const TlsContext> tls_;
+  std::shared_ptr<GrpcConnection> connection_;  // second owners: its reads and writes
+};
+
+}  // namespace hanse::net

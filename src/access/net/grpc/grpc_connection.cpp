@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The socket's side of a connection. nghttp2 is asked for its bytes once for all that a turn of the loop has queued.
+#include "access/net/grpc/grpc_connection.hpp"
+
+#include <netinet/tcp.h>
+
+#include <boost/asio/write.hpp>
+
+#include "base/check.hpp"
+
+namespace hanse::net {
+namespace {
+
+constexpr std::size_t kReadBytes = 64u << 10, kRecordBytes = 16u << 10, kWriteBytes = 256u << 10;
+constexpr std::uint32_t kStreamsMax = 10'000, kWindowBytes = 8u << 20, kHeaderBytesMax = 64u << 10;
+constexpr auto kFirstWordWithin = std::chrono::seconds(10);
+constexpr auto kWatchEvery = std::chrono::milliseconds(250);
+
+// gRPC servers hang up on clients that ping often, so the kernel finds out whether the other machine is gone.
+void keep_alive(int descriptor) {
+  const auto set = [descriptor](int level, int name, int value) {
+    ::setsockopt(descriptor, level, name, &value, sizeof value);
+  };
+  set(IPPROTO_TCP, TCP_NODELAY, 1), set(SOL_SOCKET, SO_KEEPALIVE, 1);
+  set(IPPROTO_TCP, TCP_KEEPIDLE, 10), set(IPPROTO_TCP, TCP_KEEPINTVL, 5), set(IPPROTO_TCP, TCP_USER_TIMEOUT, 30'000);
+}
+
+}  // namespace
+
+GrpcConnection::GrpcConnection(IoLoop& loop, TlsRole role, std::shared_ptr<GrpcShared> shared)
+    : loop_(loop), is_server_(role == TlsRole::accepted), shared_(std::move(shared)), socket_(loop.context().io) {
+  if (shared_->config.tls) tls_.emplace(shared_->config.tls, role);
+  shared_->connections.insert(this);
+  nghttp2_option* options = nullptr;
+  CHECK(nghttp2_option_new(&options) == 0);
+  nghttp2_option_set_no_closed_streams(options, 1);
+  CHECK((is_server_ ? nghttp2_session_server_new2 : nghttp2_session_client_new2)(&session_, callbacks(), this,
+                                                                                 options) == 0);
+  nghttp2_option_del(options);
+  const nghttp2_settings_entry settings[] = {{NGHTTP2_SETTINGS_MAX_CONCURRENT_STREAMS, kStreamsMax},
+                                             {NGHTTP2_SETTINGS_INITIAL_WINDOW_SIZE, kWindowBytes},
+                                             {NGHTTP2_SETTINGS_MAX_HEADER_LIST_SIZE, kHeaderBytesMax},
+                                             {NGHTTP2_SETTINGS_ENABLE_PUSH, 0}};
+  CHECK(nghttp2_submit_settings(session_, 0, settings, is_server_ ? 3 : 4) == 0);
+  CHECK(nghttp2_session_set_local_window_size(session_, 0, 0, 2 * kWindowBytes) == 0);
+}
+
+GrpcConnection::~GrpcConnection() {
+  for (const auto& [id, stream] : streams_) stream->connection_ = nullptr;
+  for (const auto& [id, stream] : streams_)
+    stream->on_message = {}, stream->on_half_close = {}, stream->on_drained = {}, stream->on_end = {};
+  nghttp2_session_del(session_);
+  shared_->connections.erase(this);
+}
+
+void GrpcConnection::watch() {
+  if (is_closed_) return;
+  const auto now = Clock::now();
+  if (shared_->has_stopped) return close("the connection was closed");
+  if (!has_heard_ && now - made_at_ > kFirstWordWithin) return close("no answer within 10 s");
+  is_watching_ = !is_server_ || !has_heard_ || incoming_bytes_ > 0;
+  if (!is_watching_) return;
+  for (const auto& [id, stream] : streams_)
+    if (stream->deadline_ && *stream->deadline_ < now)
+      reset(*stream,
+            {GrpcCode::deadline_exceeded, is_server_ ? "a message did not arrive in time" : "no answer in time"});
+  loop_.after(kWatchEvery, [self = shared_from_this()] { self->watch(); });
+}
+
+void GrpcConnection::begin(Tcp::socket socket) {
+  if (is_closed_) return;
+  socket_ = std::move(socket);
+  keep_alive(socket_.native_handle());
+  received_.resize(kReadBytes);
+  is_ready_ = !tls_;
+  if (const auto taken = take({}); !taken) return close(taken.error().text);
+  flush();
+  read();
+}
+
+void GrpcConnection::read() {
+  socket_.async_read_some(asio::buffer(received_), [self = shared_from_this()](ErrorCode error, std::size_t count) {
+    if (self->is_closed_) return;
+    if (error || self->shared_->has_stopped) return self->close("the connection was closed");
+    const auto taken = self->take(BytesView(self->received_).first(count));
+    if (!taken) return self->flush(), self->close(taken.error().text);
+    if (!self->is_watching_ && self->incoming_bytes_ > 0) self->watch();
+    self->flush_soon();
+    self->read();
+  });
+}
+
+Result<void> GrpcConnection::take(BytesView received) {
+  if (!tls_) return take_plain(received);
+  tls_->feed(received);
+  for (std::array<std::uint8_t, kRecordBytes> record;;) {
+    const auto count = tls_->read(record);
+    if (!count) return pass(count);
+    if (!is_ready_ && tls_->is_established()) is_ready_ = true, peer_ = std::make_shared<TlsPeer>(tls_->peer());
+    if (tls_->out().size() > 2 * kWriteBytes) return fail(Code::too_large, "the other side does not read");
+    if (*count == 0) return {};
+    if (auto taken = take_plain(BytesView(record).first(*count)); !taken) return taken;
+  }
+}
+
+Result<void> GrpcConnection::take_plain(BytesView bytes) {
+  const ssize_t used = bytes.empty() ? 0 : nghttp2_session_mem_recv(session_, bytes.data(), bytes.size());
+  if (used < 0) return fail(Code::bad_frame, "HTTP/2: {}", nghttp2_strerror(static_cast<int>(used)));
+  return {};
+}
+
+void GrpcConnection::flush_soon() {
+  if (std::exchange(is_flush_due_, true)) return;
+  loop_.post([self = shared_from_this()] {
+    self->is_flush_due_ = false;
+    self->flush();
+  });
+}
+
+void GrpcConnection::flush() {
+  if (is_closed_ || is_writing_ || !socket_.is_open()) return;
+  plain_.clear(), sending_.clear();
+  while (is_ready_ && plain_.size() < kWriteBytes) {
+    const std::uint8_t* data = nullptr;
+    const ssize_t count = nghttp2_session_mem_send(session_, &data);
+    if (count < 0) return close(nghttp2_strerror(static_cast<int>(count)));
+    if (count == 0) break;
+    append(plain_, {data, static_cast<std::size_t>(count)});
+  }
+  if (tls_) tls_->write(plain_);
+  sending_.swap(tls_ ? tls_->out() : plain_);
+  for (const GrpcStreamPtr& stream : std::exchange(drained_, {}))
+    if (stream->is_open() && stream->on_drained) stream->on_drained();
+  if (sending_.empty()) {
+    if (nghttp2_session_want_read(session_) == 0) close("the connection has ended");
+    return;
+  }
+  is_writing_ = true;
+  asio::async_write(socket_, asio::buffer(sending_), [self = shared_from_this()](ErrorCode error, std::size_t) {
+    self->is_writing_ = false;
+    if (error) self->close("the connection was closed");
+    else self->flush();
+  });
+}
+
+void GrpcConnection::close(const std::string& why) {
+  if (std::exchange(is_closed_, true)) return;
+  shared_->connections.erase(this);
+  ErrorCode ignored;
+  std::ignore = socket_.close(ignored);
+  for (const auto& [id, stream] : streams_) stream->connection_ = nullptr;
+  for (const auto& [id, stream] : std::exchange(streams_, {})) end(*stream, {GrpcCode::unavailable, why});
+}
+
+}  // namespace hanse::net

@@ -1,0 +1,289 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "access/net/tls/tls.hpp"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "access/net/tls/tls_session.hpp"
+#include "base/check.hpp"
+#include "crypto/pem_file.hpp"
+
+namespace hanse::net {
+namespace {
+
+constexpr std::size_t kRecordBytes = 1u << 14;
+
+Hash hash_of_certificate(const X509* certificate) {
+  Hash hash;
+  unsigned int size = Hash::kSize;
+  CHECK(X509_digest(certificate, EVP_sha256(), hash.bytes.data(), &size) == 1 && size == Hash::kSize);
+  return hash;
+}
+
+Error describe(const std::string& reason) {
+  if (reason.find("did not return a certificate") != std::string::npos)
+    return {Code::bad_certificate, "the peer shows no certificate"};
+  if (reason.find("no certificates returned") != std::string::npos)
+    return {Code::bad_certificate, "the peer does not show the two certificates of TLCP"};
+  if (reason.find("alert protocol version") != std::string::npos)
+    return {Code::bad_certificate, "the peer does not take our protocol: compare `protocols` and the certificates"};
+  if (reason.find("alert") != std::string::npos &&
+      (reason.find("certificate") != std::string::npos || reason.find("unknown ca") != std::string::npos))
+    return {Code::bad_certificate, fmt::format("the peer refuses our certificate: {}", reason)};
+  return {Code::bad_frame, fmt::format("TLS: {}", reason)};
+}
+
+// Of what we show in that protocol.
+TlsVerdict judge_own(const TlsTrust& trust, const TlsCredentials& own, TlsProtocol protocol, TlsTrust::Time time) {
+  const auto& chain = protocol == TlsProtocol::tls ? own.standard_chain : own.sm_chain;
+  TlsVerdict verdict = trust.judge_issuers(own.shown_in(protocol), chain, time);
+  if (verdict.good() && protocol == TlsProtocol::tlcp)
+    verdict = trust.judge_issuers(own.encryption.certificate.get(), chain, time);
+  return verdict.good() ? trust.judge_use(own.shown_in(protocol)) : verdict;
+}
+
+// The fatal alert protocol_version, in a record that such a client reads.
+Bytes refusal_of(TlsProtocol protocol) {
+  const std::uint8_t version = protocol == TlsProtocol::tlcp ? 1 : 3;
+  return {21, version, version, 0, 2, 2, 70};
+}
+
+Result<void> read_texts(const TlsFiles& files, const std::vector<PemFile*>& wanted) {
+  for (PemFile* file : wanted) {
+    auto text = file == &files.key ? read_open_key_file(file->path) : read_pem_file(file->path);
+    if (!text) return pass(text);
+    file->text = std::move(*text);
+  }
+  return {};
+}
+
+}  // namespace
+
+std::size_t TlsPipe::take(std::span<std::uint8_t> into) {
+  const std::size_t count = std::min(in.size(), into.size());
+  std::copy_n(in.data(), count, into.data());
+  in = in.subspan(count);
+  return count;
+}
+
+std::string revocation_file(const std::string& ca_file) {
+  return std::filesystem::path(ca_file).replace_filename("crl.pem").string();
+}
+
+std::string TlsPeer::name() const {
+  const std::size_t begin = subject.find("CN="), end = subject.find(',', begin);
+  return begin == subject.npos ? subject : subject.substr(begin + 3, end == subject.npos ? end : end - begin - 3);
+}
+
+TlsContext::TlsContext() = default;
+
+Result<std::shared_ptr<const TlsContext>> TlsContext::from_files(const std::string& ca_file,
+                                                                 const std::string& cert_file,
+                                                                 const std::string& key_file, TlsPeers peers,
+                                                                 const std::string& other_ca_file,
+                                                                 const std::vector<std::string>& protocols) {
+  TlsFiles files{.authorities = {ca_file}, .certificate = {cert_file}, .key = {key_file}};
+  if (!protocols.empty()) files.protocols = protocols;
+  std::vector<PemFile*> wanted{&files.authorities, &files.certificate, &files.key};
+  std::error_code ignored;
+  if (const std::string lists = revocation_file(ca_file);
+      std::filesystem::exists(std::filesystem::symlink_status(lists, ignored))) {
+    wanted.push_back(&(files.revocation_lists = {lists}));
+    if (!other_ca_file.empty() && other_ca_file != ca_file)
+      wanted.push_back(&(files.other_authorities = {other_ca_file}));
+  }
+  const auto read = read_texts(files, wanted);
+  return read ? from(std::move(files), peers) : pass(read);
+}
+
+Result<std::shared_ptr<const TlsContext>> TlsContext::for_browsers(const std::string& cert_file,
+                                                                   const std::string& key_file) {
+  TlsFiles files{.certificate = {cert_file}, .key = {key_file}};
+  files.protocols = {"tls", "tls-sm"};
+  for (const TlcpSuite& suite : kTlcpSuites)
+    if (!suite.is_ephemeral) files.protocols->emplace_back(suite.name);  // the others need a client's certificate
+  const auto read = read_texts(files, {&files.certificate, &files.key});
+  return read ? from(std::move(files), TlsPeers::browsers) : pass(read);
+}
+
+Result<std::shared_ptr<const TlsContext>> TlsContext::from(TlsFiles files, TlsPeers peers) {
+  ERR_clear_error();
+  std::shared_ptr<TlsContext> made(new TlsContext);
+  auto trust = TlsTrust::from(files, peers);
+  if (!trust) return pass(trust);
+  auto own = TlsCredentials::from(files.certificate, files.key);
+  if (!own) return pass(own);
+  made->trust_ = std::make_unique<const TlsTrust>(std::move(*trust));
+  made->own_ = std::make_unique<const TlsCredentials>(std::move(*own));
+  const auto items =
+      files.protocols.value_or(std::vector<std::string>(kTlsProtocolNames.begin(), kTlsProtocolNames.end()));
+  for (const std::string& item : items) {
+    const auto protocol = protocol_named(item);
+    if (!protocol) return fail(Code::bad_config, "there is no protocol {}", item);
+    if (const auto offered = made->offer(*protocol, tlcp_suites_in(items)); !offered)
+      return fail(Code::bad_config, "{}: the certificate cannot be used: {}", files.certificate.path,
+                  offered.error().text);
+  }
+  if (made->offers_.empty())
+    return fail(Code::bad_certificate, "{} has {} SM2 certificates, so it is of no use for `protocols = {}`",
+                files.certificate.path, made->own_->signing.certificate ? "only" : "no", fmt::join(items, ", "));
+  made->files_ = std::move(files);
+  return made;
+}
+
+TlsContext::~TlsContext() = default;
+
+Result<void> TlsContext::offer(TlsProtocol protocol, const std::string& tlcp_suites) {
+  const X509* const shown = own_->shown_in(protocol);
+  if (!shown || find(protocol)) return {};
+  auto method = protocol == TlsProtocol::tls ? openssl_method(*own_, *trust_)
+                                             : tongsuo_method(*own_, *trust_, protocol, tlcp_suites);
+  if (!method) return pass(method);
+  offers_.push_back({protocol, hash_of_certificate(shown), std::move(*method)});
+  return {};
+}
+
+const TlsContext::Offer* TlsContext::find(TlsProtocol protocol) const {
+  const auto found = std::ranges::find(offers_, protocol, &Offer::protocol);
+  return found == offers_.end() ? nullptr : &*found;
+}
+
+ssl_ctx_st* TlsContext::native() const {
+  const Offer* const offer = find(TlsProtocol::tls);
+  return offer ? offer->method->native() : nullptr;
+}
+
+std::vector<Hash> TlsContext::certificate_hashes() const {
+  std::vector<Hash> hashes;
+  std::ranges::transform(offers_, std::back_inserter(hashes), &Offer::certificate_hash);
+  return hashes;
+}
+
+Result<void> TlsContext::check_own_certificate() const {
+  for (const Offer& offer : offers_)
+    if (const TlsVerdict verdict = judge_own(*trust_, *own_, offer.protocol, TlsTrust::Time::counts); !verdict.good())
+      return std::unexpected(verdict.explain());
+  return {};
+}
+
+bool TlsContext::is_own_authority_known() const {
+  return std::ranges::all_of(offers_, [this](const Offer& offer) {
+    const int code = judge_own(*trust_, *own_, offer.protocol, TlsTrust::Time::does_not_count).code;
+    return code == X509_V_OK || code == X509_V_ERR_CERT_REVOKED || code == X509_V_ERR_INVALID_PURPOSE;
+  });
+}
+
+TlsEngine::TlsEngine(std::shared_ptr<const TlsContext> context, TlsRole role, std::uint64_t records_per_key)
+    : origin_(std::move(context)), judge_(origin_), records_per_key_(records_per_key) {
+  pipe_.trust = judge_->trust_.get();
+  if (role == TlsRole::accepted) return;
+  offer_ = &origin_->offers_.front();
+  session_ = offer_->method->begin(role, pipe_);
+}
+
+TlsEngine::~TlsEngine() = default;
+
+void TlsEngine::feed(BytesView ciphertext) {
+  CHECK(pipe_.in.empty());
+  if (session_) hello_ = Bytes();
+  pipe_.in = ciphertext;
+}
+
+// Both kinds of TLS have one form of hello, so either answers where the other is not spoken.
+Result<void> TlsEngine::begin_by_hello() {
+  if (!hello_.empty() || !protocol_of_hello(pipe_.in)) append(hello_, std::exchange(pipe_.in, {}));
+  const BytesView received = hello_.empty() ? pipe_.in : BytesView(hello_);
+  const auto protocol = protocol_of_hello(received);
+  if (!protocol) return {};
+  pipe_.in = received;
+  offer_ = origin_->find(*protocol);
+  if (!offer_ && protocol != TlsProtocol::tlcp)
+    offer_ = origin_->find(protocol == TlsProtocol::tls ? TlsProtocol::tls_sm : TlsProtocol::tls);
+  if (offer_) {
+    session_ = offer_->method->begin(TlsRole::accepted, pipe_);
+    return {};
+  }
+  broken_ = true;
+  pipe_.in = {};
+  pipe_.out = refusal_of(*protocol);
+  return fail(Code::bad_certificate, "it came with {}, {}", name_of(*protocol),
+              origin_->own_->shown_in(*protocol) ? "which `protocols` does not allow on this port"
+                                                 : "for which this port has no certificate");
+}
+
+Error TlsEngine::failure(bool is_closed) {
+  if (is_closed) return {Code::unreachable, "the peer closed the session"};
+  broken_ = true;
+  const std::string reason = session_->take_reason();
+  return pipe_.certificate_problem ? *pipe_.certificate_problem : describe(reason);
+}
+
+Result<bool> TlsEngine::handshake() {
+  if (!session_)
+    if (const auto begun = begin_by_hello(); !begun) return pass(begun);
+  using enum TlsSession::Status;
+  const TlsSession::Status status = session_ ? session_->handshake() : wants_more;
+  if (status == done || status == wants_more) return status == done;
+  return std::unexpected(failure(status == closed));
+}
+
+Result<void> TlsEngine::judge_by(std::shared_ptr<const TlsContext> context) {
+  if (context == judge_) return {};
+  judge_ = std::move(context);
+  pipe_.trust = judge_->trust_.get();
+  const TlsVerdict verdict = session_ ? session_->judge_again() : TlsVerdict();
+  if (!verdict.good()) return std::unexpected(verdict.explain());
+  return {};
+}
+
+Result<std::size_t> TlsEngine::read(std::span<std::uint8_t> plaintext) {
+  if (!is_established()) {
+    const auto established = handshake();
+    if (!established) return pass(established);
+    if (!*established) return std::size_t{0};
+  }
+  using enum TlsSession::Status;
+  std::size_t count = 0;
+  const TlsSession::Status status = session_->read(plaintext, count);
+  if (status == done) return count;
+  if (status != wants_more) return std::unexpected(failure(status == closed));
+  if (is_established()) return std::size_t{0};
+  broken_ = true;   // nothing could be written until the rest of the message came, if ever
+  return fail(Code::bad_frame, "TLS: a message after the handshake came in pieces");
+}
+
+void TlsEngine::write(BytesView plaintext) {
+  if (plaintext.empty() || broken_) return;
+  records_ += 1 + plaintext.size() / kRecordBytes;
+  if (records_ > records_per_key_ && session_->renew_key()) records_ = 0;  // it leaves with what is written next
+  broken_ = !session_->write(plaintext);
+  if (protocol() == TlsProtocol::tlcp && (bytes_ += plaintext.size()) > records_per_key_ * kRecordBytes) close();
+}
+
+bool TlsEngine::is_established() const { return session_ && session_->is_established(); }
+
+void TlsEngine::close() {
+  if (!broken_ && is_established()) session_->close();
+  broken_ = true;
+}
+
+std::string TlsEngine::suite() const { return session_->suite(); }
+
+TlsPeer TlsEngine::peer() const {
+  const X509* certificate = session_->peer_certificate();
+  if (!certificate) return {};  // only where clients need none
+  TlsPeer peer{hash_of_certificate(certificate), {}, subject_of(certificate)};
+  peer.issuer = x509::common_name(X509_get_issuer_name(certificate));
+  peer.serial = x509::hex_of(X509_get0_serialNumber(certificate));
+  unsigned char* key = nullptr;
+  const int size = i2d_X509_PUBKEY(X509_get_X509_PUBKEY(certificate), &key);
+  CHECK(size > 0);
+  peer.public_key.assign(key, key + size);
+  OPENSSL_free(key);
+  return peer;
+}
+
+Hash TlsEngine::export_key(std::string_view label) const { return session_->export_key(label); }
+
+}  // namespace hanse::net

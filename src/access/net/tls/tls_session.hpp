@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What a TlsEngine asks of the library that speaks a protocol: OpenSSL for TLS (tls_openssl.cpp), Tongsuo for the two
+// with SM2 (tls_tongsuo.cpp). For the sources of this module.
+#pragma once
+
+#include "access/net/tls/tls_credentials.hpp"
+#include "access/net/tls/tls_trust.hpp"
+
+namespace hanse::net {
+
+// Reads from the engine's pipe and writes to it, and notes there what is wrong with a certificate.
+class TlsSession {
+ public:
+  enum class Status : std::uint8_t { done, wants_more, closed, failed };
+
+  virtual ~TlsSession() = default;
+  virtual Status handshake() = 0;
+  virtual Status read(std::span<std::uint8_t> plaintext, std::size_t& count) = 0;
+  virtual std::string take_reason() = 0;        // of the failure just before
+  virtual bool write(BytesView plaintext) = 0;  // false: the session is lost
+  virtual bool renew_key() = 0;                 // false: the protocol cannot
+  virtual void close() = 0;
+  virtual bool is_established() const = 0;
+  virtual TlsVerdict judge_again() = 0;  // the pipe has another trust; the time of certificates does not count
+  virtual const X509* peer_certificate() const = 0;
+  virtual std::string suite() const = 0;
+  virtual Hash export_key(std::string_view label) const = 0;
+};
+
+// One protocol with our certificates for it. It outlives its sessions.
+class TlsMethod {
+ public:
+  virtual ~TlsMethod() = default;
+  virtual std::unique_ptr<TlsSession> begin(TlsRole role, TlsPipe& pipe) const = 0;
+  virtual ssl_ctx_st* native() const { return nullptr; }
+};
+
+// Errors: bad_config, with the library's reason.
+Result<std::unique_ptr<TlsMethod>> openssl_method(const TlsCredentials& own, const TlsTrust& trust);
+Result<std::unique_ptr<TlsMethod>> tongsuo_method(const TlsCredentials& own, const TlsTrust& trust,
+                                                  TlsProtocol protocol, const std::string& tlcp_suites);
+
+}  // namespace hanse::net

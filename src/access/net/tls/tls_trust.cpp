@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "access/net/tls/tls_trust.hpp"
+
+#include <openssl/x509v3.h>
+
+#include "access/net/tls/tls_credentials.hpp"
+#include "base/check.hpp"
+
+namespace hanse::net {
+namespace {
+
+using StoreContext = OpensslHandle<X509_STORE_CTX, X509_STORE_CTX_free>;
+
+void free_stack(STACK_OF(X509) * stack) { sk_X509_free(stack); }  // not its certificates
+
+std::string time_of(const ASN1_TIME* time) {
+  const x509::Bio text(BIO_new(BIO_s_mem()));
+  ASN1_TIME_print(text.get(), time);
+  return x509::text_of(text);
+}
+
+// A node listens and connects, so its certificate allows both; one of a client, or of an authority, is none of a node.
+bool is_of_a_node(X509* certificate) {
+  return X509_check_ca(certificate) == 0 && X509_check_purpose(certificate, X509_PURPOSE_SSL_SERVER, 0) == 1 &&
+         X509_check_purpose(certificate, X509_PURPOSE_SSL_CLIENT, 0) == 1;
+}
+
+}  // namespace
+
+std::string subject_of(const X509* certificate) {
+  const x509::Bio text(BIO_new(BIO_s_mem()));
+  X509_NAME_print_ex(text.get(), X509_get_subject_name(certificate), 0, XN_FLAG_RFC2253);
+  return x509::text_of(text);
+}
+
+Error TlsVerdict::explain() const {
+  if (!certificate) return {Code::bad_certificate, X509_verify_cert_error_string(code)};
+  const std::string who = fmt::format("the certificate of {}", subject_of(certificate));
+  const auto because = [&](std::string why) { return Error{Code::bad_certificate, who + ' ' + std::move(why)}; };
+  switch (code) {
+    case X509_V_ERR_CERT_REVOKED:
+      return {Code::refused, who + " is revoked"};
+    case X509_V_ERR_CERT_HAS_EXPIRED:
+      return because(fmt::format("expired on {}: renew it", time_of(X509_get0_notAfter(certificate))));
+    case X509_V_ERR_CERT_NOT_YET_VALID:
+      return because(
+          fmt::format("is not valid before {}: compare the clocks", time_of(X509_get0_notBefore(certificate))));
+    case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY:
+    case X509_V_ERR_UNABLE_TO_VERIFY_LEAF_SIGNATURE:
+    case X509_V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT:
+    case X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN:
+      return because("comes from another CA than ours");
+    case X509_V_ERR_CERT_SIGNATURE_FAILURE:
+      return because(X509_get_signature_nid(certificate) == NID_SM2_with_SM3
+                         ? "comes from another CA than ours, or was signed under another identity than 1234567812345678"
+                         : "comes from another CA than ours");
+    case X509_V_ERR_KEYUSAGE_NO_DIGITAL_SIGNATURE:
+      return because("stands first, but is no SM2 certificate for signing");
+    case X509_V_ERR_INVALID_EXTENSION:
+      return because("is not followed by an SM2 certificate for encryption");
+    case X509_V_ERR_INVALID_PURPOSE:
+      return because("is not one of a node: it lacks serverAuth or clientAuth, or belongs to an authority");
+    default:
+      return because(fmt::format("is refused: {}", X509_verify_cert_error_string(code)));
+  }
+}
+
+Result<TlsTrust::Authorities> TlsTrust::read_authorities(const PemFile& file) {
+  auto authorities = x509::read_certificates(file.text);
+  if (!authorities) return fail(Code::bad_config, "{}: no certificate in PEM: {}", file.path, authorities.error().text);
+  return authorities;
+}
+
+Result<TlsTrust> TlsTrust::from(const TlsFiles& files, TlsPeers peers) {
+  const auto authorities = peers == TlsPeers::browsers ? Result<Authorities>() : read_authorities(files.authorities);
+  if (!authorities) return pass(authorities);
+  TlsTrust trust;
+  trust.peers_ = peers;
+  trust.store_.reset(X509_STORE_new());
+  CHECK(trust.store_);
+  for (const auto& one : *authorities) CHECK(X509_STORE_add_cert(trust.store(), one.get()) == 1);
+  if (files.revocation_lists.path.empty()) return trust;
+  const auto others =
+      files.other_authorities.path.empty() ? Result<Authorities>() : read_authorities(files.other_authorities);
+  if (!others) return pass(others);
+  if (const auto read = trust.read_lists(files.revocation_lists, *authorities, *others); !read) return pass(read);
+  return trust;
+}
+
+Result<void> TlsTrust::read_lists(const PemFile& file, const Authorities& authorities, const Authorities& others) {
+  const auto& [path, pem] = file;
+  auto lists = x509::read_revocation_lists(pem);
+  if (!lists) return fail(Code::bad_config, "{}: no revocation list in PEM: {}", path, lists.error().text);
+  for (x509::CrlHandle& list : *lists) {
+    if (X509* const signer = x509::signer_of(list.get(), authorities))
+      lists_.push_back({std::move(list), signer});  // the store keeps it
+    else if (!x509::signer_of(list.get(), others))
+      return fail(Code::bad_certificate, "{}: no authority that is trusted signed the revocation list of {}", path,
+                  x509::common_name(X509_CRL_get_issuer(list.get())));
+  }
+  return {};
+}
+
+// By the key of the issuer: an authority may have a later certificate for the same key.
+bool TlsTrust::is_revoked(X509* certificate, const X509* issuer) const {
+  for (const List& one : lists_) {
+    X509_REVOKED* entry = nullptr;
+    if (EVP_PKEY_eq(X509_get0_pubkey(one.signer), X509_get0_pubkey(issuer)) == 1 &&
+        X509_CRL_get0_by_cert(one.list.get(), &entry, certificate) == 1)  // 2: taken from the list again
+      return true;
+  }
+  return false;
+}
+
+TlsVerdict TlsTrust::find_revoked(const STACK_OF(X509) * chain) const {
+  for (int i = 0; i + 1 < sk_X509_num(chain); ++i)
+    if (X509* const one = sk_X509_value(chain, i); is_revoked(one, sk_X509_value(chain, i + 1)))
+      return {X509_V_ERR_CERT_REVOKED, one};
+  return {};
+}
+
+TlsVerdict TlsTrust::judge_use(X509* certificate) const {
+  if (peers_ == TlsPeers::nodes && !is_of_a_node(certificate)) return {X509_V_ERR_INVALID_PURPOSE, certificate};
+  return {};
+}
+
+TlsVerdict TlsTrust::judge(const STACK_OF(X509) * chain) const {
+  const TlsVerdict use = judge_use(sk_X509_value(chain, 0));
+  return use.good() ? find_revoked(chain) : use;
+}
+
+TlsVerdict TlsTrust::judge(X509* certificate, STACK_OF(X509) * others, Time time) const {
+  const TlsVerdict issuers = judge_issuers(certificate, others, time);
+  return issuers.good() ? judge_use(certificate) : issuers;
+}
+
+TlsVerdict TlsTrust::judge_issuers(X509* certificate, STACK_OF(X509) * others, Time time, int purpose) const {
+  const StoreContext check(X509_STORE_CTX_new());
+  CHECK(check && X509_STORE_CTX_init(check.get(), store(), certificate, others) == 1);
+  if (time == Time::does_not_count) X509_STORE_CTX_set_flags(check.get(), X509_V_FLAG_NO_CHECK_TIME);
+  if (purpose != 0) CHECK(X509_STORE_CTX_set_purpose(check.get(), purpose) == 1);
+  const bool good = X509_verify_cert(check.get()) == 1;
+  const int code = X509_STORE_CTX_get_error(check.get());
+  const TlsVerdict verdict = good ? find_revoked(X509_STORE_CTX_get0_chain(check.get()))
+                                  : TlsVerdict{code == X509_V_OK ? X509_V_ERR_UNSPECIFIED : code,
+                                               X509_STORE_CTX_get_current_cert(check.get())};
+  ERR_clear_error();
+  return verdict;
+}
+
+TlsVerdict TlsTrust::judge_issuers(X509* certificate, std::span<const x509::X509Handle> others, Time time,
+                                   int purpose) const {
+  const OpensslHandle<STACK_OF(X509), free_stack> stack(sk_X509_new_null());
+  for (const x509::X509Handle& one : others) CHECK(sk_X509_push(stack.get(), one.get()) > 0);
+  return judge_issuers(certificate, stack.get(), time, purpose);
+}
+
+TlsVerdict TlsTrust::judge_sm(std::span<const x509::X509Handle> shown, TlsRole role, Encryption encryption,
+                              Time time) const {
+  X509* const first = shown.front().get();
+  if (!is_for_signing(first)) return {X509_V_ERR_KEYUSAGE_NO_DIGITAL_SIGNATURE, first};
+  const int purpose = role == TlsRole::dialed ? X509_PURPOSE_SSL_SERVER : X509_PURPOSE_SSL_CLIENT;
+  if (const TlsVerdict issuers = judge_issuers(first, shown, time, purpose); !issuers.good()) return issuers;
+  if (const TlsVerdict use = judge_use(first); !use.good() || encryption == Encryption::none) return use;
+  const auto others = shown.subspan(1);
+  const auto found = std::ranges::find_if(others, is_for_encryption, &x509::X509Handle::get);
+  if (found == others.end() || (encryption == Encryption::second && found != others.begin()))
+    return {X509_V_ERR_INVALID_EXTENSION, first};
+  return judge_issuers(found->get(), shown, time);
+}
+
+}  // namespace hanse::net

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "computing/precompiled/governance/committee.hpp"
+
+#include <map>
+
+#include "base/committee_plant.hpp"
+#include "codec/tars.hpp"
+
+namespace hanse::precompiled {
+namespace {
+
+// A large committee must be able to decide whatever the gas limit of a transaction is.
+Length length_in(const Call& call) { return call.callee.depth == 0 ? Length::flat : Length::paid; }
+
+}  // namespace
+
+Result<Committee> committee_of(Call& call) {
+  if (!is_governed(call.config)) return Committee{};
+  const auto row = call.row(kCommitteeTable, {}, length_in(call));
+  if (!row) return pass(row);
+  if (!*row) return Committee{};
+  if (PLANTED_IN_COMMITTEE(committee_of_epoch)) {
+    static thread_local std::map<Epoch, Bytes> first;
+    return tars::decode<Committee>(first.try_emplace(call.config.epoch, to_bytes(**row)).first->second);
+  }
+  return tars::decode<Committee>(**row);
+}
+
+Result<void> set_committee(Call& call, const Committee& committee) {
+  return call.set_row(kCommitteeTable, {}, tars::encode(committee), length_in(call));
+}
+
+Result<std::uint32_t> governor_weight(Call& call, const Address& account) {
+  const auto committee = committee_of(call);
+  if (!committee) return pass(committee);
+  const Governor* governor = governor_for(*committee, account);
+  return governor ? governor->weight : 0;
+}
+
+Result<void> answer_is_governor(Call& call) {
+  const auto account = call.arguments.number();
+  if (!account) return pass(account);
+  const auto committee = committee_of(call);
+  return committee ? answer(call, governor_of(*committee, address_in(*account)) != nullptr) : pass(committee);
+}
+
+}  // namespace hanse::precompiled

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Who signs for a governor. An organisation names several accounts and how many of them make up its vote, and changes
+// both by itself: enough of the present ones ask for the same.
+#include <algorithm>
+#include <set>
+
+#include "base/hex.hpp"
+#include "computing/precompiled/governance/committee.hpp"
+
+namespace hanse::precompiled {
+namespace {
+
+struct Wanted {
+  std::vector<Address> accounts;
+  std::uint32_t needed = 0;
+};
+
+Result<Wanted> wanted_by(Call& call) {
+  auto list = call.list(call.arguments);
+  if (!list) return pass(list);
+  if (list->size == 0 || list->size > kSignerCountMax)
+    return fail(Code::refused, "1 to {} accounts sign for a governor", kSignerCountMax);
+  Wanted wanted;
+  for (std::size_t i = 0; i < list->size; ++i) {
+    const auto account = list->items.number();
+    if (!account) return pass(account);
+    wanted.accounts.push_back(address_in(*account));
+  }
+  const auto needed = call.arguments.number();
+  if (!needed) return pass(needed);
+  if (needed->is_zero() || *needed > U256(list->size))
+    return fail(Code::refused, "{} of {} accounts cannot sign", needed->to_decimal(), list->size);
+  wanted.needed = static_cast<std::uint32_t>(needed->limbs[0]);
+  return wanted;
+}
+
+// An account signs for one governor: its vote is never counted twice.
+Result<void> check_accounts(const Committee& committee, const Governor& own, const std::vector<Address>& accounts) {
+  std::set<Address> named;
+  for (const Address& account : accounts) {
+    if (account == Address{} || !named.insert(account).second)
+      return fail(Code::refused, "{} is named twice, or is no account", to_hex0x(account));
+    const Governor *governor = governor_of(committee, account), *other = governor_for(committee, account);
+    if ((governor != nullptr && governor != &own) || (other != nullptr && other != &own))
+      return fail(Code::refused, "{} votes for another governor", to_hex0x(account));
+  }
+  return {};
+}
+
+// In any order.
+Hash hash_of_wanted(Suite suite, Wanted wanted) {
+  std::ranges::sort(wanted.accounts);
+  Bytes bytes;
+  append_be(bytes, wanted.needed);
+  for (const Address& account : wanted.accounts) append(bytes, account);
+  return hash_of(suite, bytes);
+}
+
+bool is_asked_by_enough(Governor& governor, const SignerRequest& request) {
+  std::erase_if(governor.requests, [&](const SignerRequest& each) { return each.from == request.from; });
+  governor.requests.push_back(request);
+  const auto asking = std::ranges::count(governor.requests, request.wanted, &SignerRequest::wanted);
+  return asking >= std::max<std::ptrdiff_t>(governor.signers_needed, 1);
+}
+
+// Who goes on signing keeps the votes that he has cast.
+void replace_signers(Governor& governor, const Wanted& wanted, std::uint64_t change) {
+  std::vector<Signer> signers;
+  for (const Address& account : wanted.accounts) {
+    const auto before = std::ranges::find(governor.signers, account, &Signer::account);
+    const bool signed_alone = governor.signers.empty() && account == governor.account;
+    signers.push_back({account, before != governor.signers.end() ? before->since
+                                : signed_alone                   ? governor.since
+                                                                 : change});
+  }
+  governor.signers = std::move(signers);
+  governor.signers_needed = wanted.needed;
+  governor.requests.clear();
+}
+
+Bytes signers_changed(const Governor& governor) {
+  std::vector<abi::Value> accounts;
+  accounts.reserve(governor.signers.size());
+  for (const Signer& signer : governor.signers) accounts.emplace_back(U256::from_be(signer.account));
+  return abi::encode({U256::from_be(governor.account), abi::list(accounts), U256(governor.signers_needed)});
+}
+
+}  // namespace
+
+Result<void> set_signers(Call& call) {
+  const auto wanted = wanted_by(call);
+  if (!wanted) return pass(wanted);
+  auto committee = committee_of(call);
+  if (!committee) return pass(committee);
+  const Address& caller = call.callee.from;
+  const Governor* found = governor_for(*committee, caller);
+  if (found == nullptr) return fail(Code::refused, "{} signs for no governor of this group", to_hex0x(caller));
+  if (const auto free = check_accounts(*committee, *found, wanted->accounts); !free) return free;
+  Governor& governor = committee->governors[static_cast<std::size_t>(found - committee->governors.data())];
+  const bool is_changed = is_asked_by_enough(governor, {caller, hash_of_wanted(call.config.suite, *wanted)});
+  if (is_changed) {
+    replace_signers(governor, *wanted, ++committee->change);
+    const auto told = call.log(kCommittee, "signersChanged(address,address[],uint32)", signers_changed(governor));
+    if (!told) return told;
+  } else {
+    call.remark = "other accounts that sign for the governor have to ask for the same";
+  }
+  if (const auto set = set_committee(call, *committee); !set) return set;
+  return answer(call, is_changed);
+}
+
+}  // namespace hanse::precompiled

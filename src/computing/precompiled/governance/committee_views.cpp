@@ -1,0 +1,268 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Committee and ProposalManager: the governors, and what became of each proposal. On FISCO BCOS these are contracts
+// that CommitteeManager has made; their writing functions are its own there, and are refused here.
+#include <algorithm>
+#include <functional>
+
+#include "computing/precompiled/governance/committee_change.hpp"
+#include "computing/precompiled/governance/committee_record.hpp"
+#include "computing/precompiled/governance/configuration.hpp"
+
+namespace hanse::precompiled {
+namespace {
+
+U256 word(const Address& address) { return U256::from_be(address); }
+U256 word(std::uint64_t number) { return U256(number); }
+
+template <class Items, class Member>
+abi::Tail words(const Items& items, Member member) {
+  std::vector<abi::Value> values;
+  values.reserve(items.size());
+  for (const auto& item : items) values.emplace_back(word(std::invoke(member, item)));
+  return abi::list(values);
+}
+
+Result<void> say(Call& call, std::initializer_list<abi::Value> results) {
+  call.results = abi::encode(results);
+  return {};
+}
+
+// `tell` gets the committee and answers one number.
+template <class Tell>
+Result<void> of_committee(Call& call, const Tell& tell) {
+  const auto committee = committee_of(call);
+  return committee ? say(call, {word(tell(*committee))}) : pass(committee);
+}
+
+Result<void> get_info(Call& call) {
+  const auto committee = committee_of(call);
+  if (!committee) return pass(committee);
+  const auto& [voted, agreed] = committee->rates;
+  return say(call, {word(std::uint64_t{voted}), word(std::uint64_t{agreed}),
+                    words(committee->governors, &Governor::account), words(committee->governors, &Governor::weight)});
+}
+
+Result<void> get_weight(Call& call) {
+  const auto account = call.arguments.number();
+  if (!account) return pass(account);
+  return of_committee(call, [&](const Committee& committee) -> std::uint64_t {
+    const Address address = address_in(*account);
+    if (address == kCommitteeRules && committee.rules > 0) return committee.rules;
+    const Governor* governor = governor_of(committee, address);
+    return governor ? governor->weight : 0;
+  });
+}
+
+Result<std::vector<Address>> addresses_in(Call& call) {
+  auto list = call.list(call.arguments);
+  if (!list) return pass(list);
+  std::vector<Address> addresses;
+  addresses.reserve(list->size);
+  for (std::size_t i = 0; i < list->size; ++i) {
+    const auto address = list->items.number();
+    if (!address) return pass(address);
+    addresses.push_back(address_in(*address));
+  }
+  return addresses;
+}
+
+std::uint64_t weight_of_all(const Committee& committee, const std::vector<Address>& accounts) {
+  std::uint64_t sum = 0;
+  for (const Governor& governor : committee.governors)
+    if (std::ranges::find(accounts, governor.account) != accounts.end()) sum += governor.weight;
+  return sum;
+}
+
+Result<void> get_weights(Call& call) {
+  const auto accounts = addresses_in(call);
+  if (!accounts) return pass(accounts);
+  return of_committee(call, [&](const Committee& committee) { return weight_of_all(committee, *accounts); });
+}
+
+// By the rates, for a proposal that needs no more than half of all weight.
+Result<void> determine_vote_result(Call& call) {
+  const auto agree = addresses_in(call), against = addresses_in(call);
+  if (!agree || !against) return pass(agree ? against : agree);
+  return of_committee(call, [&](const Committee& committee) {
+    const std::uint64_t agreed = weight_of_all(committee, *agree);
+    const Tally tally{agreed, agreed + weight_of_all(committee, *against), weight_of(committee)};
+    const ProposedChange anything;
+    return static_cast<std::uint64_t>(
+        decision_of(requirement_of(std::span(&anything, 1), committee, committee.rates), tally));
+  });
+}
+
+Result<void> get_all_weight(Call& call) { return of_committee(call, weight_of); }
+Result<void> get_voted_rate(Call& call) {
+  return of_committee(call, [](const Committee& committee) { return std::uint64_t{committee.rates.voted}; });
+}
+Result<void> get_agreed_rate(Call& call) {
+  return of_committee(call, [](const Committee& committee) { return std::uint64_t{committee.rates.agreed}; });
+}
+
+Result<void> get_owner(Call& call) { return say(call, {word(kCommitteeManager)}); }
+Result<void> is_owner(Call& call) {
+  const auto account = call.arguments.number();
+  if (!account) return pass(account);
+  const Address address = address_in(*account);
+  return answer(call, address == kCommitteeManager || address == call.callee.to);
+}
+Result<void> only_by_proposal(Call&) {
+  return fail(Code::refused, "only a proposal of the committee changes this; CommitteeManager takes it");
+}
+
+// A proposal as a client sees it; of an unknown one everything is zero.
+struct Seen {
+  CommitteeProposal proposal;
+  ProposalStatus status = ProposalStatus::unknown;
+  Voters voters;
+};
+
+// Under rules 0 nobody wrote down whose votes decided: all are shown.
+Voters voters_shown(const CommitteeProposal& proposal, ProposalStatus status, const Committee& committee) {
+  const bool is_undecided = proposal.status == ProposalStatus::open && committee.rules > 0;
+  if (status == ProposalStatus::open || is_undecided || proposal.decided != 0) return voters_on(proposal, committee);
+  Voters voters;
+  for (const CommitteeVote& vote : proposal.votes)
+    (vote.agrees ? voters.agree : voters.against).push_back(vote.governor);
+  return voters;
+}
+
+Result<Seen> see(Call& call, const Committee& committee, std::uint64_t id) {
+  auto proposal = proposal_of(call, id);
+  if (!proposal) return pass(proposal);
+  if (!*proposal) return Seen{};
+  const ProposalStatus status = status_at(**proposal, committee, call.number);
+  Voters voters = voters_shown(**proposal, status, committee);
+  return Seen{std::move(**proposal), status, std::move(voters)};
+}
+Result<Seen> see_named(Call& call) {
+  const auto id = call.arguments.number();
+  if (!id) return pass(id);
+  const auto committee = committee_of(call);
+  return committee ? see(call, *committee, id->fits_u64() ? id->limbs[0] : 0) : pass(committee);
+}
+
+std::vector<abi::Value> first_fields(const Seen& seen) {
+  const CommitteeProposal& proposal = seen.proposal;
+  const auto [type, resource] = shown_change(proposal);
+  return {word(resource), word(proposal.proposer), word(static_cast<std::uint64_t>(type)),
+          word(static_cast<std::uint64_t>(proposal.deadline)), word(static_cast<std::uint64_t>(seen.status))};
+}
+
+std::vector<abi::Value> all_fields(const Seen& seen) {
+  std::vector<abi::Value> fields = first_fields(seen);
+  fields.emplace_back(words(seen.voters.agree, std::identity()));
+  fields.emplace_back(words(seen.voters.against, std::identity()));
+  return fields;
+}
+
+template <std::vector<abi::Value> (*fields)(const Seen&)>
+Result<void> get_proposal(Call& call) {
+  const auto seen = see_named(call);
+  if (!seen) return pass(seen);
+  call.results = abi::encode(fields(*seen));
+  return {};
+}
+
+Result<void> get_proposals(Call& call) {
+  const auto from = call.arguments.number(), to = call.arguments.number();
+  if (!from || !to) return pass(from ? to : from);
+  const auto count = proposal_count(call);
+  if (!count) return pass(count);
+  if (*from > U256(*count)) return fail(Code::not_found, "there are {} proposals", *count);
+  if (*from > *to) return fail(Code::refused, "the first id is greater than the last");
+  const auto committee = committee_of(call);
+  if (!committee) return pass(committee);
+  std::vector<abi::Value> list;
+  for (std::uint64_t id = std::max<std::uint64_t>(from->limbs[0], 1); id <= *count && U256(id) <= *to; ++id) {
+    const auto seen = see(call, *committee, id);
+    if (!seen) return pass(seen);
+    list.emplace_back(abi::Tail{abi::encode(all_fields(*seen))});
+  }
+  return say(call, {abi::list(list)});
+}
+
+Result<void> get_status(Call& call) {
+  const auto seen = see_named(call);
+  return seen ? answer(call, static_cast<std::int64_t>(seen->status)) : pass(seen);
+}
+
+Result<void> refresh_status(Call& call) {
+  const auto id = call.arguments.number();
+  if (!id) return pass(id);
+  const auto status = settle(call, id->fits_u64() ? id->limbs[0] : 0);
+  return status ? answer(call, static_cast<std::int64_t>(*status)) : pass(status);
+}
+
+Result<void> get_count(Call& call) {
+  const auto count = proposal_count(call);
+  return count ? say(call, {word(*count)}) : pass(count);
+}
+
+Result<void> get_last_id(Call& call) {
+  const auto type = call.arguments.number(), resource = call.arguments.number();
+  if (!type || !resource) return pass(type ? resource : type);
+  const auto id = last_proposal_for(call, static_cast<ProposalType>(type->limbs[0]), address_in(*resource));
+  return id ? say(call, {word(*id)}) : pass(id);
+}
+
+Result<void> get_vote_computer(Call& call) {
+  const auto committee = committee_of(call);
+  if (!committee) return pass(committee);
+  return say(call, {word(committee->vote_computer == Address{} ? kCommittee : committee->vote_computer)});
+}
+
+// What the first change of a proposal is, which no function of the original tells.
+Result<void> get_change(Call& call) {
+  const auto seen = see_named(call);
+  if (!seen) return pass(seen);
+  call.results = abi::encode(members_of(seen->proposal.change));
+  return {};
+}
+
+constexpr Function kCommitteeFunctions[] = {
+    {"getCommitteeInfo()", 0, get_info},
+    {"getWeight(address)", 0, get_weight},
+    {"getWeights()", 0, get_all_weight},
+    {"getWeights(address[])", 0, get_weights},
+    {"isGovernor(address)", 0, answer_is_governor},
+    {"_participatesRate()", 0, get_voted_rate},
+    {"_winRate()", 0, get_agreed_rate},
+    {"determineVoteResult(address[],address[])", 0, determine_vote_result},
+    {"getThresholds()", 0, get_thresholds, false, false, 1},
+    {"getSigners()", 0, get_signers, false, false, 1},
+    {"_owner()", 0, get_owner},
+    {"auth(address)", 0, is_owner},
+    {"setWeight(address,uint32)", 0, only_by_proposal},
+    {"setRate(uint8,uint8)", 0, only_by_proposal},
+    {"setOwner(address)", 0, only_by_proposal},
+};
+constexpr Function kProposalFunctions[] = {
+    {"getProposalInfo(uint256)", 0, get_proposal<all_fields>},
+    {"getProposalInfoList(uint256,uint256)", 0, get_proposals},
+    {"getProposalChange(uint256)", 0, get_change},
+    {"getProposalRecord(uint256)", 0, get_record, false, false, 1},
+    {"getProposalStatus(uint256)", 0, get_status},
+    {"refreshProposalStatus(uint256)", 0, refresh_status},
+    {"getIdByTypeAndResourceId(uint8,address)", 0, get_last_id},
+    {"_proposalCount()", 0, get_count},
+    {"_proposals(uint256)", 0, get_proposal<first_fields>},
+    {"_proposalIndex(uint8,address)", 0, get_last_id},
+    {"_voteComputer()", 0, get_vote_computer},
+    {"_owner()", 0, get_owner},
+    {"auth(address)", 0, is_owner},
+    {"create(address,uint8,address,uint256)", 0, only_by_proposal},
+    {"vote(uint256,bool,address)", 0, only_by_proposal},
+    {"revoke(uint256,address)", 0, only_by_proposal},
+    {"setVoteComputer(address)", 0, only_by_proposal},
+    {"setOwner(address)", 0, only_by_proposal},
+};
+
+}  // namespace
+
+Contract committee_info() { return {kCommittee, kCommitteeFunctions, Feature::governance, kConfigMeeting}; }
+Contract proposal_manager() { return {kProposalManager, kProposalFunctions, Feature::governance, kConfigMeeting}; }
+
+}  // namespace hanse::precompiled

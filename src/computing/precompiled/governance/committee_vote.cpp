@@ -1,0 +1,276 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Proposals as rows, from the first vote to the change that they make.
+#include <algorithm>
+#include <set>
+
+#include "base/committee_plant.hpp"
+#include "base/hex.hpp"
+#include "codec/tars.hpp"
+#include "computing/precompiled/governance/committee_change.hpp"
+#include "protocol/rotation.hpp"
+#include "protocol/settings.hpp"
+
+namespace hanse::precompiled {
+namespace {
+
+constexpr std::string_view kProposals = "proposals";           // id(8) → proposal; the empty key: how many there are
+constexpr std::string_view kLastProposals = "last proposals";  // what is changed → id(8) of the last one
+
+constexpr std::size_t kVotesKept = 1000;
+
+// As for the committee: the gas limit of a transaction must be no reason why nobody can raise it.
+Length length_in(const Call& call) { return call.callee.depth == 0 ? Length::flat : Length::paid; }
+
+Bytes id_bytes(std::uint64_t id) {
+  Bytes bytes;
+  append_be(bytes, id);
+  return bytes;
+}
+
+// `name`: of a setting or a node, where one resource stands for all of them.
+Bytes subject_of(ProposalType type, const Address& resource, std::string_view name = {}) {
+  Bytes key{static_cast<std::uint8_t>(type)};
+  append(key, resource);
+  append(key, as_bytes(name));
+  return key;
+}
+
+Result<std::uint64_t> number_in(Call& call, std::string_view table, BytesView key) {
+  const auto row = call.row(table, key);
+  if (!row) return pass(row);
+  return *row ? read_be<std::uint64_t>((*row)->data()) : 0;
+}
+
+Result<void> store(Call& call, std::uint64_t id, const CommitteeProposal& proposal) {
+  return call.set_row(kProposals, id_bytes(id), tars::encode(proposal), length_in(call));
+}
+
+// A vote computer may ask for more than half of all weight, never for less. It has no say about what takes two thirds.
+Result<ProposalStatus> decide(Call& call, const CommitteeProposal& proposal, const Committee& committee) {
+  auto changes = proposal.changes();
+  // Elsewhere size and period mean nothing, and count as the releases without rotation count them.
+  if (call.config.rotation || setting_of(call.config, kAllowRotation) ||
+      std::ranges::count(changes, kRotationFlag, &ProposedChange::name) > 0)
+    changes = with_seats_as_members(std::move(changes));
+  const Tally tally = tally_of(proposal, committee);
+  const bool is_asked = committee.vote_computer != Address{} &&
+                        !std::ranges::all_of(changes, [](const auto& change) { return needs_two_thirds(change.type); });
+  if (!is_asked) return decision_of(requirement_of(changes, committee, committee.rates), tally);
+  const ProposalStatus without = decision_of(requirement_of(changes, committee, {}), tally);
+  if (without == ProposalStatus::rejected) return without;
+  const Voters voters = voters_on(proposal, committee);
+  const auto status = ask_vote_computer(call, committee.vote_computer, voters.agree, voters.against);
+  return status && *status == ProposalStatus::passed ? without : status;
+}
+
+// For those who read it later, when the committee is another one.
+Result<void> record(Call& call, CommitteeProposal& proposal, const Committee& committee) {
+  if (committee.rules == 0 || proposal.status == ProposalStatus::open) return {};
+  const Tally tally = tally_of(proposal, committee);
+  proposal.decided = call.number;
+  proposal.agreed = tally.agreed;
+  proposal.disagreed = tally.voted - tally.agreed;
+  proposal.weight = tally.total;
+  const auto opinions = opinions_on(proposal, committee);
+  for (CommitteeVote& vote : proposal.votes)
+    vote.counted =
+        counts(vote, committee) && opinions.at(vote.governor) == (vote.agrees ? Opinion::agrees : Opinion::disagrees);
+  if (proposal.status != ProposalStatus::passed) return {};
+  for (const ProposedChange& change : proposal.changes()) {
+    auto before = value_before(call, change);
+    if (!before) return pass(before);
+    proposal.replaced.push_back(std::move(*before));
+  }
+  return {};
+}
+
+Result<void> count(Call& call, std::uint64_t id, CommitteeProposal& proposal, const Committee& committee) {
+  const auto status = decide(call, proposal, committee);
+  if (!status) return pass(status);
+  proposal.status = *status;
+  if (const auto recorded = record(call, proposal, committee); !recorded) return recorded;
+  if (const auto stored = store(call, id, proposal); !stored) return stored;
+  if (*status != ProposalStatus::passed) return {};
+  const auto code = make_changes(call, proposal.changes());
+  if (!code) return fail(code.error().code, "it would pass, but cannot be carried out: {}", code.error().text);
+  return call.log(kCommitteeManager, "execResult(int256)", abi::encode({abi::signed_number(*code)}));
+}
+
+const Address& voter_in(const Call& call) {
+  return PLANTED_IN_COMMITTEE(origin_votes) ? call.origin : call.callee.from;
+}
+
+// The committee, if the caller signs for one of it.
+Result<Committee> committee_of_caller(Call& call) {
+  auto committee = committee_of(call);
+  if (!committee || governor_for(*committee, voter_in(call))) return committee;
+  return fail(Code::refused, "{} is no governor of this group", to_hex0x(voter_in(call)));
+}
+
+CommitteeVote vote_of(const Call& call, const Committee& committee, bool agrees) {
+  const Governor& governor = *governor_for(committee, voter_in(call));
+  CommitteeVote vote{governor.account, agrees, committee.change};
+  if (!governor.signers.empty()) vote.signer = voter_in(call);
+  if (committee.rules > 0) vote.number = call.number;
+  return vote;
+}
+
+struct OpenProposal {
+  Committee committee;
+  CommitteeProposal proposal;
+};
+Result<OpenProposal> open_proposal(Call& call, std::uint64_t id) {
+  auto committee = committee_of_caller(call);
+  if (!committee) return pass(committee);
+  auto proposal = proposal_of(call, id);
+  if (!proposal) return pass(proposal);
+  if (!*proposal) return fail(Code::not_found, "there is no proposal {}", id);
+  ProposalStatus status = status_at(**proposal, *committee, call.number);
+  if (PLANTED_IN_COMMITTEE(expiry_forgotten) && status == ProposalStatus::expired) status = ProposalStatus::open;
+  if (PLANTED_IN_COMMITTEE(withdrawn_can_pass) && status == ProposalStatus::withdrawn) status = ProposalStatus::open;
+  if (status == ProposalStatus::expired)
+    return fail(Code::refused, "proposal {} expired after block {}", id, (*proposal)->deadline);
+  if (status != ProposalStatus::open) return fail(Code::refused, "proposal {} is {}", id, text_of(status));
+  return OpenProposal{std::move(*committee), std::move(**proposal)};
+}
+
+Result<void> check_none_is_open(Call& call, const Committee& committee, BytesView subject) {
+  const auto last = number_in(call, kLastProposals, subject);
+  if (!last) return pass(last);
+  const auto proposal = proposal_of(call, *last);
+  if (!proposal) return pass(proposal);
+  if (!*proposal || status_at(**proposal, committee, call.number) != ProposalStatus::open) return {};
+  return fail(Code::refused, "proposal {} about the same is open until block {}", *last, (*proposal)->deadline);
+}
+
+Bytes subject_of(const ProposedChange& change) { return subject_of(change.type, resource_of(change), change.name); }
+
+Result<void> check_subjects(Call& call, const Committee& committee, Changes changes) {
+  std::set<Bytes> subjects;
+  for (const ProposedChange& change : changes) {
+    const auto [subject, is_first] = subjects.insert(subject_of(change));
+    if (!is_first)
+      return fail(Code::refused, "a proposal changes a thing once, and two of its changes are about the same");
+    if (const auto free = check_none_is_open(call, committee, *subject); !free) return free;
+  }
+  return {};
+}
+
+// A right to deploy stands on the list that a change of the rule may open.
+Result<void> check_something_changes(Call& call, const Committee& committee, Changes changes) {
+  if (committee.rules == 0) return {};
+  for (const ProposedChange& change : changes) {
+    if (change.type == ProposalType::deploy_right && changes.size() > 1) continue;
+    const auto before = value_before(call, change);
+    if (!before) return pass(before);
+    if (*before == value_after(change))
+      return fail(Code::refused, "nothing would change: it is {} already", before->empty() ? "so" : *before);
+  }
+  return {};
+}
+
+Result<void> store_last(Call& call, std::uint64_t id, Changes changes) {
+  if (const auto counted = call.set_row(kProposals, {}, id_bytes(id)); !counted) return counted;
+  for (const ProposedChange& change : changes)
+    for (const Bytes& key : {subject_of(change.type, resource_of(change)), subject_of(change)})
+      if (const auto stored = call.set_row(kLastProposals, key, id_bytes(id)); !stored) return stored;
+  return {};
+}
+
+}  // namespace
+
+Result<std::uint64_t> proposal_count(Call& call) { return number_in(call, kProposals, {}); }
+
+Result<std::optional<CommitteeProposal>> proposal_of(Call& call, std::uint64_t id) {
+  const auto row = call.row(kProposals, id_bytes(id), length_in(call));
+  if (!row) return pass(row);
+  if (!*row) return std::nullopt;
+  return tars::decode<CommitteeProposal>(**row);
+}
+
+Result<std::uint64_t> last_proposal_for(Call& call, ProposalType type, const Address& resource, std::string_view name) {
+  return number_in(call, kLastProposals, subject_of(type, resource, name));
+}
+
+Result<std::uint64_t> propose(Call& call, std::vector<ProposedChange> changes, BlockNumber voting_blocks) {
+  if (voting_blocks < 0 || voting_blocks > kVotingBlocksMax)
+    return fail(Code::refused, "a proposal is open for at most {} blocks", kVotingBlocksMax);
+  if (changes.empty() || changes.size() > kChangesMax)
+    return fail(Code::refused, "a proposal makes 1 to {} changes", kChangesMax);
+  const auto committee = committee_of_caller(call);
+  if (!committee) return pass(committee);
+  if (const auto free = check_subjects(call, *committee, changes); !free) return pass(free);
+  if (const auto can = check_changes(call, changes); !can) return pass(can);
+  if (const auto does = check_something_changes(call, *committee, changes); !does) return pass(does);
+  const auto count_before = proposal_count(call);
+  if (!count_before) return count_before;
+  const std::uint64_t id = *count_before + 1;
+  if (const auto stored = store_last(call, id, changes); !stored) return pass(stored);
+  const CommitteeVote own = vote_of(call, *committee, true);
+  CommitteeProposal proposal{
+      .change = std::move(changes.front()),
+      .proposer = own.governor,
+      .deadline = call.number + voting_blocks,
+      .at = committee->change,
+      .votes = {own},
+      .more = {std::make_move_iterator(changes.begin() + 1), std::make_move_iterator(changes.end())}};
+  if (const auto counted = count(call, id, proposal, *committee); !counted) return pass(counted);
+  return id;
+}
+
+Result<void> vote(Call& call, std::uint64_t id, bool agrees) {
+  auto open = open_proposal(call, id);
+  if (!open) return pass(open);
+  auto& [committee, proposal] = *open;
+  const CommitteeVote own = vote_of(call, committee, agrees);
+  for (const CommitteeVote& vote : proposal.votes)
+    if (vote.governor == own.governor && vote.voter() == own.voter() && counts(vote, committee) &&
+        !PLANTED_IN_COMMITTEE(vote_counted_twice))
+      return fail(Code::refused, "{} has voted on proposal {} already", to_hex0x(own.voter()), id);
+  // Votes that do not count any more are kept to be read, but not without end.
+  if (committee.rules == 0 || proposal.votes.size() >= kVotesKept)
+    std::erase_if(proposal.votes,
+                  [&](const CommitteeVote& vote) { return vote.governor == own.governor && !counts(vote, committee); });
+  proposal.votes.push_back(own);
+  return count(call, id, proposal, committee);
+}
+
+Result<void> withdraw(Call& call, std::uint64_t id) {
+  auto open = open_proposal(call, id);
+  if (!open) return pass(open);
+  if (open->proposal.proposer != governor_for(open->committee, voter_in(call))->account)
+    return fail(Code::refused, "only {}, who made it, may withdraw proposal {}", to_hex0x(open->proposal.proposer), id);
+  open->proposal.status = ProposalStatus::withdrawn;
+  if (const auto recorded = record(call, open->proposal, open->committee); !recorded) return recorded;
+  return store(call, id, open->proposal);
+}
+
+Result<void> retract_vote(Call& call, std::uint64_t id) {
+  const auto committee = committee_of_caller(call);
+  if (!committee) return pass(committee);
+  auto found = proposal_of(call, id);
+  if (!found) return pass(found);
+  if (!*found || status_at(**found, *committee, call.number) != ProposalStatus::open) return {};
+  CommitteeProposal& proposal = **found;
+  const auto is_in_favour = [&](const CommitteeVote& vote) { return vote.agrees && counts(vote, *committee); };
+  const auto is_own = [&](const CommitteeVote& vote) { return is_in_favour(vote) && vote.voter() == voter_in(call); };
+  if (std::erase_if(proposal.votes, is_own) == 0) return {};
+  if (std::ranges::none_of(proposal.votes, is_in_favour)) proposal.status = ProposalStatus::withdrawn;
+  if (auto recorded = record(call, proposal, *committee); !recorded) return recorded;
+  return store(call, id, proposal);
+}
+
+Result<ProposalStatus> settle(Call& call, std::uint64_t id) {
+  const auto committee = committee_of(call);
+  if (!committee) return pass(committee);
+  auto proposal = proposal_of(call, id);
+  if (!proposal) return pass(proposal);
+  if (!*proposal) return fail(Code::not_found, "there is no proposal {}", id);
+  const ProposalStatus status = status_at(**proposal, *committee, call.number);
+  if (status != ProposalStatus::open || call.callee.is_static) return status;
+  if (const auto counted = count(call, id, **proposal, *committee); !counted) return pass(counted);
+  return (*proposal)->status;
+}
+
+}  // namespace hanse::precompiled

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "computing/precompiled/governance/sealers_act.hpp"
+
+#include <algorithm>
+#include <limits>
+#include <set>
+
+#include "base/committee_plant.hpp"
+#include "base/hex.hpp"
+#include "computing/precompiled/governance/members.hpp"
+#include "protocol/bound_hash.hpp"
+
+namespace hanse::precompiled {
+namespace {
+
+constexpr const char *kAct = "act", *kCommitteeSection = "committee", *kSuspension = "suspension";
+constexpr std::uint64_t kNumberMax = std::numeric_limits<std::int64_t>::max();
+
+Result<std::string> required(ConfigFile& file, const char* section, const char* key) {
+  auto text = file.find(section, key);
+  if (text) return std::move(*text);
+  return std::unexpected(file.error_at(section, key, "is missing"));
+}
+
+Result<std::uint64_t> required_number(ConfigFile& file, const char* section, const char* key, std::uint64_t max) {
+  const auto text = required(file, section, key);
+  if (!text) return pass(text);
+  const auto number = number_in(*text, 1, max);
+  if (number) return *number;
+  return std::unexpected(file.error_at(section, key, fmt::format("is a number from 1 to {}", max)));
+}
+
+Result<Governor> read_governor(ConfigFile& file, const std::string& key, std::string_view text) {
+  const std::size_t colon = std::min(text.find(':'), text.size());
+  const auto account = fixed_from_hex<Address::kSize>(text.substr(0, colon));
+  const auto weight = number_in(text.substr(std::min(colon + 1, text.size())), 1, kGovernorWeightMax);
+  if (account && weight) return Governor{*account, static_cast<std::uint32_t>(*weight)};
+  return std::unexpected(file.error_at(
+      kCommitteeSection, key, fmt::format("reads <address>:<weight>, a weight is 1 to {}", kGovernorWeightMax)));
+}
+
+Result<void> read_committee(ConfigFile& file, SealersAct& act) {
+  for (std::size_t i = 0; i < kGovernorCountMax; ++i) {
+    const std::string key = fmt::format("governor.{}", i);
+    const auto text = file.find(kCommitteeSection, key);
+    if (!text) break;
+    const auto governor = read_governor(file, key, *text);
+    if (!governor) return pass(governor);
+    act.governors.push_back(*governor);
+  }
+  return {};
+}
+
+Result<void> read_suspended(ConfigFile& file, SealersAct& act) {
+  const auto node = required(file, kSuspension, "node");
+  const auto blocks = required_number(file, kSuspension, "blocks", kActBlocksMax);
+  if (!node || !blocks) return node ? pass(blocks) : pass(node);
+  const auto id = node_in(*node);
+  if (!id) return std::unexpected(file.error_at(kSuspension, "node", text_of(MemberRefusal::bad_node_id)));
+  act.node = *id;
+  act.blocks = static_cast<BlockNumber>(*blocks);
+  return {};
+}
+
+}  // namespace
+
+std::string SealersAct::to_text() const {
+  std::string text = fmt::format("[act]\nchain_id = {}\ngroup_id = {}\nnumber = {}\nlast_block = {}\n", chain_id,
+                                 group_id, number, last_block);
+  if (suspends()) return text + fmt::format("\n[suspension]\nnode = {}\nblocks = {}\n", to_hex(node), blocks);
+  text += "\n[committee]\n";
+  for (std::size_t i = 0; i < governors.size(); ++i)
+    text += fmt::format("governor.{} = {}:{}\n", i, to_hex0x(governors[i].account), governors[i].weight);
+  return text;
+}
+
+Result<SealersAct> SealersAct::read(ConfigFile& file) {
+  const auto chain = required(file, kAct, "chain_id"), group = required(file, kAct, "group_id");
+  if (!chain || !group) return chain ? pass(group) : pass(chain);
+  const auto number = required_number(file, kAct, "number", kNumberMax),
+             last_block = required_number(file, kAct, "last_block", kNumberMax);
+  if (!number || !last_block) return number ? pass(last_block) : pass(number);
+  SealersAct act{*chain, *group, *number, static_cast<BlockNumber>(*last_block), {}, {}, 0};
+  const auto read = file.keys(kCommitteeSection).empty() ? read_suspended(file, act) : read_committee(file, act);
+  return read ? Result<SealersAct>(std::move(act)) : pass(read);
+}
+
+Result<SealersAct> SealersAct::parse(std::string_view text) {
+  auto file = ConfigFile::parse(text, kAct);
+  if (!file) return pass(file);
+  auto act = read(*file);
+  if (!act) return act;
+  return act->to_text() == text ? std::move(act) : fail(Code::not_canonical, "the act is not written canonically");
+}
+
+Hash digest_of(Suite suite, const SealersAct& act) {
+  return bound_hash(suite, "hanse.sealers-act.v1", act.chain_id, act.group_id, as_bytes(act.to_text()));
+}
+
+Electorate electorate_of(const GroupConfig& config, const SealersAct& act) {
+  Electorate electorate{.sealers = sealers_and_candidates(config)};
+  Weight total = 0;
+  for (const Sealer& sealer : electorate.sealers) total += sealer.weight;
+  for (const Suspension& one : suspensions_of(config)) total += one.weight;
+  electorate.quorum =
+      PLANTED_IN_COMMITTEE(act_by_few) ? (total - 1) / 3 + 1 : quorum_weight(consensus_of(config), total);
+  if (act.suspends()) std::erase_if(electorate.sealers, [&](const Sealer& sealer) { return sealer.node == act.node; });
+  return electorate;
+}
+
+// One after the other up to the first that does not count: whoever makes up signatures costs the nodes one check.
+Result<Weight> weight_of_signatures(Suite suite, const SealersAct& act, const Electorate& electorate,
+                                    std::span<const BytesView> signatures) {
+  const Hash digest = digest_of(suite, act);
+  std::set<NodeId> signers;
+  Weight weight = 0;
+  for (const BytesView signature : signatures) {
+    const auto signer = recover(suite, digest, signature);
+    const auto sealer =
+        signer ? std::ranges::find(electorate.sealers, *signer, &Sealer::node) : electorate.sealers.end();
+    if (sealer == electorate.sealers.end())
+      return fail(Code::refused, "signature {} is not that of a sealer who may sign this act", signers.size() + 1);
+    if (!signers.insert(*signer).second && !PLANTED_IN_COMMITTEE(act_signed_twice))
+      return fail(Code::refused, "node {} has signed twice", to_hex(*signer));
+    weight += sealer->weight;
+  }
+  return weight;
+}
+
+}  // namespace hanse::precompiled

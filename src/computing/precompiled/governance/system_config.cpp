@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// SystemConfig: limits, prices and flags of the group by name (protocol/settings.hpp), in force from the next block on.
+// In a governed group only its committee sets them.
+#include "base/lower_case.hpp"
+#include "computing/precompiled/governance/committee.hpp"
+#include "computing/precompiled/governance/configuration.hpp"
+#include "protocol/settings.hpp"
+
+namespace hanse::precompiled {
+namespace {
+
+Result<std::string> key_of(Call& call) {
+  const auto text = call.arguments.text();
+  return text ? Result<std::string>(in_lower_case(*text)) : pass(text);
+}
+
+Result<void> set_value(Call& call) {
+  const auto key = key_of(call);
+  if (!key) return pass(key);
+  const auto value = call.arguments.text();
+  if (!value) return pass(value);
+  auto next = planned_config(call);
+  if (!next) return pass(next);
+  if (const auto changed = change_setting(*next, *key, *value, call.number + 1); !changed) return changed;
+  if (const auto planned = plan_config(call, std::move(*next)); !planned) return planned;
+  return answer(call, 0);
+}
+
+// As last set, also where that holds only from the next block on. An unknown key has no value, from block -1 on.
+Result<void> get_value(Call& call) {
+  const auto key = key_of(call);
+  if (!key) return pass(key);
+  const auto config = planned_config(call);
+  if (!config) return pass(config);
+  const Setting setting = setting_of(*config, *key).value_or(Setting{{}, {}, -1});
+  call.results = abi::encode({setting.value, abi::signed_number(setting.enabled_at)});
+  return {};
+}
+
+constexpr Function kFunctions[] = {
+    {"setValueByKey(string,string)", 0, unless_governed<set_value>},
+    {"getValueByKey(string)", 0, get_value},
+};
+
+}  // namespace
+
+Contract system_config() { return {built_in(0x1000), kFunctions, Feature::membership, kConfigMeeting}; }
+
+}  // namespace hanse::precompiled

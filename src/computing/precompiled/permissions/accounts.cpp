@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// AccountManager: governors freeze accounts, lift that again, and abolish accounts. What lasts is decided by a
+// proposal, on which each of them votes by asking for the same thing here.
+#include <algorithm>
+
+#include "computing/precompiled/governance/committee_proposal.hpp"
+#include "computing/precompiled/permissions/permissions.hpp"
+
+namespace hanse::precompiled {
+namespace {
+
+// Of an answer that is no refusal: clients show it with the remark.
+constexpr std::int64_t kUndecided = 1;
+
+struct Wish {
+  Address account;
+  AccountStatus status = AccountStatus::normal;
+  bool is_of_several = false;  // the caller is not alone in signing for his governor
+};
+
+struct OwnVote {
+  std::uint64_t id = 0;
+  bool is_complete = true;  // the governor agrees
+};
+
+Result<OwnVote> own_vote(Call& call, const Wish& wish, std::uint64_t id) {
+  if (!wish.is_of_several) return OwnVote{id};
+  const auto committee = committee_of(call);
+  if (!committee) return pass(committee);
+  const auto proposal = proposal_of(call, id);
+  if (!proposal) return pass(proposal);
+  const Governor* governor = governor_for(*committee, call.callee.from);
+  const bool agrees = governor && opinions_on(**proposal, *committee).at(governor->account) == Opinion::agrees;
+  return OwnVote{id, agrees};
+}
+
+// The proposal on which the caller's vote for it stands: the open one, or a new one.
+Result<std::uint64_t> vote_for(Call& call, const Wish& wish) {
+  ProposedChange change = status_change(wish.account, static_cast<std::uint32_t>(wish.status));
+  const auto last = last_proposal_for(call, change.type, wish.account, change.name);
+  if (!last) return last;
+  const auto proposal = proposal_of(call, *last);
+  const auto committee = committee_of(call);
+  if (!proposal || !committee) return proposal ? pass(committee) : pass(proposal);
+  if (!*proposal || status_at(**proposal, *committee, call.number) != ProposalStatus::open)
+    return propose(call, {std::move(change)});
+  const bool has_voted = std::ranges::any_of((*proposal)->votes, [&](const CommitteeVote& vote) {
+    return vote.voter() == call.callee.from && counts(vote, *committee);
+  });
+  if (has_voted) return last;
+  const auto voted = vote(call, *last, true);
+  return voted ? last : pass(voted);
+}
+
+Result<void> lift(Call& call, const Wish& wish, const Permissions& before) {
+  const auto lifted = set_permissions(call, wish.account, {.frozen_until = before.frozen_until});
+  return lifted ? answer(call, 0) : lifted;
+}
+
+// One governor may freeze an account for as long as a vote lasts. After that the committee has to want it.
+Result<void> decide(Call& call, const Wish& wish, const Permissions& before) {
+  const auto id = vote_for(call, wish);
+  if (!id) return pass(id);
+  const auto own = own_vote(call, wish, *id);
+  if (!own) return pass(own);
+  const auto after = permissions_of(call, wish.account);
+  if (!after) return pass(after);
+  if (after->status == wish.status && after->frozen_until == 0) return answer(call, 0);
+  if (!own->is_complete) {
+    call.remark = fmt::format("proposal {} is open: others who sign for the same governor have to agree", *id);
+    return answer(call, kUndecided);
+  }
+  if (wish.status == AccountStatus::normal && before.frozen_until != 0) return lift(call, wish, before);
+  const BlockNumber until = before.frozen_until == 0 ? call.number + kVotingBlocks : before.frozen_until;
+  if (wish.status != AccountStatus::frozen || call.number > until) {
+    call.remark = fmt::format("proposal {} is open: other governors have to agree", *id);
+    return answer(call, kUndecided);
+  }
+  const auto frozen = set_permissions(call, wish.account, {.status = AccountStatus::frozen, .frozen_until = until});
+  if (!frozen) return frozen;
+  call.remark =
+      fmt::format("frozen until block {}; for longer, other governors have to agree to proposal {}", until, *id);
+  return answer(call, 0);
+}
+
+// A governor's latest request counts: unfreezing takes back its votes to freeze and to abolish, and the reverse.
+Result<void> retract_opposite_votes(Call& call, const Wish& wish) {
+  if (!call.config.features.has(Feature::execution_v2)) return {};
+  for (const AccountStatus status : {AccountStatus::normal, AccountStatus::frozen, AccountStatus::abolished}) {
+    if ((status == AccountStatus::normal) == (wish.status == AccountStatus::normal)) continue;
+    const ProposedChange change = status_change(wish.account, static_cast<std::uint32_t>(status));
+    const auto id = last_proposal_for(call, change.type, wish.account, change.name);
+    if (!id) return pass(id);
+    if (*id == 0) continue;
+    if (auto retracted = retract_vote(call, *id); !retracted) return retracted;
+  }
+  return {};
+}
+
+Result<void> change_status(Call& call, const Wish& wish) {
+  if (auto retracted = retract_opposite_votes(call, wish); !retracted) return retracted;
+  const auto before = permissions_of(call, wish.account);
+  if (!before) return pass(before);
+  const bool is_confirmed = before->frozen_until == 0, is_lifted = wish.status == AccountStatus::normal;
+  if (before->status_at(call.number) == wish.status && (is_confirmed || is_lifted)) return answer(call, 0);
+  if (is_confirmed || !is_lifted || wish.is_of_several) return decide(call, wish, *before);
+  return lift(call, wish, *before);
+}
+
+Result<void> set_status(Call& call) {
+  const auto word = call.arguments.number(), status = call.arguments.number();
+  if (!word || !status) return pass(word ? status : word);
+  const Address account = address_in(*word);
+  const auto committee = committee_of(call);
+  const auto target = governor_weight(call, account);
+  if (!committee) return pass(committee);
+  if (!target) return pass(target);
+  const Governor* governor = governor_for(*committee, call.callee.from);
+  if (governor == nullptr) return answer(call, kNotAuthorised);
+  if (*target != 0 && !status->is_zero()) return fail(Code::refused, "Should not set governor's status.");
+  const auto contract = is_contract(call, account);
+  if (!contract) return pass(contract);
+  if (*contract) return answer(call, kIsContract);
+  const auto number =
+      status->fits_u64() ? static_cast<std::uint32_t>(std::min<std::uint64_t>(status->limbs[0], 255)) : 255;
+  if (const auto sound = check_account_status(call, account, number); !sound) return sound;
+  return change_status(call, {account, static_cast<AccountStatus>(number), governor->signers_needed > 1});
+}
+
+Result<void> get_status(Call& call) {
+  const auto account = call.arguments.number();
+  if (!account) return pass(account);
+  const auto permissions = permissions_of(call, address_in(*account));
+  if (!permissions) return pass(permissions);
+  // What a contract's administrator says about it is asked elsewhere.
+  const auto status = permissions->admin ? AccountStatus::normal : permissions->status_at(call.number);
+  return answer(call, static_cast<std::int64_t>(status));
+}
+
+Result<void> zero(Call& call) { return answer(call, 0); }
+Result<void> no_committee(Call&) { return fail(Code::refused, "Get committee failed."); }
+
+constexpr Function kFunctions[] = {
+    {"setAccountStatus(address,uint8)", 0, either<set_status, no_committee>, true},
+    {"getAccountStatus(address)", 0, either<get_status, zero>},
+};
+
+}  // namespace
+
+Contract account_manager() { return {built_in(0x10003), kFunctions, Feature::system_contracts}; }
+
+}  // namespace hanse::precompiled

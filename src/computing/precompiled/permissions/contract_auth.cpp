@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// ContractAuth: who may deploy, and what a contract's administrator decides about it. Texts and codes are the
+// original's. Where nobody governs, whoever asks may do everything, and nobody administers a contract.
+#include "base/hex.hpp"
+#include "computing/precompiled/tables/ordered_keys.hpp"
+#include "computing/precompiled/permissions/permissions.hpp"
+
+namespace hanse::precompiled {
+namespace {
+
+Result<void> zero(Call& call) { return answer(call, 0); }  // also the address of nobody
+Result<void> yes(Call& call) { return answer(call, 1); }
+Result<void> not_authorised(Call& call) { return answer(call, kNotAuthorised); }
+Result<void> answer_code(Call& call, const Result<std::int64_t>& code) {
+  return code ? answer(call, *code) : pass(code);
+}
+
+Result<Address> next_address(Call& call) {
+  const auto word = call.arguments.number();
+  return word ? Result<Address>(address_in(*word)) : pass(word);
+}
+Result<Selector> next_method(Call& call) {
+  const auto word = call.arguments.number();
+  return word ? Result<Selector>(Selector::of(word->to_be())) : pass(word);
+}
+
+// Of a contract that is there. One that vanished in its first transaction has left a row, and others may come to its
+// address: nobody prepares lists for them.
+Result<Permissions> permissions_at(Call& call, const Address& contract) {
+  const auto there = is_contract(call, contract);
+  if (!there) return pass(there);
+  return *there ? permissions_of(call, contract) : Permissions{};
+}
+
+Result<void> get_admin(Call& call) {
+  const auto contract = next_address(call);
+  if (!contract) return pass(contract);
+  const auto permissions = permissions_at(call, *contract);
+  if (!permissions) return pass(permissions);
+  call.results = abi::encode({U256::from_be(permissions->admin.value_or(Address{}))});
+  return {};
+}
+
+// `change` gets the contract that the first argument names, and what is known of it, where its administrator calls.
+template <class Change>
+Result<void> as_admin(Call& call, const Change& change) {
+  const auto contract = next_address(call);
+  if (!contract) return pass(contract);
+  auto permissions = permissions_at(call, *contract);
+  if (!permissions) return pass(permissions);
+  if (permissions->admin != call.callee.from) return not_authorised(call);
+  // It could vanish, and another one of somebody else come to its address.
+  if (call.is_new(*contract)) return fail(Code::refused, "the contract is there once this transaction is over");
+  return answer_code(call, change(*contract, *permissions));
+}
+
+Result<std::int64_t> store(Call& call, const Address& contract, const Permissions& permissions) {
+  const auto stored = set_permissions(call, contract, permissions);
+  return stored ? Result<std::int64_t>(0) : pass(stored);
+}
+
+Result<void> set_method_rule(Call& call) {
+  return as_admin(call, [&](const Address& contract, Permissions& permissions) -> Result<std::int64_t> {
+    const auto method = next_method(call);
+    const auto rule = call.arguments.number();
+    if (!method || !rule) return method ? pass(rule) : pass(method);
+    if (*rule > U256(static_cast<std::uint64_t>(AccessRule::deny_list))) return kNoSuchRule;
+    if (const auto set = permissions.set_rule(*method, static_cast<AccessRule>(rule->limbs[0])); !set) return pass(set);
+    return store(call, contract, permissions);
+  });
+}
+
+// In their order, accounts that have a right under a rule: the state has no scan.
+OrderedKeys listed(Call& call, const Address& contract, const Selector& method, AccessRule rule) {
+  return {call, fmt::format("{}/{}/{}", to_hex(contract), to_hex(method), static_cast<int>(rule))};
+}
+
+template <bool is_open>
+Result<void> set_method_right(Call& call) {
+  return as_admin(call, [&](const Address& contract, const Permissions& permissions) -> Result<std::int64_t> {
+    const auto method = next_method(call);
+    const auto account = next_address(call);
+    if (!method || !account) return method ? pass(account) : pass(method);
+    const AccessRule rule = permissions.rule_of(*method);
+    if (rule == AccessRule::none) return kNoSuchRule;
+    const Bytes key = method_right_key(contract, *method, rule, *account);
+    const auto known = call.row(kMethodRightTable, key);
+    if (!known) return pass(known);
+    if (!*known)
+      if (const auto added = listed(call, contract, *method, rule).insert(as_text(*account)); !added)
+        return pass(added);
+    const auto set = call.set_row(kMethodRightTable, key, Bytes{is_open});
+    return set ? Result<std::int64_t>(0) : pass(set);
+  });
+}
+
+Result<void> check_method_right(Call& call) {
+  const auto contract = next_address(call);
+  const auto method = next_method(call);
+  const auto account = next_address(call);
+  if (!contract || !method || !account) return pass(!contract ? contract : account);
+  const auto permissions = permissions_at(call, *contract);
+  if (!permissions) return pass(permissions);
+  const AccessRule rule = permissions->rule_of(*method);
+  const auto right = call.row(kMethodRightTable, method_right_key(*contract, *method, rule, *account));
+  return right ? answer(call, admits(rule, *right)) : pass(right);
+}
+
+// (uint8 rule, string[] opened, string[] closed)
+Result<void> get_method_rights(Call& call) {
+  const auto contract = next_address(call);
+  const auto method = next_method(call);
+  if (!contract || !method) return contract ? pass(method) : pass(contract);
+  const auto permissions = permissions_at(call, *contract);
+  if (!permissions) return pass(permissions);
+  const AccessRule rule = permissions->rule_of(*method);
+  std::vector<std::string> accounts[2];  // closed and opened
+  if (rule != AccessRule::none) {
+    const auto walked = listed(call, *contract, *method, rule).walk("", [&](const std::string& key) -> Result<bool> {
+      const auto account = Address::of(as_bytes(key));
+      const auto right = call.row(kMethodRightTable, method_right_key(*contract, *method, rule, account));
+      if (!right) return pass(right);
+      accounts[admits(AccessRule::allow_list, *right)].push_back(to_hex(account));
+      return true;
+    });
+    if (!walked) return pass(walked);
+  }
+  const auto texts = [](const std::vector<std::string>& list) {
+    return abi::list(std::vector<abi::Value>(list.begin(), list.end()));
+  };
+  call.results = abi::encode({U256(static_cast<std::uint64_t>(rule)), texts(accounts[1]), texts(accounts[0])});
+  return {};
+}
+Result<void> no_method_rights(Call& call) {
+  call.results = abi::encode({U256(), abi::list({}), abi::list({})});
+  return {};
+}
+
+// `is_flag`: the argument says whether it is frozen, and not the status.
+template <bool is_flag>
+Result<void> set_contract_status(Call& call) {
+  return as_admin(call, [&](const Address& contract, Permissions& permissions) -> Result<std::int64_t> {
+    const auto argument = call.arguments.number();
+    if (!argument) return pass(argument);
+    if (*argument > U256(is_flag ? 1 : 2)) return fail(Code::bad_request, "Unrecognized status type.");
+    const auto status = static_cast<AccountStatus>(argument->limbs[0]);
+    if (permissions.status == AccountStatus::abolished && status != AccountStatus::abolished)
+      return fail(Code::refused, "Contract already abolish, should not set any status.");
+    permissions.status = status;
+    return store(call, contract, permissions);
+  });
+}
+
+Result<void> contract_available(Call& call) {
+  const auto contract = next_address(call);
+  if (!contract) return pass(contract);
+  const auto permissions = permissions_at(call, *contract);
+  if (!permissions) return pass(permissions);
+  if (!permissions->admin) return fail(Code::not_found, "Cannot get contract status");
+  return answer(call, permissions->status == AccountStatus::normal);
+}
+Result<void> contract_is_there(Call& call) {
+  const auto contract = next_address(call);
+  if (!contract) return pass(contract);
+  const auto account = call.account(*contract);
+  if (!account) return pass(account);
+  return (*account)->code_hash.is_zero() ? fail(Code::not_found, "Cannot get contract status") : yes(call);
+}
+
+Result<void> deploy_type(Call& call) {
+  const auto rule = deploy_rule(call);
+  return rule ? answer(call, static_cast<std::int64_t>(*rule)) : pass(rule);
+}
+
+Result<void> has_deploy_right(Call& call) {
+  const auto account = next_address(call);
+  const auto rule = deploy_rule(call);
+  if (!account || !rule) return account ? pass(rule) : pass(account);
+  const auto right = call.row(kDeployRightTable, deploy_right_key(*rule, *account));
+  return right ? answer(call, admits(*rule, *right)) : pass(right);
+}
+
+Result<void> committee_is_there(Call&) { return fail(Code::refused, "Committee contract already exist."); }
+// The text of a transaction's refusal is a result of the ledger, equal on nodes of all releases. Whoever only asks is
+// also told what to do.
+Result<void> not_governed(Call& call) {
+  constexpr std::string_view kAdvice = ": the owners of its sealers make a committee with `hanse committee new`";
+  return fail(Code::not_supported, "permissions are not governed in this group{}", call.is_question ? kAdvice : "");
+}
+
+// What the committee alone may do, it does without calling here.
+constexpr Function kFunctions[] = {
+    {"getAdmin(address)", 0, either<get_admin, zero>},
+    {"resetAdmin(address,address)", 0, not_authorised},
+    {"setMethodAuthType(address,bytes4,uint8)", 0, either<set_method_rule, not_authorised>, true},
+    {"openMethodAuth(address,bytes4,address)", 0, either<set_method_right<true>, not_authorised>, true},
+    {"closeMethodAuth(address,bytes4,address)", 0, either<set_method_right<false>, not_authorised>, true},
+    {"checkMethodAuth(address,bytes4,address)", 0, either<check_method_right, yes>},
+    {"getMethodAuth(address,bytes4)", 0, either<get_method_rights, no_method_rights>},
+    {"setContractStatus(address,bool)", 0, either<set_contract_status<true>, not_authorised>, true},
+    {"setContractStatus(address,uint8)", 0, either<set_contract_status<false>, not_authorised>, true},
+    {"contractAvailable(address)", 0, either<contract_available, contract_is_there>},
+    {"deployType()", 0, either<deploy_type, zero>},
+    {"setDeployAuthType(uint8)", 0, not_authorised},
+    {"openDeployAuth(address)", 0, not_authorised},
+    {"closeDeployAuth(address)", 0, not_authorised},
+    {"hasDeployAuth(address)", 0, either<has_deploy_right, yes>},
+    {"initAuth(string)", 0, either<committee_is_there, not_governed>},
+};
+
+}  // namespace
+
+Contract contract_auth() { return {built_in(0x1005), kFunctions, Feature::system_contracts}; }
+
+}  // namespace hanse::precompiled

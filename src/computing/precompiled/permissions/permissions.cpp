@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "computing/precompiled/permissions/permissions.hpp"
+
+#include "codec/tars.hpp"
+
+namespace hanse::precompiled {
+namespace {
+
+constexpr std::size_t kRuleSize = Selector::kSize + 1;
+
+// Where the method's rule stands among them, or would.
+std::size_t place_of(BytesView rules, const Selector& method) {
+  std::size_t first = 0, end = rules.size() / kRuleSize;
+  while (first < end) {
+    const std::size_t middle = (first + end) / 2;
+    if (Selector::of(rules.subspan(middle * kRuleSize)) < method) first = middle + 1;
+    else end = middle;
+  }
+  return first * kRuleSize;
+}
+
+bool stands_at(BytesView rules, std::size_t place, const Selector& method) {
+  return place < rules.size() && Selector::of(rules.subspan(place)) == method;
+}
+
+bool is_delegation(BytesView code) {
+  constexpr std::uint8_t kMark[] = {0xef, 0x01, 0x00};
+  return code.size() == 23 && equal(code.first(3), kMark);
+}
+
+Result<std::int64_t> done(const Result<void>& result) { return result ? Result<std::int64_t>(0) : pass(result); }
+
+}  // namespace
+
+AccessRule Permissions::rule_of(const Selector& method) const {
+  const std::size_t place = place_of(rules, method);
+  return stands_at(rules, place, method) ? static_cast<AccessRule>(rules[place + Selector::kSize]) : AccessRule::none;
+}
+
+Result<void> Permissions::set_rule(const Selector& method, AccessRule rule) {
+  const std::size_t place = place_of(rules, method);
+  const auto at = rules.begin() + static_cast<std::ptrdiff_t>(place);
+  const bool is_there = stands_at(rules, place, method);
+  if (is_there && rule == AccessRule::none) {
+    rules.erase(at, at + kRuleSize);
+  } else if (is_there) {
+    rules[place + Selector::kSize] = static_cast<std::uint8_t>(rule);
+  } else if (rule != AccessRule::none) {
+    if (rules.size() >= kMethodRulesMax * kRuleSize)
+      return fail(Code::refused, "a contract has at most {} methods with a rule", kMethodRulesMax);
+    Bytes added = to_bytes(method);
+    added.push_back(static_cast<std::uint8_t>(rule));
+    rules.insert(at, added.begin(), added.end());
+  }
+  return {};
+}
+
+Bytes method_right_key(const Address& contract, const Selector& method, AccessRule rule, const Address& account) {
+  Bytes key = to_bytes(contract);
+  append(key, method);
+  append(key, deploy_right_key(rule, account));
+  return key;
+}
+
+Bytes deploy_right_key(AccessRule rule, const Address& account) {
+  Bytes key{static_cast<std::uint8_t>(rule)};
+  append(key, account);
+  return key;
+}
+
+bool admits(AccessRule rule, const std::optional<BytesView>& right) {
+  const bool is_opened = right && equal(*right, Bytes{1});
+  switch (rule) {
+    case AccessRule::none:
+      return true;
+    case AccessRule::allow_list:
+      return is_opened;
+    case AccessRule::deny_list:
+      return !right || is_opened;
+  }
+  return false;
+}
+
+Result<bool> is_contract(Call& call, const Address& address) {
+  const auto account = call.account(address);
+  if (!account) return pass(account);
+  return (*account)->code && !is_delegation((*account)->code->bytes);
+}
+
+Result<Permissions> permissions_of(Call& call, const Address& address) {
+  const auto row = call.row(kPermissionTable, address);
+  if (!row) return pass(row);
+  return *row ? tars::decode<Permissions>(**row) : Permissions{};
+}
+
+Result<void> set_permissions(Call& call, const Address& address, const Permissions& permissions) {
+  Bytes row = tars::encode(permissions);
+  const auto set = call.set_row(kPermissionTable, address, row.empty() ? std::nullopt : std::optional(std::move(row)));
+  if (!set) return set;
+  return call.set_restricted(address, permissions.status != AccountStatus::normal || !permissions.rules.empty());
+}
+
+Result<AccessRule> deploy_rule(Call& call) {
+  const auto row = call.row(kDeployRightTable, {});
+  if (!row) return pass(row);
+  return *row ? static_cast<AccessRule>((*row)->at(0)) : AccessRule::none;
+}
+
+Result<void> check_deploy_rule(Call& call, std::uint32_t rule) {
+  if (rule > static_cast<std::uint32_t>(AccessRule::deny_list))
+    return fail(Code::bad_request, "deploy auth type must be 0, 1 or 2.");
+  const auto present = deploy_rule(call);
+  if (!present) return pass(present);
+  return static_cast<std::uint32_t>(*present) == rule ? fail(Code::refused, "the current deploy auth type is the same")
+                                                      : Result<void>();
+}
+
+Result<std::int64_t> set_deploy_rule(Call& call, std::uint32_t rule) {
+  if (rule > static_cast<std::uint32_t>(AccessRule::deny_list)) return kNoSuchRule;
+  const Bytes row{static_cast<std::uint8_t>(rule)};
+  return done(call.set_row(kDeployRightTable, {}, rule == 0 ? std::nullopt : std::optional(row)));
+}
+
+// While everybody may deploy there is no list that it could change.
+Result<std::int64_t> set_deploy_right(Call& call, const Address& account, bool is_open) {
+  const auto rule = deploy_rule(call);
+  if (!rule) return pass(rule);
+  if (*rule == AccessRule::none) return 0;
+  return done(call.set_row(kDeployRightTable, deploy_right_key(*rule, account), Bytes{is_open}));
+}
+
+Result<void> check_admin(Call& call, const Address& contract, const Address& admin) {
+  const auto there = is_contract(call, contract);
+  if (!there) return pass(there);
+  if (!*there) return fail(Code::not_found, "Contract address not found.");
+  const auto permissions = permissions_of(call, contract);
+  if (!permissions) return pass(permissions);
+  return permissions->admin == admin ? fail(Code::refused, "the account is the admin of the contract already")
+                                     : Result<void>();
+}
+
+Result<std::int64_t> set_admin(Call& call, const Address& contract, const Address& admin) {
+  if (const auto checked = check_admin(call, contract, admin); !checked) return pass(checked);
+  auto permissions = permissions_of(call, contract);
+  if (!permissions) return pass(permissions);
+  permissions->admin = admin;
+  return done(set_permissions(call, contract, *permissions));
+}
+
+Result<void> check_account_status(Call& call, const Address& account, std::uint32_t status) {
+  if (status > static_cast<std::uint32_t>(AccountStatus::abolished))
+    return fail(Code::bad_request, "Unrecognized status type.");
+  const auto contract = is_contract(call, account);
+  if (!contract) return pass(contract);
+  if (*contract) return fail(Code::refused, "a contract is no account ({})", kIsContract);
+  const auto permissions = permissions_of(call, account);
+  if (!permissions) return pass(permissions);
+  const bool is_final = permissions->status == AccountStatus::abolished;
+  return is_final ? fail(Code::refused, "Account already abolish, should not set any status.") : Result<void>();
+}
+
+Result<std::int64_t> set_account_status(Call& call, const Address& account, std::uint32_t status) {
+  if (const auto checked = check_account_status(call, account, status); !checked) return pass(checked);
+  return done(set_permissions(call, account, {.status = static_cast<AccountStatus>(status)}));
+}
+
+}  // namespace hanse::precompiled

@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// TableManager: makes tables and says what they are. Texts of its errors are the original's, which clients show.
+#include <set>
+
+#include "computing/precompiled/tables/files.hpp"
+#include "computing/precompiled/tables/table_rows.hpp"
+
+namespace hanse::precompiled {
+namespace {
+
+constexpr std::size_t kPathSizeMax = 50, kFieldsSizeMax = 1024;  // the latter: names of all values, with commas
+
+enum Refusal : int {
+  none = 0,
+  table_exists = -50001,
+  path_too_long = -50002,
+  field_too_long = -50003,
+  field_twice = -50007,
+  no_such_table = -50100,
+};
+
+bool is_letter_or_digit(char c) { return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
+bool consists_of(std::string_view text, std::string_view more) {
+  return std::ranges::all_of(text, [&](char c) { return is_letter_or_digit(c) || more.contains(c); });
+}
+
+Result<void> check_field(std::string_view field) {
+  if (field.size() > kFieldNameSizeMax)
+    return fail(Code::too_large, "errorCode: {}table field name length overflow {}", +field_too_long,
+                kFieldNameSizeMax);
+  if (field.empty() || field.front() == '_' || !consists_of(field, "$_@"))
+    return fail(Code::bad_request, "invalid field: {}", field);
+  return {};
+}
+
+Result<void> check_fields(const TableInfo& info) {
+  if (const auto good = check_field(info.key_field); !good) return good;
+  std::set<std::string_view> seen;
+  std::size_t size = 0;
+  for (const std::string& field : info.value_fields) {
+    if (const auto good = check_field(field); !good) return good;
+    if (!seen.insert(field).second) return fail(Code::bad_request, "duplicated field: {}", field);
+    size += field.size() + (seen.size() > 1);
+    if (size > kFieldsSizeMax)
+      return fail(Code::too_large, "total table field name length overflow {}", kFieldsSizeMax);
+  }
+  return seen.empty() ? fail(Code::bad_request, "invalid field: ") : Result<void>();
+}
+
+Result<void> create(Call& call, std::string_view name, const TableInfo& info) {
+  if (!consists_of(name, "_/"))
+    return fail(
+        Code::bad_request,
+        "Invalid table name \"{}\", the table name must be letters or numbers, and only supports \"{{_, /}}\" as "
+        "special character set",
+        name);
+  if (const auto good = check_fields(info); !good) return good;
+  const std::string path = table_path(name);
+  if (path.size() > kPathSizeMax)
+    return fail(Code::too_large, "errorCode: {} tableName length overflow {}", +path_too_long, kPathSizeMax);
+  const auto unmade = [] { return fail(Code::refused, "Create table error."); };
+  if (canonical_path(path) != path) return unmade();
+  const auto there = file_at(call, path);
+  if (!there) return pass(there);
+  if (*there) return answer(call, table_exists);
+  const Address address = table_address(call.config.suite, path);
+  const auto created = call.create(address, table_code(path, info.is_key_value));
+  if (!created) return pass(created);
+  const auto added = *created ? add_file(call, path, {FileType::link, address, {}}) : created;
+  if (!added) return pass(added);
+  if (!*added) return unmade();
+  if (const auto stored = set_table_info(call, path, info); !stored) return stored;
+  return answer(call, none);
+}
+
+Result<std::vector<std::string>> fields_of(Call& call, abi::Reader& arguments) {
+  auto list = call.list(arguments);
+  if (!list) return pass(list);
+  std::vector<std::string> fields;
+  for (std::size_t i = 0; i < list->size; ++i) {
+    const auto field = list->items.text();
+    if (!field) return pass(field);
+    if (const auto good = check_size(*field, kFieldNameSizeMax, field_too_long); !good) return pass(good);
+    fields.emplace_back(trimmed(*field));
+  }
+  return fields;
+}
+
+// createTable(string,([uint8,]string,string[]))
+template <bool kWithOrder>
+Result<void> create_table(Call& call) {
+  const auto name = call.arguments.text();
+  if (!name) return pass(name);
+  auto described = call.arguments.tuple();
+  if (!described) return pass(described);
+  TableInfo info;
+  if constexpr (kWithOrder) {
+    const auto order = described->number();
+    if (!order) return pass(order);
+    if (*order > U256(1)) return fail(Code::bad_request, "{} KeyOrder not exist!", order->to_decimal());
+    info.is_numeric = !order->is_zero();
+  }
+  const auto key = described->text();
+  if (!key) return pass(key);
+  auto values = fields_of(call, *described);
+  if (!values) return pass(values);
+  info.key_field = std::string(trimmed(*key));
+  info.value_fields = std::move(*values);
+  return create(call, *name, info);
+}
+
+Result<void> create_key_value_table(Call& call) {
+  const auto name = call.arguments.text(), key = call.arguments.text(), value = call.arguments.text();
+  if (!name || !key || !value) return pass(!name ? name : !key ? key : value);
+  return create(
+      call, *name,
+      {.is_key_value = true, .key_field = std::string(trimmed(*key)), .value_fields = {std::string(trimmed(*value))}});
+}
+
+Result<void> append_columns(Call& call) {
+  const auto name = call.arguments.text();
+  if (!name) return pass(name);
+  const auto added = fields_of(call, call.arguments);
+  if (!added) return pass(added);
+  const std::string path = table_path(*name);
+  auto info = table_info(call, path);
+  if (!info) return pass(info);
+  if (!*info || (*info)->is_key_value) return answer(call, no_such_table);
+  std::vector<std::string>& fields = (*info)->value_fields;
+  std::set<std::string_view> known(fields.begin(), fields.end());
+  known.insert((*info)->key_field);
+  for (const std::string& field : *added)
+    if (!known.insert(field).second) return answer(call, field_twice);
+  fields.insert(fields.end(), added->begin(), added->end());
+  if (const auto good = check_fields(**info); !good) return good;
+  if (const auto stored = set_table_info(call, path, **info); !stored) return stored;
+  return answer(call, none);
+}
+
+Result<void> open_table(Call& call) {
+  const auto name = call.arguments.text();
+  if (!name) return pass(name);
+  Address address;
+  if (const auto path = canonical_path(table_path(*name))) {
+    const auto file = file_at(call, *path);
+    if (!file) return pass(file);
+    if (*file) address = (*file)->address.value_or(Address{});
+  }
+  call.results = abi::encode({U256::from_be(address)});
+  return {};
+}
+
+// ([uint8,]string,string[]); all empty: there is no such table.
+template <bool kWithOrder>
+Result<void> describe(Call& call) {
+  const auto name = call.arguments.text();
+  if (!name) return pass(name);
+  const auto found = table_info(call, table_path(*name));
+  if (!found) return pass(found);
+  const TableInfo info = found->value_or(TableInfo{});
+  const std::vector<abi::Value> fields(info.value_fields.begin(), info.value_fields.end());
+  if constexpr (kWithOrder)
+    call.results = abi::encode({abi::tuple({U256(info.is_numeric), info.key_field, abi::list(fields)})});
+  else call.results = abi::encode({abi::tuple({info.key_field, abi::list(fields)})});
+  return {};
+}
+
+constexpr Function kFunctions[] = {
+    {"createTable(string,(string,string[]))", 0, create_table<false>},
+    {"createTable(string,(uint8,string,string[]))", 0, create_table<true>},
+    {"createKVTable(string,string,string)", 0, create_key_value_table},
+    {"appendColumns(string,string[])", 0, append_columns},
+    {"openTable(string)", 0, open_table},
+    {"desc(string)", 0, describe<false>},
+    {"descWithKeyOrder(string)", 0, describe<true>},
+};
+
+}  // namespace
+
+// Tables are files, so that its calls meet those of the file system.
+Contract table_manager() { return {built_in(0x1002), kFunctions, Feature::system_contracts, built_in(0x100e)}; }
+
+}  // namespace hanse::precompiled

@@ -1,0 +1,320 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "crypto/x509/x509.hpp"
+
+#include <openssl/bn.h>
+#include <openssl/evp.h>
+#include <openssl/rand.h>
+#include <openssl/x509v3.h>
+
+#include <algorithm>
+#include <array>
+#include <functional>
+#include <vector>
+
+#include "base/check.hpp"
+#include "crypto/openssl_key.hpp"
+#include "crypto/pem_file.hpp"
+#include "crypto/x509/x509_text.hpp"
+
+namespace hanse::x509 {
+namespace {
+
+using RequestHandle = OpensslHandle<X509_REQ, X509_REQ_free>;
+
+struct Extension {
+  int id;
+  std::string value;
+};
+
+Result<void> check_name(std::string_view name) {
+  const auto allowed = [](char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '.' || c == '_' || c == '-';
+  };
+  if (name.empty() || name.size() > 64 || !std::ranges::all_of(name, allowed))
+    return fail(Code::bad_certificate, "the name of a certificate has 1 to 64 letters, digits, dots, dashes or underscores");
+  return {};
+}
+
+void set_random_serial(X509* certificate) {
+  std::uint8_t bytes[16];
+  CHECK(RAND_bytes(bytes, sizeof bytes) == 1);
+  bytes[0] = (bytes[0] & 0x7f) | 0x40;         // positive, and always sixteen bytes (RFC 5280 §4.1.2.2)
+  const OpensslHandle<BIGNUM, BN_free> number(BN_bin2bn(bytes, sizeof bytes, nullptr));
+  CHECK(BN_to_ASN1_INTEGER(number.get(), X509_get_serialNumber(certificate)) != nullptr);
+}
+
+void set_times(X509* certificate, Validity validity) {
+  // Days and seconds apart: a century of seconds does not fit a 32-bit offset.
+  const auto adjust = [](ASN1_TIME* time, std::int64_t offset_s) {
+    CHECK(X509_time_adj_ex(time, static_cast<int>(offset_s / 86'400), static_cast<long>(offset_s % 86'400), nullptr) != nullptr);
+  };
+  adjust(X509_getm_notBefore(certificate), validity.from_s);
+  adjust(X509_getm_notAfter(certificate), validity.until_s);
+}
+
+void add_name(X509_NAME* to, std::string_view name, int kind = NID_commonName) {
+  CHECK(X509_NAME_add_entry_by_NID(to, kind, MBSTRING_UTF8, reinterpret_cast<const unsigned char*>(name.data()),
+                                   static_cast<int>(name.size()), -1, 0) == 1);
+}
+
+std::string to_pem(X509* certificate) {
+  const Bio pem(BIO_new(BIO_s_mem()));
+  CHECK(PEM_write_bio_X509(pem.get(), certificate) == 1);
+  return text_of(pem);
+}
+
+// A certificate for `key`. What an issuer from a file lacks or cannot do is an error.
+Result<std::string> certify(std::string_view name, EVP_PKEY* key, Validity validity,
+                            const std::vector<Extension>& extensions, const Issuer& issuer) {
+  const X509Handle certificate(X509_new());
+  CHECK(certificate && X509_set_version(certificate.get(), X509_VERSION_3) == 1);
+  set_random_serial(certificate.get());
+  set_times(certificate.get(), validity);
+  if (X509_set_pubkey(certificate.get(), key) != 1)
+    return fail(Code::bad_certificate, "that key cannot be certified: {}", take_openssl_reason());
+  X509_NAME* subject = X509_get_subject_name(certificate.get());
+  if (!issuer.certificate && is_sm2(key)) add_name(subject, "SM2", NID_organizationalUnitName);  // unlike its twin
+  add_name(subject, name);
+  X509* const signer = issuer.certificate ? issuer.certificate.get() : certificate.get();
+  CHECK(X509_set_issuer_name(certificate.get(), X509_get_subject_name(signer)) == 1);
+
+  X509V3_CTX context;
+  X509V3_set_ctx(&context, signer, certificate.get(), nullptr, nullptr, 0);
+  for (const Extension& extension : extensions) {
+    const OpensslHandle<X509_EXTENSION, X509_EXTENSION_free> made(
+        X509V3_EXT_conf_nid(nullptr, &context, extension.id, extension.value.c_str()));
+    if (!made)
+      return fail(Code::bad_certificate, "the authority's certificate does not fit {}: {}", OBJ_nid2ln(extension.id), take_openssl_reason());
+    CHECK(X509_add_ext(certificate.get(), made.get(), -1) == 1);
+  }
+  const DigestContext signing = signing_context(issuer.key ? issuer.key.get() : key);
+  if (!signing || X509_sign_ctx(certificate.get(), signing.get()) <= 0)
+    return fail(Code::bad_certificate, "the authority's key cannot sign: {}", take_openssl_reason());
+  return to_pem(certificate.get());
+}
+
+std::vector<Extension> extensions_for(std::string_view name, Usage usage, const char* key_usage) {
+  return {{NID_basic_constraints, "critical,CA:FALSE"},
+          {NID_key_usage, key_usage},
+          {NID_ext_key_usage, usage == Usage::node ? "serverAuth,clientAuth" : "clientAuth"},
+          {NID_subject_alt_name, fmt::format("DNS:{}", name)},
+          {NID_subject_key_identifier, "hash"},
+          {NID_authority_key_identifier, "keyid:always"}};
+}
+
+// Of a P-256 key, of the first SM2 key and of the second (GB/T 20518).
+constexpr std::array kKeyUsages{"critical,digitalSignature", "critical,digitalSignature,nonRepudiation",
+                                "critical,keyEncipherment,dataEncipherment,keyAgreement"};
+
+Pkey new_key(Suite suite) {
+  Pkey key(suite == Suite::sm ? EVP_PKEY_Q_keygen(nullptr, nullptr, "SM2") : EVP_EC_gen("P-256"));
+  CHECK(key);
+  return key;
+}
+
+bool has_sm2_key(const RequestHandle& request) { return is_sm2(X509_REQ_get0_pubkey(request.get())); }
+
+// OpenSSL's own command signs a request under no identity unless it is told one.
+bool is_signed_by_its_key(const RequestHandle& request) {
+  EVP_PKEY* const key = X509_REQ_get0_pubkey(request.get());
+  bool good = key && X509_REQ_verify(request.get(), key) == 1;
+  if (!good && is_sm2(key)) {
+    X509_REQ_set0_distinguishing_id(request.get(), new_sm2_identity());
+    good = X509_REQ_verify(request.get(), key) == 1;
+  }
+  ERR_clear_error();
+  return good;
+}
+
+Result<std::vector<RequestHandle>> read_requests(std::string_view pem) {
+  const Bio text = reader(pem);
+  std::vector<RequestHandle> requests;
+  while (requests.size() <= kKeyUsages.size())
+    if (X509_REQ* const next = PEM_read_bio_X509_REQ(text.get(), nullptr, no_password, nullptr))
+      requests.emplace_back(next);
+    else break;
+  const std::string reason = take_openssl_reason();
+  if (requests.empty()) return fail(Code::bad_certificate, "no request for a certificate in PEM (PKCS#10): {}", reason);
+  if (!std::ranges::all_of(requests, is_signed_by_its_key))
+    return fail(Code::bad_certificate,
+                "the request was not signed with the key that it names: it is damaged, or altered");
+  const auto sm2_count = static_cast<std::size_t>(std::ranges::count_if(requests, has_sm2_key));
+  if (sm2_count != 0 && sm2_count != 2)
+    return fail(Code::bad_certificate,
+                "it asks for {} SM2 certificates; TLCP needs two: first one to sign, then one to encrypt", sm2_count);
+  if (requests.size() > sm2_count + 1) return fail(Code::bad_certificate, "it holds the requests of several");
+  return requests;
+}
+
+// Each key by itself, from one password to another.
+Result<std::string> convert_keys(std::string_view pem, std::string_view from, std::string_view to) {
+  std::vector<std::string> texts = split_keys(pem);
+  if (texts.empty()) texts.emplace_back(pem);
+  std::string out;
+  for (const std::string& text : texts) {
+    const auto opened = read_openssl_key(text, from);
+    if (!opened) return pass(opened);
+    if (!*opened) return fail(Code::bad_key, "no private key in PEM: {}", take_openssl_reason());
+    out += hanse::to_pem(opened->get(), to);
+  }
+  return out;
+}
+
+Certificate describe(X509* certificate) {
+  Certificate out;
+  out.name = common_name(X509_get_subject_name(certificate));
+  out.issuer = common_name(X509_get_issuer_name(certificate));
+  out.serial = hex_of(X509_get0_serialNumber(certificate));
+  unsigned size = 0;
+  CHECK(X509_digest(certificate, EVP_sha256(), out.fingerprint.bytes.data(), &size) == 1 && size == Hash::kSize);
+  out.valid_from_s = seconds_of(X509_get0_notBefore(certificate));
+  out.valid_until_s = seconds_of(X509_get0_notAfter(certificate));
+  out.authority = X509_check_ca(certificate) > 0;
+  out.suite = is_sm2(X509_get0_pubkey(certificate)) ? Suite::sm : Suite::standard;
+  ERR_clear_error();
+  return out;
+}
+
+}  // namespace
+
+Result<Identity> create_authority(std::string_view name, Validity validity, Suite suite) {
+  if (auto named = check_name(name); !named) return pass(named);
+  Identity authority;
+  for (const Suite part : {Suite::standard, Suite::sm}) {
+    if (part > suite) break;
+    const Pkey key = new_key(part);
+    const auto certificate = certify(name, key.get(), validity,
+                                     {{NID_basic_constraints, "critical,CA:TRUE,pathlen:1"},
+                                      {NID_key_usage, "critical,keyCertSign,cRLSign"},
+                                      {NID_subject_key_identifier, "hash"}},
+                                     {});
+    if (!certificate) return pass(certificate);
+    authority.certificate += *certificate;
+    authority.key += hanse::to_pem(key.get(), "");
+  }
+  return authority;
+}
+
+Result<Identity> issue(const Identity& authority, std::string_view name, Usage usage, Validity validity) {
+  std::string key = create_key(suite_of(authority.certificate));
+  const auto request = make_request(name, key);
+  auto certificate = request ? answer_request(authority, *request, name, usage, validity) : request;
+  if (!certificate) return pass(certificate);
+  return Identity{std::move(*certificate), std::move(key)};
+}
+
+std::string create_key(Suite suite) { return complete_key(hanse::to_pem(new_key(Suite::standard).get(), ""), suite); }
+
+std::string complete_key(std::string key, Suite suite) {
+  if (suite == Suite::standard) return key;
+  const auto keys = read_keys(key);
+  if (!keys || std::ranges::any_of(*keys, [](const Pkey& one) { return is_sm2(one.get()); })) return key;
+  if (!key.ends_with('\n')) key += '\n';
+  return key + hanse::to_pem(new_key(Suite::sm).get(), "") + hanse::to_pem(new_key(Suite::sm).get(), "");
+}
+
+Suite suite_of(std::string_view certificates) {
+  const auto all = parse_certificates(certificates);
+  return all && std::ranges::count(*all, Suite::sm, &Certificate::suite) > 0 ? Suite::sm : Suite::standard;
+}
+
+Result<std::string> make_request(std::string_view name, std::string_view key) {
+  if (auto named = check_name(name); !named) return pass(named);
+  const auto keys = read_keys(key);
+  if (!keys) return fail(Code::bad_key, "no private key in PEM: {}", keys.error().text);
+  const Bio pem(BIO_new(BIO_s_mem()));
+  for (const Pkey& one : *keys) {
+    const RequestHandle request(X509_REQ_new());
+    CHECK(request && X509_REQ_set_version(request.get(), X509_REQ_VERSION_1) == 1);
+    add_name(X509_REQ_get_subject_name(request.get()), name);
+    const DigestContext signing = signing_context(one.get());
+    if (!signing || X509_REQ_set_pubkey(request.get(), one.get()) != 1 ||
+        X509_REQ_sign_ctx(request.get(), signing.get()) <= 0)
+      return fail(Code::bad_key, "the key cannot sign a request: {}", take_openssl_reason());
+    CHECK(PEM_write_bio_X509_REQ(pem.get(), request.get()) == 1);
+  }
+  return text_of(pem);
+}
+
+Result<std::string> answer_request(const Identity& authority, std::string_view request, std::string_view name,
+                                   Usage usage, Validity validity) {
+  const auto requests = read_requests(request);
+  if (!requests) return pass(requests);
+  const std::string own_name =
+      name.empty() ? common_name(X509_REQ_get_subject_name(requests->front().get())) : std::string(name);
+  if (auto named = check_name(own_name); !named) return pass(named);
+  const auto issuers = open_issuers(authority);
+  if (!issuers) return pass(issuers);
+  std::string out;
+  std::size_t sm2_count = 0;
+  for (const RequestHandle& asked : *requests) {
+    const bool sm2 = has_sm2_key(asked);
+    const auto issuer = std::ranges::find(*issuers, sm2, [](const Issuer& one) { return is_sm2(one.key.get()); });
+    if (issuer == issuers->end()) continue;
+    const auto certificate = certify(own_name, X509_REQ_get0_pubkey(asked.get()), validity,
+                                     extensions_for(own_name, usage, kKeyUsages.at(sm2 ? ++sm2_count : 0)), *issuer);
+    if (!certificate) return certificate;
+    out += *certificate;
+  }
+  if (out.empty())
+    return fail(Code::bad_certificate, "{}",
+                has_sm2_key(requests->front()) ? "the request is for SM2 keys, and the authority has none"
+                                               : "the authority certifies only SM2 keys, and the request has none");
+  return out;
+}
+
+Result<std::string> open_key(std::string_view key, std::string_view password) {
+  return convert_keys(key, password, "");
+}
+
+Result<std::string> close_key(std::string_view key, std::string_view password) {
+  return convert_keys(key, "", password);
+}
+
+Result<Certificate> parse_certificate(std::string_view pem) {
+  if (pem.size() > kSmallFileSizeMax) return fail(Code::bad_certificate, "a certificate of {} bytes is none", pem.size());
+  const X509Handle certificate(PEM_read_bio_X509(reader(pem).get(), nullptr, no_password, nullptr));
+  if (!certificate) return fail(Code::bad_certificate, "no certificate in PEM form: {}", take_openssl_reason());
+  return describe(certificate.get());
+}
+
+Result<std::vector<Certificate>> parse_certificates(std::string_view pem) {
+  const auto all = read_certificates(pem);
+  if (!all) return fail(Code::bad_certificate, "no certificate in PEM form: {}", all.error().text);
+  std::vector<Certificate> out;
+  for (const X509Handle& one : *all) out.push_back(describe(one.get()));
+  return out;
+}
+
+Result<std::vector<std::string>> split_certificates(std::string_view pem) {
+  const auto all = read_certificates(pem);
+  if (!all) return fail(Code::bad_certificate, "no certificate in PEM form: {}", all.error().text);
+  std::vector<std::string> out;
+  for (const X509Handle& one : *all) out.push_back(to_pem(one.get()));
+  return out;
+}
+
+Result<Certificate> load_certificate(const std::string& path) {
+  const auto pem = read_pem_file(path);
+  if (!pem) return pass(pem);
+  auto certificate = parse_certificate(*pem);
+  if (!certificate) return fail(certificate.error().code, "{}: {}", path, certificate.error().text);
+  return certificate;
+}
+
+Result<std::vector<Certificate>> load_certificates(const std::string& path) {
+  const auto pem = read_pem_file(path);
+  if (!pem) return pass(pem);
+  auto all = parse_certificates(*pem);
+  if (!all) return fail(all.error().code, "{}: {}", path, all.error().text);
+  return all;
+}
+
+Result<std::vector<Certificate>> load_own_certificates(const std::string& path) {
+  auto all = load_certificates(path);
+  if (all) all->erase(std::remove_if(all->begin() + 1, all->end(), std::mem_fn(&Certificate::authority)), all->end());
+  return all;
+}
+
+}  // namespace hanse::x509

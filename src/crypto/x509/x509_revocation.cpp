@@ -1,0 +1,227 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "crypto/x509/x509_revocation.hpp"
+
+#include <openssl/bn.h>
+#include <openssl/x509v3.h>
+
+#include <algorithm>
+#include <ctime>
+
+#include "base/check.hpp"
+#include "crypto/pem_file.hpp"
+#include "crypto/x509/x509_text.hpp"
+
+namespace hanse::x509 {
+namespace {
+
+using Integer = OpensslHandle<ASN1_INTEGER, ASN1_INTEGER_free>;
+using Time = OpensslHandle<ASN1_TIME, ASN1_TIME_free>;
+using KeyId = OpensslHandle<AUTHORITY_KEYID, AUTHORITY_KEYID_free>;
+
+Result<std::vector<CrlHandle>> lists_in(std::string_view pem) {
+  if (pem.empty()) return std::vector<CrlHandle>();
+  auto lists = read_revocation_lists(pem);
+  if (!lists) return fail(Code::bad_certificate, "no revocation list in PEM: {}", lists.error().text);
+  return lists;
+}
+
+std::string to_pem(X509_CRL* list) {
+  const Bio pem(BIO_new(BIO_s_mem()));
+  CHECK(PEM_write_bio_X509_CRL(pem.get(), list) == 1);
+  return text_of(pem);
+}
+
+Integer number_of(const X509_CRL* list) {  // null: the authority does not count
+  return Integer(static_cast<ASN1_INTEGER*>(X509_CRL_get_ext_d2i(list, NID_crl_number, nullptr, nullptr)));
+}
+
+// An authority is known by its name and, where its lists say it, by its key.
+bool same_authority(const X509_CRL* a, const X509_CRL* b) {
+  if (X509_NAME_cmp(X509_CRL_get_issuer(a), X509_CRL_get_issuer(b)) != 0) return false;
+  const auto key_of = [](const X509_CRL* list) {
+    return KeyId(
+        static_cast<AUTHORITY_KEYID*>(X509_CRL_get_ext_d2i(list, NID_authority_key_identifier, nullptr, nullptr)));
+  };
+  const KeyId left = key_of(a), right = key_of(b);
+  if (!left || !right || !left->keyid || !right->keyid) return !left == !right;
+  return ASN1_OCTET_STRING_cmp(left->keyid, right->keyid) == 0;
+}
+
+bool is_later(const X509_CRL* a, const X509_CRL* b) {
+  const Integer left = number_of(a), right = number_of(b);
+  if (left && right) return ASN1_INTEGER_cmp(left.get(), right.get()) > 0;
+  return ASN1_TIME_compare(X509_CRL_get0_lastUpdate(a), X509_CRL_get0_lastUpdate(b)) > 0;
+}
+
+// A partial list (RFC 5280, 5.2.5) replaces no other.
+bool replaces(const X509_CRL* a, const X509_CRL* b) {
+  const auto is_partial = [](const X509_CRL* list) {
+    return X509_CRL_get_ext_by_NID(list, NID_issuing_distribution_point, -1) >= 0 ||
+           X509_CRL_get_ext_by_NID(list, NID_delta_crl, -1) >= 0;
+  };
+  return !is_partial(a) && !is_partial(b) && same_authority(a, b) && is_later(a, b);
+}
+
+Time seconds_from_now(std::int64_t offset_s) {
+  Time time(
+      X509_time_adj_ex(nullptr, static_cast<int>(offset_s / 86'400), static_cast<long>(offset_s % 86'400), nullptr));
+  CHECK(time);
+  return time;
+}
+
+void name_in(X509_CRL* list, const ASN1_INTEGER* serial, const ASN1_TIME* since) {
+  OpensslHandle<X509_REVOKED, X509_REVOKED_free> entry(X509_REVOKED_new());
+  CHECK(entry && X509_REVOKED_set_serialNumber(entry.get(), const_cast<ASN1_INTEGER*>(serial)) == 1);
+  CHECK(X509_REVOKED_set_revocationDate(entry.get(), const_cast<ASN1_TIME*>(since)) == 1);
+  CHECK(X509_CRL_add0_revoked(list, entry.release()) == 1);
+}
+
+bool names(X509_CRL* list, const ASN1_INTEGER* serial) {
+  X509_REVOKED* found = nullptr;
+  return X509_CRL_get0_by_serial(list, &found, const_cast<ASN1_INTEGER*>(serial)) == 1;
+}
+
+// An empty list with the next number.
+CrlHandle next_list(const Issuer& authority, const X509_CRL* last, Validity validity) {
+  CrlHandle list(X509_CRL_new());
+  CHECK(list && X509_CRL_set_version(list.get(), X509_CRL_VERSION_2) == 1);
+  CHECK(X509_CRL_set_issuer_name(list.get(), X509_get_subject_name(authority.certificate.get())) == 1);
+  CHECK(X509_CRL_set1_lastUpdate(list.get(), seconds_from_now(0).get()) == 1);
+  CHECK(X509_CRL_set1_nextUpdate(list.get(), seconds_from_now(validity.until_s).get()) == 1);
+  const Integer last_number = last ? number_of(last) : nullptr;
+  const OpensslHandle<BIGNUM, BN_free> number(last_number ? ASN1_INTEGER_to_BN(last_number.get(), nullptr) : BN_new());
+  CHECK(number && BN_add_word(number.get(), 1) == 1);
+  const Integer next(BN_to_ASN1_INTEGER(number.get(), nullptr));
+  CHECK(next && X509_CRL_add1_ext_i2d(list.get(), NID_crl_number, next.get(), 0, 0) == 1);
+  return list;
+}
+
+Result<std::string> sign(const Issuer& authority, X509_CRL* list) {
+  X509V3_CTX context;
+  X509V3_set_ctx(&context, authority.certificate.get(), nullptr, nullptr, list, 0);
+  const OpensslHandle<X509_EXTENSION, X509_EXTENSION_free> signer(
+      X509V3_EXT_conf_nid(nullptr, &context, NID_authority_key_identifier, "keyid:always"));
+  if (!signer)
+    return fail(Code::bad_certificate, "the authority's certificate names no key: {}", take_openssl_reason());
+  CHECK(X509_CRL_add_ext(list, signer.get(), -1) == 1 && X509_CRL_sort(list) == 1);
+  const DigestContext signing = signing_context(authority.key.get());
+  if (!signing || X509_CRL_sign_ctx(list, signing.get()) <= 0)
+    return fail(Code::bad_certificate, "the authority's key cannot sign: {}", take_openssl_reason());
+  return to_pem(list);
+}
+
+// The next list of an authority, with what its last one names.
+CrlHandle continued_list(const Issuer& authority, const std::vector<CrlHandle>& lists, Validity validity) {
+  X509_CRL* last = nullptr;
+  for (const CrlHandle& list : lists)
+    if (is_signed_by(list.get(), X509_get0_pubkey(authority.certificate.get())) &&
+        (!last || is_later(list.get(), last)))
+      last = list.get();
+  CrlHandle next = next_list(authority, last, validity);
+  const STACK_OF(X509_REVOKED)* const revoked = last ? X509_CRL_get_REVOKED(last) : nullptr;
+  for (int i = 0; i < sk_X509_REVOKED_num(revoked); ++i) {
+    const X509_REVOKED* const one = sk_X509_REVOKED_value(revoked, i);
+    name_in(next.get(), X509_REVOKED_get0_serialNumber(one), X509_REVOKED_get0_revocationDate(one));
+  }
+  return next;
+}
+
+// The first of each text, and the others that are no authorities': an owner's SM2 certificates go with it.
+Result<std::vector<X509Handle>> certificates_in(std::span<const std::string> texts) {
+  std::vector<X509Handle> all;
+  for (const std::string& pem : texts) {
+    auto found = read_certificates(pem);
+    if (!found) return fail(Code::bad_certificate, "no certificate in PEM: {}", found.error().text);
+    for (X509Handle& one : *found)
+      if (&one == &found->front() || X509_check_ca(one.get()) == 0) all.push_back(std::move(one));
+  }
+  return all;
+}
+
+}  // namespace
+
+bool revokes(const RevocationList& list, const Certificate& certificate) {
+  return list.issuer == certificate.issuer && std::ranges::find(list.serials, certificate.serial) != list.serials.end();
+}
+
+Result<std::vector<RevocationList>> parse_revocation_lists(std::string_view pem) {
+  const auto lists = lists_in(pem);
+  if (!lists) return pass(lists);
+  std::vector<RevocationList> out;
+  for (const CrlHandle& list : *lists) {
+    RevocationList& one =
+        out.emplace_back(common_name(X509_CRL_get_issuer(list.get())), seconds_of(X509_CRL_get0_lastUpdate(list.get())),
+                         seconds_of(X509_CRL_get0_nextUpdate(list.get())));
+    const STACK_OF(X509_REVOKED)* const revoked = X509_CRL_get_REVOKED(list.get());
+    for (int i = 0; i < sk_X509_REVOKED_num(revoked); ++i)
+      one.serials.push_back(hex_of(X509_REVOKED_get0_serialNumber(sk_X509_REVOKED_value(revoked, i))));
+  }
+  return out;
+}
+
+Result<std::vector<RevocationList>> load_revocation_lists(const std::string& path) {
+  const auto pem = read_pem_file(path);
+  if (!pem) return pass(pem);
+  auto lists = parse_revocation_lists(*pem);
+  if (!lists) return fail(lists.error().code, "{}: {}", path, lists.error().text);
+  return lists;
+}
+
+Result<std::string> revoke(const Identity& authority, std::string_view lists, std::span<const std::string> certificates,
+                           Validity validity) {
+  const auto issuers = open_issuers(authority);
+  if (!issuers) return pass(issuers);
+  const auto before = lists_in(lists);
+  if (!before) return pass(before);
+  auto left = certificates_in(certificates);
+  if (!left) return pass(left);
+  std::string out;
+  for (const Issuer& issuer : *issuers) {
+    const CrlHandle next = continued_list(issuer, *before, validity);
+    for (X509Handle& one : *left) {
+      if (X509_verify(one.get(), X509_get0_pubkey(issuer.certificate.get())) != 1) continue;
+      const ASN1_INTEGER* const serial = X509_get0_serialNumber(one.get());
+      if (!names(next.get(), serial)) name_in(next.get(), serial, seconds_from_now(0).get());
+      one.reset();
+    }
+    std::erase(*left, nullptr);
+    ERR_clear_error();
+    const auto text = sign(issuer, next.get());
+    if (!text) return text;
+    out += *text;
+  }
+  if (!left->empty())
+    return fail(Code::bad_certificate, "{} issued the certificate of {}, and only it can revoke it",
+                common_name(X509_get_issuer_name(left->front().get())),
+                common_name(X509_get_subject_name(left->front().get())));
+  return out;
+}
+
+Result<std::string> merge_revocation_lists(std::string_view lists, std::string_view others) {
+  auto all = lists_in(lists), added = lists_in(others);
+  if (!all || !added) return pass(all ? added : all);
+  std::ranges::move(*added, std::back_inserter(*all));
+  std::string out;
+  for (std::size_t i = 0; i < all->size(); ++i) {
+    bool stays = true;
+    for (std::size_t other = 0; other < all->size(); ++other)
+      stays = stays && !replaces((*all)[other].get(), (*all)[i].get()) &&
+              (other <= i || X509_CRL_match((*all)[other].get(), (*all)[i].get()) != 0);
+    if (stays) out += to_pem((*all)[i].get());
+  }
+  return out;
+}
+
+Result<std::string> keep_lists_of(std::string_view authorities, std::string_view lists) {
+  const auto signers = read_certificates(authorities);
+  if (!signers) return fail(Code::bad_certificate, "no certificate in PEM: {}", signers.error().text);
+  const auto all = lists_in(lists);
+  if (!all) return pass(all);
+  std::string out;
+  for (const CrlHandle& one : *all)
+    if (signer_of(one.get(), *signers)) out += to_pem(one.get());
+  return out;
+}
+
+}  // namespace hanse::x509

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Between OpenSSL's certificates, keys and revocation lists and PEM text, for the sources that handle them.
+#pragma once
+
+#include <openssl/pem.h>
+#include <openssl/x509.h>
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "crypto/openssl_handle.hpp"
+#include "crypto/x509/x509.hpp"
+
+namespace hanse::x509 {
+
+using Bio = OpensslHandle<BIO, BIO_free_all>;
+using Pkey = OpensslHandle<EVP_PKEY, EVP_PKEY_free>;
+using X509Handle = OpensslHandle<X509, X509_free>;
+using CrlHandle = OpensslHandle<X509_CRL, X509_CRL_free>;
+
+int no_password(char*, int, int, void*);  // never asks at the terminal
+Bio reader(std::string_view text);
+std::string text_of(const Bio& memory);
+
+// All of a kind, at least one; objects of other kinds may stand between them. Errors: bad_certificate, with OpenSSL's
+// reason.
+Result<std::vector<X509Handle>> read_certificates(std::string_view pem);
+Result<std::vector<CrlHandle>> read_revocation_lists(std::string_view pem);
+
+// At least one. Errors: bad_key, with OpenSSL's reason.
+Result<std::vector<Pkey>> read_keys(std::string_view pem);
+
+bool is_sm2(const EVP_PKEY* key);
+// OpenSSL checks an SM2 signature under no identity unless it is told one. read_certificates() does this.
+void expect_sm2_identity(X509* certificate);
+ASN1_OCTET_STRING* new_sm2_identity();
+// For X509_sign_ctx() and its kin; null: the key cannot sign.
+using DigestContext = OpensslHandle<EVP_MD_CTX, EVP_MD_CTX_free>;
+DigestContext signing_context(EVP_PKEY* key);
+bool is_signed_by(X509_CRL* list, EVP_PKEY* key);
+
+// Which of the authorities signed the list; null: none.
+X509* signer_of(X509_CRL* list, const std::vector<X509Handle>& authorities);
+
+// Who signs; without a certificate whoever is certified.
+struct Issuer {
+  X509Handle certificate;
+  Pkey key;
+};
+Result<std::vector<Issuer>> open_issuers(const Identity& authority);  // one for each key. Errors: bad_certificate
+
+std::string common_name(const X509_NAME* name);
+std::int64_t seconds_of(const ASN1_TIME* time);  // since 1970-01-01 UTC; 0: none
+std::string hex_of(const ASN1_INTEGER* serial);
+
+}  // namespace hanse::x509

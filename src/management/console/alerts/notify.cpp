@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/console/alerts/notify.hpp"
+
+#include <fmt/chrono.h>
+#include <openssl/hmac.h>
+
+#include <ranges>
+
+#include "base/check.hpp"
+#include "base/hex.hpp"
+#include "base/text_encoding.hpp"
+#include "crypto/encryption/gcm.hpp"
+
+namespace hanse::console {
+namespace {
+
+// A line of curl's configuration, where a backslash escapes within quotes.
+std::string curl_option(std::string_view name, std::string_view value) {
+  std::string line = fmt::format("{} = \"", name);
+  for (const char c : value) line += c == '"' || c == '\\' ? std::string{'\\', c} : std::string{c};
+  return line + "\"\n";
+}
+
+std::vector<std::string> mail_addresses(std::string_view list) {
+  std::vector<std::string> all;
+  for (const auto part : std::views::split(list, ','))
+    if (const std::string_view one = trimmed({part.begin(), part.end()}); !one.empty()) all.emplace_back(one);
+  return all;
+}
+
+bool is_mail_address(const std::string& text) {
+  return std::ranges::count(text, '@') == 1 &&
+         std::ranges::all_of(text, [](char c) { return c > ' ' && !std::string_view("<>\",;").contains(c); });
+}
+
+std::string words_for(const std::string& node_name, std::span<const Alert> changes) {
+  std::string text;
+  for (const auto& [finding, since_ms, is_raised] : changes) {
+    const std::string where = finding.group.empty() ? node_name : node_name + ", " + finding.group;
+    text += printable(fmt::format("[{}] {}: {}", is_raised ? finding.level() : "over", where, finding.text)) + "\n";
+    if (is_raised && !finding.fix.empty()) text += "  " + printable(finding.fix) + "\n";
+  }
+  return text;
+}
+
+// The bytes of alerts in one message. WeCom accepts 2,048 bytes of text, including what message_text() adds. The other
+// chat services accept several times this limit for them.
+std::size_t alert_bytes_max(const Receiver& receiver) {
+  if (receiver.kind == "webhook" || receiver.kind == "mail") return std::string::npos;
+  return receiver.kind == "wecom" ? 2'000 : 4'000;
+}
+
+// Cuts between two characters of UTF-8.
+std::string shortened_to(std::string text, std::size_t size) {
+  if (text.size() <= size) return text;
+  while (size > 0 && (text[size] & 0xc0) == 0x80) --size;
+  return text.substr(0, size) + "…\n";
+}
+
+// Robots can be set to accept only messages with a keyword, so their messages all start with the same word.
+std::string message_text(const Receiver& receiver, const std::string& node_name, std::span<const Alert> changes) {
+  const std::size_t count = alerts_per_message(receiver, node_name, changes);
+  std::string text = receiver.kind == "webhook" || receiver.kind == "slack" ? "" : "Hanse ";
+  text += shortened_to(words_for(node_name, changes.first(count)), alert_bytes_max(receiver));
+  if (count < changes.size()) text += fmt::format("and {} more in the next message\n", changes.size() - count);
+  return text;
+}
+
+std::string hmac_sha256_base64(std::string_view key, std::string_view message) {
+  std::array<std::uint8_t, 32> mac{};
+  CHECK(HMAC(EVP_sha256(), key.data(), static_cast<int>(key.size()), as_bytes(message).data(), message.size(),
+             mac.data(), nullptr) != nullptr);
+  Bytes text(2 * mac.size());
+  text.resize(static_cast<std::size_t>(EVP_EncodeBlock(text.data(), mac.data(), mac.size())));
+  return std::string(as_text(text));
+}
+
+// DingTalk takes the signature in the query, with the time in milliseconds.
+std::string signed_url(const Receiver& receiver, TimeMs now_ms) {
+  if (receiver.kind != "dingtalk" || receiver.secret.empty()) return receiver.url;
+  std::string url = fmt::format("{}{}timestamp={}&sign=", receiver.url, receiver.url.contains('?') ? '&' : '?', now_ms);
+  for (const char c : hmac_sha256_base64(receiver.secret, fmt::format("{}\n{}", now_ms, receiver.secret)))
+    url += std::string_view("+/=").contains(c) ? fmt::format("%{:02X}", int{c}) : std::string{c};
+  return url;
+}
+
+// Feishu takes the signature in the body. The time in seconds and the secret are the key, and the message is empty.
+Json feishu_body(const std::string& text, const std::string& secret, TimeMs now_ms) {
+  Json body{{"msg_type", "text"}, {"content", {{"text", text}}}};
+  if (secret.empty()) return body;
+  body["timestamp"] = std::to_string(now_ms / 1000);
+  body["sign"] = hmac_sha256_base64(fmt::format("{}\n{}", now_ms / 1000, secret), "");
+  return body;
+}
+
+// A password is never sent without verified TLS. Mail that would also go out in plain text uses STARTTLS with any
+// certificate: an attacker who can present a false one can remove the offer of STARTTLS just as well.
+std::string_view mail_tls_options(const Receiver& receiver) {
+  const bool is_optional = receiver.url.starts_with("smtp://") && !receiver.url.contains('@') &&
+                           receiver.login.empty() && receiver.ca_file.empty();
+  return is_optional ? "ssl\ninsecure\n" : "ssl-reqd\n";
+}
+
+// Slack reads < and & as its markup.
+std::string for_slack(std::string_view text) {
+  std::string out;
+  for (const char c : text) out += c == '<' ? "&lt;" : c == '>' ? "&gt;" : c == '&' ? "&amp;" : std::string{c};
+  return out;
+}
+
+Json webhook_body(const Receiver& receiver, const std::string& node_name, std::span<const Alert> changes,
+                  TimeMs now_ms) {
+  const std::string text = message_text(receiver, node_name, changes);
+  if (receiver.kind == "slack") return {{"text", for_slack(text)}};
+  if (receiver.kind == "feishu") return feishu_body(text, receiver.secret, now_ms);
+  if (receiver.kind != "webhook") return {{"msgtype", "text"}, {"text", {{"content", text}}}};
+  Json alerts = Json::array();
+  for (const Alert& alert : changes) alerts.push_back(alert_json(alert));
+  return {{"node", node_name}, {"text", text}, {"alerts", std::move(alerts)}};
+}
+
+// Quoted-printable (RFC 2045, 6.7): any server carries it, and no line is too long.
+std::string quoted_printable(std::string_view text) {
+  constexpr std::size_t kLineMax = 72;
+  std::string out;
+  std::size_t column = 0;
+  for (const unsigned char c : text) {
+    if (c != '\n' && column >= kLineMax) out += "=\r\n", column = 0;
+    const std::string letter = c == '\n'                          ? "\r\n"
+                               : c >= ' ' && c < 0x7f && c != '=' ? std::string(1, static_cast<char>(c))
+                                                                  : fmt::format("={:02X}", c);
+    out += letter, column = c == '\n' ? 0 : column + letter.size();
+  }
+  return out;
+}
+
+std::string mail_body(const Receiver& receiver, const std::string& node_name, std::span<const Alert> changes,
+                      TimeMs now_ms) {
+  std::string name = node_name;
+  std::ranges::replace_if(name, [](char c) { return c < ' ' || c > '~'; }, '?');
+  const Alert& first = changes.front();
+  return fmt::format(
+      "Date: {:%a, %d %b %Y %T} +0000\r\nFrom: {}\r\nTo: {}\r\nSubject: Hanse {}: {} {}{}\r\nMIME-Version: 1.0\r\n"
+      "Message-ID: <{:.32}@{}>\r\n"
+      "Content-Type: text/plain; charset=utf-8\r\nContent-Transfer-Encoding: quoted-printable\r\n\r\n{}",
+      fmt::gmtime(static_cast<std::time_t>(now_ms / 1000)), receiver.mail_from,
+      fmt::join(mail_addresses(receiver.mail_to), ", "), name, first.finding.kind,
+      first.is_raised ? first.finding.level() : "is over", changes.size() > 1 ? ", and more" : "",
+      to_hex(encryption::random_secret()), receiver.mail_from.substr(receiver.mail_from.find('@') + 1),
+      quoted_printable(words_for(node_name, changes)));
+}
+
+}  // namespace
+
+Receiver receiver_of(const Json& row) {
+  return {row.value("kind", ""),  row.value("url", ""),    row.value("mail_from", ""), row.value("mail_to", ""),
+          row.value("login", ""), row.value("secret", ""), row.value("ca_file", "")};
+}
+
+Result<void> check_receiver(const Receiver& receiver) {
+  const std::string scheme = receiver.kind == "mail" ? "smtp" : "http";
+  if (!receiver.url.starts_with(scheme + "://") && !receiver.url.starts_with(scheme + "s://"))
+    return fail(Code::bad_request, "url: it begins with {0}s:// or {0}://", scheme);
+  if (!receiver.secret.empty() && receiver.kind != "dingtalk" && receiver.kind != "feishu")
+    return fail(Code::bad_request, "secret: only messages to dingtalk and feishu are signed");
+  if (!receiver.ca_file.empty() && !receiver.ca_file.starts_with('/'))
+    return fail(Code::bad_request, "ca_file: give the absolute path of a PEM file on the node's machine");
+  if (receiver.kind != "mail") return {};
+  const auto addresses = mail_addresses(receiver.mail_to);
+  if (is_mail_address(receiver.mail_from) && !addresses.empty() && std::ranges::all_of(addresses, is_mail_address))
+    return {};
+  return fail(Code::bad_request,
+              "mail_from is one address like node@example.org, and mail_to some, separated by commas");
+}
+
+Json alert_json(const Alert& alert) {
+  const Finding& finding = alert.finding;
+  return {{"key", finding.key},   {"kind", finding.kind}, {"level", finding.level()},   {"group", finding.group},
+          {"text", finding.text}, {"fix", finding.fix},   {"since_ms", alert.since_ms}, {"is_over", !alert.is_raised}};
+}
+
+std::size_t alerts_per_message(const Receiver& receiver, const std::string& node_name, std::span<const Alert> changes) {
+  std::size_t bytes = 0;
+  for (std::size_t i = 0; i < changes.size(); ++i) {
+    bytes += words_for(node_name, changes.subspan(i, 1)).size();
+    if (i > 0 && bytes > alert_bytes_max(receiver)) return i;
+  }
+  return changes.size();
+}
+
+Program notification(const Receiver& receiver, const std::string& node_name, std::span<const Alert> changes,
+                     TimeMs now_ms) {
+  Program curl{
+      .words = {"curl", "--disable", "--silent", "--show-error", "--fail", "--globoff", "--max-time", "10", "--proto",
+                "=http,https,smtp,smtps", "--write-out", "%{stderr}\n%{response_code}", "--config", "/dev/fd/3"},
+      .secret_input = curl_option("url", signed_url(receiver, now_ms)),
+      .time_max = std::chrono::seconds(15)};
+  std::string& options = curl.secret_input;
+  if (!receiver.login.empty()) options += curl_option("user", receiver.login);
+  if (!receiver.ca_file.empty()) options += curl_option("cacert", receiver.ca_file);
+  if (receiver.kind != "mail") {
+    options += curl_option("header", "Content-Type: application/json") + curl_option("data-binary", "@-");
+    curl.input = json_text(webhook_body(receiver, node_name, changes, now_ms));
+    return curl;
+  }
+  options += mail_tls_options(receiver);
+  options += "mail-rcpt-allowfails\n";  // one removed mailbox must not keep the alert from the others
+  options += curl_option("mail-from", receiver.mail_from) + curl_option("upload-file", "-");
+  for (const std::string& address : mail_addresses(receiver.mail_to)) options += curl_option("mail-rcpt", address);
+  curl.input = mail_body(receiver, node_name, changes, now_ms);
+  return curl;
+}
+
+Result<void> notify(const Program& notification, const std::stop_token& stop) {
+  constexpr std::size_t kShownMax = 300;
+  const auto end = run_program(notification, stop);
+  if (!end) return pass(end);
+  const std::string_view errors = end->errors;
+  const std::size_t last_line = errors.rfind('\n');  // --write-out puts the status there
+  if (!end->succeeded)
+    return fail(Code::unreachable, "{}", printable(trimmed(errors.substr(0, std::min(last_line, kShownMax)))));
+  if (const std::string_view status = errors.substr(last_line + 1); !status.starts_with('2'))
+    return fail(Code::unreachable,
+                "the server responded with status {}; redirects are not followed, so use the final URL",
+                printable(status));
+  // WeCom and DingTalk refuse with the status 200 and an errcode, Feishu with a code.
+  const Json answer = parse_json(end->output).value_or(Json());
+  for (const auto& [code, text] : {std::pair{"errcode", "errmsg"}, {"code", "msg"}})
+    if (answer.contains(code) && answer.contains(text) && answer[code] != 0 && answer[code] != 200)
+      return fail(Code::unreachable, "it answered {}", printable(end->output.substr(0, kShownMax)));
+  return {};
+}
+
+}  // namespace hanse::console

@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/console/alerts/watch.hpp"
+
+#include <pthread.h>
+#include <unistd.h>
+
+#include <fstream>
+
+#include "access/port/ask.hpp"
+#include "base/metrics.hpp"
+
+namespace hanse::console {
+namespace {
+
+constexpr std::chrono::milliseconds kLookEvery{2'000};
+constexpr char kCpuSeries[] = "process_cpu_seconds_total", kMemorySeries[] = "process_resident_memory_bytes";
+
+std::string of_group(std::string_view metric, const std::string& group) {
+  return fmt::format("{}{{group=\"{}\"}}", metric, group);
+}
+
+void add_process(Series& series) {
+  timespec used{};
+  ::clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &used);
+  series[kCpuSeries] = static_cast<double>(used.tv_sec) + static_cast<double>(used.tv_nsec) / 1e9;
+  double pages = 0;
+  std::ifstream("/proc/self/statm") >> pages >> pages;
+  series[kMemorySeries] = pages * static_cast<double>(::sysconf(_SC_PAGESIZE));
+}
+
+std::optional<double> latency_ms_of(const Series& rates, const std::string& group) {
+  const double blocks = sum_of(rates, of_group("hanse_block_seconds_count", group)).value_or(0);
+  if (blocks <= 0) return std::nullopt;
+  return 1000 * sum_of(rates, of_group("hanse_block_seconds_sum", group)).value_or(0) / blocks;
+}
+
+Json number_or_null(std::optional<double> value) { return value ? Json(*value) : Json(); }
+
+// False: it was stopped meanwhile.
+bool pause_for(std::chrono::milliseconds time, const std::stop_token& stop) {
+  std::mutex mutex;
+  std::unique_lock lock(mutex);
+  std::condition_variable_any().wait_for(lock, stop, time, [] { return false; });
+  return !stop.stop_requested();
+}
+
+}  // namespace
+
+Watch::Watch(const Surroundings& node, Database& database, std::vector<Finding> standing, std::function<void()> on_look,
+             std::stop_token stop)
+    : node_(node),
+      database_(database),
+      standing_(std::move(standing)),
+      on_look_(std::move(on_look)),
+      stop_(std::move(stop)),
+      sender_(node.config.name),
+      thread_([this] { run(); }) {}
+
+void Watch::run() {
+  ::pthread_setname_np(::pthread_self(), "hanse-watch");
+  // What was raised when the node stopped is raised again if it still holds.
+  keep("UPDATE alerts SET until_ms = ?1 WHERE until_ms IS NULL", {wall_ms()});
+  do look(), on_look_();
+  while (pause_for(kLookEvery, stop_));
+}
+
+void Watch::look() {
+  Moment now{.series = parse_series(node_.metrics.render())};
+  add_process(now.series);
+  std::vector<Finding> found = standing_;
+  const std::vector<Ledger> ledgers = node_.ledgers();
+  for (const Ledger& ledger : ledgers) look_at(ledger, now, found);
+  if (node_.more_health)
+    if (const auto problems = port::ask(node_.more_health, port::GetProblems{})) find_in_problems("", *problems, found);
+  const auto rates_since = [&](const Moment& then) {
+    return with_rates(now.series, then.series, std::chrono::duration<double>(now.at - then.at).count());
+  };
+  const Series rates = rates_since(last_look_);
+  apply_rules(rates, found);
+
+  std::unique_lock lock(mutex_);
+  const std::vector<Alert> changes = alerts_.update(found, wall_ms());
+  for (const Ledger& ledger : ledgers) {
+    Pace& pace = paces_[ledger.id()];
+    pace.rate = sum_of(rates, of_group("hanse_transactions_total", ledger.id())).value_or(0);
+    if (const auto latency_ms = latency_ms_of(rates, ledger.id())) pace.latency_ms = latency_ms;
+  }
+  lock.unlock();
+  tell(changes);
+  if (!changes.empty()) record(changes);
+
+  if (last_sample_.series.empty()) last_sample_ = now;
+  if (now.at - last_sample_.at >= std::chrono::seconds(kSampleSeconds)) {
+    const Series means = rates_since(last_sample_);
+    for (const Ledger& ledger : ledgers) keep_sample(ledger.id(), means);
+    last_sample_ = now;
+  }
+  last_look_ = std::move(now);
+}
+
+void Watch::look_at(const Ledger& ledger, Moment& now, std::vector<Finding>& found) {
+  auto status = port::ask(ledger.endpoint.node, port::GetStatus{});
+  auto info = port::ask(ledger.endpoint.node, port::GetGroupInfo{});
+  auto problems = port::ask(ledger.endpoint.health, port::GetProblems{});
+  if (!status || !info || !problems) return;  // it is being stopped
+  // A developer's chain counts none.
+  now.series[of_group("hanse_transactions_total", ledger.id())] = static_cast<double>(status->transaction_count);
+  std::deque<BlockNumber>& numbers = numbers_[ledger.id()];
+  numbers.push_back(status->number);
+  const bool knows_earlier = std::ssize(numbers) > kBehindAfterMs / kLookEvery.count();
+  find_in_group({std::move(info->config), info->self, std::move(status->peers), ledger.network().names,
+                 std::move(*problems), knows_earlier ? numbers.front() : 0},
+                found);
+  if (knows_earlier) numbers.pop_front();
+  if (const std::string trouble = ledger.index->progress().trouble; !trouble.empty())
+    found.push_back({ledger.id() + "/index", "console", false, ledger.id(), "the index does not go on: " + trouble,
+                     "it tries again by itself; the ledger does not depend on it", kBehindAfterMs});
+}
+
+void Watch::apply_rules(const Series& rates, std::vector<Finding>& found) {
+  const auto read = for_each_row("SELECT * FROM rules", [&](const Json& row) {
+    find_by_rule({row.value("name", ""), row.value("metric", ""), row.at("comparison") == "above",
+                  row.value("threshold", 0.0), 1000 * row.value("for_s", TimeMs{0})},
+                 rates, found);
+  });
+  if (!read)
+    found.push_back({"rules", "console", true, "", "rules are not applied: " + read.error().text,
+                     "move console/console.db away, and restart the node"});
+}
+
+// A sample or a line of history that the disk does not take is left out: the disk has an alert of its own.
+void Watch::keep(std::string_view statement, std::initializer_list<Json> values) {
+  if (const auto kept = database_.run(statement, values); !kept) node_.log.debug("{}", kept.error().text);
+}
+
+Result<void> Watch::for_each_row(std::string_view statement, const std::function<void(const Json& row)>& use) {
+  const auto rows = database_.run(statement);
+  if (!rows) return pass(rows);
+  return guarded([&] { return std::ranges::for_each(*rows, use), Result<void>(); });
+}
+
+void Watch::keep_sample(const std::string& group, const Series& rates) {
+  const auto sum = [&](std::string_view metric) { return number_or_null(sum_of(rates, of_group(metric, group))); };
+  const std::int64_t now_s = wall_ms() / 1000;
+  keep("INSERT OR REPLACE INTO samples VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7 * 60, ?8, ?9, ?10, ?11)",
+       {group, now_s, sum("hanse_transactions_total"), number_or_null(latency_ms_of(rates, group)),
+        sum("hanse_pending_transactions"), sum("hanse_peers"), sum("hanse_view_changes_total"),
+        number_or_null(sum_of(rates, kCpuSeries)), number_or_null(sum_of(rates, kMemorySeries)),
+        sum("hanse_disk_free_bytes"), sum("hanse_peer_bytes_total")});
+  keep("DELETE FROM samples WHERE at_s < ?1", {now_s - kSamplesKeptSeconds});
+}
+
+void Watch::record(const std::vector<Alert>& changes) {
+  constexpr std::int64_t kKeptMax = 10'000;
+  for (const auto& [finding, since_ms, is_raised] : changes) {
+    keep("UPDATE alerts SET until_ms = ?2 WHERE key = ?1 AND until_ms IS NULL", {finding.key, wall_ms()});
+    if (is_raised)
+      keep("INSERT INTO alerts VALUES (NULL, ?1, ?2, ?3, ?4, ?5, ?6, NULL)",
+           {finding.key, finding.kind, finding.level(), finding.group, finding.text, since_ms});
+  }
+  keep("DELETE FROM alerts WHERE id <= (SELECT max(id) FROM alerts) - ?1", {kKeptMax});
+}
+
+void Watch::tell(const std::vector<Alert>& changes) {
+  AlertSender::Subscriptions subscriptions;
+  std::map<std::string, std::string> last_errors;
+  const auto read = for_each_row(kSelectReceivers, [&](const Json& row) {
+    const std::string name = row.value("name", "");
+    subscriptions[name] = {receiver_of(row), row.at("level") == "error"};
+    last_errors[name] = row.value("last_error", "");
+  });
+  if (!read) {
+    if (!changes.empty()) node_.log.error("receivers are not told of an alert: {}", read.error().text);
+    return;
+  }
+  for (const auto& [name, sent] : sender_.update(subscriptions, changes, wall_ms())) {
+    const std::string error = sent ? "" : sent.error().text;
+    if (!sent) node_.log.warn("receiver {} was not told of an alert, which will be sent again: {}", name, error);
+    if (error != last_errors[name]) keep("UPDATE receivers SET last_error = ?2 WHERE name = ?1", {name, error});
+  }
+}
+
+std::vector<Alert> Watch::raised() const {
+  const std::lock_guard lock(mutex_);
+  return alerts_.raised();
+}
+
+bool Watch::knows(std::string_view selector) const {
+  Series series = parse_series(node_.metrics.render());
+  add_process(series);
+  for (const Ledger& ledger : node_.ledgers()) series[of_group("hanse_transactions_total", ledger.id())];
+  return !selected(series, selector).empty();
+}
+
+Pace Watch::pace(const std::string& group) const {
+  const std::lock_guard lock(mutex_);
+  const auto found = paces_.find(group);
+  return found == paces_.end() ? Pace() : found->second;
+}
+
+}  // namespace hanse::console

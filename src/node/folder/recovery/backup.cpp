@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/folder/recovery/backup.hpp"
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <sys/file.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+#include <map>
+
+#include "base/config_file.hpp"
+#include "base/hex.hpp"
+#include "crypto/pem_file.hpp"
+#include "node/folder/closed_group.hpp"
+#include "node/folder/recovery/copy_request.hpp"
+#include "node/folder/encrypted_node.hpp"
+#include "node/folder/open_store.hpp"
+#include "node/folder/pending_operation.hpp"
+#include "node/folder/store_directory.hpp"
+#include "storage/kv/verify_store.hpp"
+
+namespace hanse::node {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr char kFacts[] = "backup.ini", kSums[] = "SHA256SUMS";
+
+Result<void> done(const std::error_code& error, const fs::path& what, std::string_view not_done) {
+  if (!error) return {};
+  return fail(Code::io, "{} cannot be {}: {}", what.string(), not_done, error.message());
+}
+
+// Of a file of any size, which the system reads piece by piece.
+Result<std::string> sum_of(const fs::path& path) {
+  const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+  if (file < 0) return fail(Code::io, "{} cannot be read: {}", path.string(), std::strerror(errno));
+  std::error_code ignored;
+  const auto size = static_cast<std::size_t>(fs::file_size(path, ignored));
+  void* const bytes = size == 0 ? nullptr : ::mmap(nullptr, size, PROT_READ, MAP_PRIVATE, file, 0);
+  const bool good = bytes != MAP_FAILED;
+  const int reason = errno;
+  std::string sum;
+  if (good) sum = to_hex(sha256({static_cast<const std::uint8_t*>(bytes), size}));
+  if (size != 0 && bytes != MAP_FAILED) ::munmap(bytes, size);
+  ::close(file);
+  if (!good) return fail(Code::io, "{} cannot be read: {}", path.string(), std::strerror(reason));
+  return sum;
+}
+
+using Sums = std::map<std::string, std::string>;  // by path within the backup
+
+Result<Sums> sums_in(const fs::path& folder) {
+  Sums sums;
+  std::error_code error;
+  for (fs::recursive_directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
+    if (at->path().filename() == "lost+found") at.disable_recursion_pending();
+    if (at->is_directory() || at->path().filename() == kSums) continue;
+    const auto sum = sum_of(at->path());
+    if (!sum) return pass(sum);
+    sums[at->path().lexically_relative(folder).string()] = *sum;
+  }
+  if (const auto read = done(error, folder, "read"); !read) return pass(read);
+  return sums;
+}
+
+std::string to_text(const Sums& sums) {
+  std::string text;
+  for (const auto& [name, sum] : sums) text += fmt::format("{}  {}\n", sum, name);
+  return text;
+}
+
+Result<void> check_sums(const fs::path& folder) {
+  const auto listed = read_small_file((folder / kSums).string());
+  if (!listed) return fail(Code::corrupt, "{} is no whole backup: {}", folder.string(), listed.error().text);
+  const auto found = sums_in(folder);
+  if (!found) return pass(found);
+  if (to_text(*found) == *listed) return {};
+  for (const auto& [name, sum] : *found)
+    if (listed->find(fmt::format("{}  {}\n", sum, name)) == listed->npos)
+      return fail(Code::corrupt, "{} is damaged: {} is not as {} says", folder.string(), name, kSums);
+  return fail(Code::corrupt, "{} is damaged: a file that {} lists is gone", folder.string(), kSums);
+}
+
+BackedUpGroup last_block_of(const std::string& id, const ledger::Ledger& ledger) {
+  return {id, ledger.view()->head().number, ledger.view()->head().header, false};
+}
+
+Result<BackedUpGroup> back_up(const NodeConfig& config, const GroupFolder& group, const fs::path& to,
+                              std::string& facts) {
+  std::error_code error;
+  fs::create_directories(to, error);
+  if (const auto made = done(error, to, "made"); !made) return pass(made);
+  fs::copy(copy_folder(group.data_folder), to / "data", error);
+  if (const auto copied = done(error, to / "data", "written"); !copied) return pass(copied);
+  for (const auto& [from, name] :
+       {std::pair(group.genesis_file, "genesis"), std::pair(group.data_folder + ".config", "data.config")})
+    if (fs::exists(from, error)) fs::copy_file(from, to / name, error);
+  if (is_encrypted(config))  // after the store, whose key a rotation may have changed meanwhile
+    if (const auto copied = copy_keys_file(keys_file_in(config.folder), to.parent_path().parent_path()); !copied)
+      return pass(copied);
+  if (const auto whole = kv::verify_rocksdb((to / "data").string()); !whole)
+    return fail(whole.error().code, "no backup was made, as the copy of {} is not whole: {}", group.data_folder,
+                whole.error().text);
+  const auto own = identity_of(group, (to / "genesis").string());
+  if (!own) return pass(own);
+  const auto ledger = open_ledger((to / "data").string(), own->genesis, config.history_blocks);
+  if (!ledger) return pass(ledger);
+  BackedUpGroup out = last_block_of(group.id, **ledger);
+  facts += fmt::format("\n[{}]\nnode = {}\nblock_number = {}\nblock_hash = {}\n", group.id, to_hex(own->key.public_key),
+                       out.number, to_hex(out.block));
+  return out;
+}
+
+// Backups of two nodes into one directory must not take each other for an interrupted run.
+using DirectoryLock = std::unique_ptr<DIR, int (*)(DIR*)>;
+Result<DirectoryLock> lock_destination(const std::string& to) {
+  std::error_code error;
+  fs::create_directories(to, error);
+  if (const auto made = done(error, to, "made"); !made) return pass(made);
+  DirectoryLock lock(::opendir(to.c_str()), ::closedir);
+  if (!lock) return fail(Code::io, "{} cannot be opened: {}", to, std::strerror(errno));
+  if (::flock(::dirfd(lock.get()), LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK)
+    return fail(Code::in_use, "another backup is being written to {}", to);
+  return lock;
+}
+
+}  // namespace
+
+Result<void> copy_closed_store(const GroupFolder& group) {
+  std::error_code ignored;
+  fs::remove_all(copy_folder(group.data_folder), ignored);
+  if (!fs::exists(group.data_folder + "/CURRENT", ignored) || is_incomplete(group.data_folder))
+    return fail(Code::not_found, "{} holds no store", group.data_folder);
+  const auto store = kv::open_rocksdb(group.data_folder);
+  return store ? (*store)->copy_to(copy_folder(group.data_folder)) : pass(store);
+}
+
+Result<BackedUpGroups> write_backup(const NodeConfig& config, const std::string& to,
+                                    const std::function<Result<void>(const GroupFolder&)>& copy_store,
+                                    const BackUpMore& more) {
+  std::error_code error;
+  if (!can_fill(to)) return fail(Code::bad_config, "{} is there already: name a new or empty directory", to);
+  auto operation = PendingOperation::begin(
+      config.folder, "backup", fmt::format("hanse backup {} {}", config.folder, fs::absolute(to, error).string()));
+  if (!operation) return pass(operation);
+  const auto lock = lock_destination(to);
+  if (!lock) return pass(lock);
+  if (const auto begun = begin_filling(to); !begun) return pass(begun);
+  const auto write_all = [&]() -> Result<BackedUpGroups> {
+    BackedUpGroups out;
+    std::string facts = fmt::format("# What `hanse backup` wrote; `sha256sum -c {}` checks it.\n[backup]\nchain = {}\n",
+                                    kSums, config.chain_id);
+    for (const GroupFolder& group : config.groups) {
+      if (group.status == GroupStatus::removed) continue;
+      const bool has_run =
+          fs::exists(group.data_folder, error) || fs::exists(group.data_folder + ".initialised", error);
+      if (group.status == GroupStatus::stopped && !has_run) continue;
+      if (const auto copied = group.status == GroupStatus::running ? copy_store(group) : copy_closed_store(group);
+          !copied)
+        return pass(copied);
+      const auto one = back_up(config, group, fs::path(to) / "groups" / group.id, facts);
+      fs::remove_all(copy_folder(group.data_folder), error);
+      if (!one) return pass(one);
+      out.push_back(*one);
+    }
+    if (const auto added = more ? more(facts) : Result<void>(); !added) return pass(added);
+    if (const auto written = write_small_file(to + "/" + kFacts, facts, kPublicMode); !written) return pass(written);
+    const auto sums = sums_in(to);
+    if (!sums) return pass(sums);
+    if (const auto written = write_small_file(to + "/" + kSums, to_text(*sums), kPublicMode); !written)
+      return pass(written);
+    if (const auto finished = operation->finish(); !finished) return pass(finished);
+    if (const auto finished = finish_filling(to); !finished) return pass(finished);
+    return out;
+  };
+  auto written = write_all();
+  if (!written) abandon_filling(to);
+  return written;
+}
+
+Result<ConfigFile> verify_backup(const std::string& folder) {
+  if (const auto whole = check_sums(folder); !whole) return pass(whole);
+  return ConfigFile::load(folder + "/" + kFacts);
+}
+
+}  // namespace hanse::node

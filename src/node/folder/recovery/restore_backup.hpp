@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Restores the databases that a stopped node lacks from its backup (backup.hpp). An existing database is never
+// replaced.
+//
+// A restored node does not know what it voted for after the backup. If the other sealers are a quorum, it returns as
+// after a lost disk. Otherwise it waits for the blocks of all members (scheduling/ordering/restore_barrier.hpp).
+#pragma once
+
+#include "node/folder/recovery/backup.hpp"
+
+namespace hanse::node {
+
+struct RestoreOptions {
+  std::string group = {};     // empty: all groups and channels
+  bool votes = false;         // every member is being restored
+  bool skips_absent = false;  // as in ordering::RestoredBackup
+};
+
+struct RestoredGroups {
+  BackedUpGroups restored;
+  std::vector<std::string> kept;     // groups that had a database
+  std::vector<std::string> missing;  // groups that have no database and are not in the backup
+};
+
+// Restores what belongs to no group. It runs before any group's database is marked as complete.
+using RestoreMore = std::function<Result<void>(ConfigFile& facts)>;
+
+// After an interruption the node does not start until this has been repeated. Errors: corrupt (names the file),
+// group_not_found, bad_config (the backup is of another chain or node, or nothing is missing), and those of opening a
+// database.
+Result<RestoredGroups> restore_backup(const std::string& from, const NodeConfig& config, const RestoreOptions& options,
+                                      const RestoreMore& more = {});
+
+}  // namespace hanse::node

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/group/admission/summarize.hpp"
+
+#include <algorithm>
+
+#include "base/plant.hpp"
+#include "codec/tars.hpp"
+#include "computing/precompiled/permissions/sender_rules.hpp"
+#include "protocol/transactions/any_sender.hpp"
+#include "protocol/fees.hpp"
+#include "protocol/rotation.hpp"
+
+namespace hanse::node {
+namespace {
+
+// A delegation (EIP-7702) is code that does not make its account a contract.
+Result<bool> is_contract(const state::Account& account, const ledger::LedgerView& view) {
+  constexpr std::uint8_t kDelegation[] = {0xef, 0x01, 0x00};
+  if (!account.code_hash) return false;
+  const auto code = view.get(state::code_key(*account.code_hash));
+  if (!code) return pass(code);
+  return *code && !(**code).empty() && !((*code)->size() == 23 && equal(BytesView(**code).first(3), kDelegation));
+}
+
+// This node may be a block behind the claimant, so the claim of any candidate counts. Execution has the exact rule.
+bool may_be_seat_claim(const GroupConfig& config, const Transaction& tx) {
+  if (!config.rotation || tx.to != kWorkingSealerManager || tx.kind != TransactionKind::native) return false;
+  return std::ranges::any_of(sealers_and_candidates(config),
+                             [&](const Sealer& one) { return address_of(config.suite, one.node) == tx.sender; });
+}
+
+// Checks what execution checks before a transaction starts, apart from the nonce.
+Result<void> check_sender(const Transaction& tx, const state::Account& account, const ledger::LedgerView& view,
+                          TxSummary& summary) {
+  const GroupConfig& config = view.config();
+  summary.is_fee_exempt = may_be_seat_claim(config, tx);
+  if (summary.is_fee_exempt) return {};
+  if (precompiled::is_governance_call(config, tx)) {
+    const auto exempt = precompiled::is_fee_exempt(config, tx, view);
+    if (!exempt) return pass(exempt);
+    summary.is_fee_exempt = *exempt;
+  }
+  if (account.is_restricted) {
+    const auto blocked = precompiled::sender_rejection(tx.sender, view.head().number + 1, view);
+    if (!blocked) return pass(blocked);
+    summary.rejection = *blocked;
+  }
+  if (!summary.rejection && tx.kind == TransactionKind::native && gas_limit_of(config, tx) < intrinsic_gas(tx))
+    summary.rejection = Code::intrinsic_gas_too_low;
+  if (summary.rejection || summary.is_fee_exempt) return {};
+  summary.rejection = price_rejection(config, effective_gas_price(config, tx));
+  summary.balance_too_low = !can_pay(config, tx, account.balance);
+  return {};
+}
+
+std::uint64_t saturated(const U256& value) { return value.fits_u64() ? value.limbs[0] : ~std::uint64_t{0}; }
+
+Result<TxSummary> summary_of(const Transaction& tx, const std::optional<Bytes>& row, const ledger::LedgerView& view) {
+  TxSummary summary;
+  summary.hash = tx.identity;
+  summary.sender = tx.sender;
+  summary.kind = tx.kind;
+  summary.nonce = tx.nonce;
+  summary.fee_cap = saturated(tx.gas_price);
+  summary.tip = tx.kind == TransactionKind::native || tx.type < 2 ? summary.fee_cap : saturated(tx.max_priority_fee);
+  if (tx.kind == TransactionKind::native) summary.nonce_key = ledger::nonce_key_of(view.config().suite, tx.nonce_text);
+  summary.block_limit = tx.block_limit;
+  summary.gas_limit = tx.gas_limit;
+  summary.size = static_cast<std::uint32_t>(tx.encoded.size());
+  summary.read_at = view.head().number;
+  state::Account account;
+  if (row) {
+    auto stored = tars::decode<state::Account>(*row);
+    if (!stored) return fail(Code::corrupt, "ledger: an account cannot be read: {}", stored.error().text);
+    account = std::move(*stored);
+  }
+  summary.account_nonce = account.nonce;
+  summary.balance = account.balance;
+  summary.value = tx.value;
+  if (const auto checked = check_sender(tx, account, view, summary); !checked) return pass(checked);
+  const auto contract = is_contract(account, view);
+  if (!contract) return pass(contract);
+  summary.sender_is_contract = *contract && !view.config().features.has(kAnySender);
+  return summary;
+}
+
+}  // namespace
+
+Result<std::vector<TxSummary>> summarize(std::span<const Transaction* const> transactions, const ledger::LedgerView& view) {
+  std::vector<Bytes> keys;
+  keys.reserve(transactions.size());
+  for (const Transaction* tx : transactions) keys.push_back(to_bytes(state::account_key(tx->sender)));
+  const auto accounts = view.get_all(keys);
+  if (!accounts) return pass(accounts);
+  std::vector<TxSummary> summaries;
+  std::vector<ledger::LedgerView::Sought> sought;
+  summaries.reserve(transactions.size()), sought.reserve(transactions.size());
+  for (std::size_t i = 0; i < transactions.size(); ++i) {
+    const Transaction& tx = *transactions[i];
+    auto summary = summary_of(tx, (*accounts)[i], view);
+    if (!summary) return pass(summary);
+    sought.push_back({tx.hash, tx.kind == TransactionKind::web3 && tx.nonce >= summary->account_nonce});
+    summaries.push_back(std::move(*summary));
+  }
+  const auto have_run = view.have_run(sought);
+  if (!have_run) return pass(have_run);
+  for (std::size_t i = 0; i < summaries.size(); ++i)
+    summaries[i].in_ledger = (*have_run)[i] && !PLANTED(restart_forgets_run);
+  return summaries;
+}
+
+}  // namespace hanse::node

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "node/group/health/health_monitor.hpp"
+
+#include <algorithm>
+
+#include "computing/executor/code_caches.hpp"
+#include "crypto/device_key.hpp"
+
+namespace hanse::node {
+namespace {
+
+constexpr TimeMs kDiskEveryMs = 5'000;  // its room is asked for
+constexpr TimeMs kHealthEveryMs = 500;
+
+}  // namespace
+
+void HealthMonitor::tick(TimeMs now_ms, const group::GroupStatus& core) {
+  note_damage();
+  publish_memory();
+  if (now_ms - looked_at_disk_ms_ >= kDiskEveryMs) looked_at_disk_ms_ = now_ms, look_at_disk();
+  if (now_ms - published_ms_ >= kHealthEveryMs) published_ms_ = now_ms, publish_health(core);
+}
+
+void HealthMonitor::set_write_error(const std::string& reason) {
+  metrics_.disk_failing.set(reason.empty() ? 0 : 1);
+  const std::lock_guard lock(mutex_);
+  write_error_ = reason;
+}
+
+std::string HealthMonitor::disk_trouble() const {
+  if (const auto broken = ledger_.broken()) return broken->text;
+  const std::lock_guard lock(mutex_);
+  return write_error_;
+}
+
+Health HealthMonitor::health(const group::GroupStatus& core) const {
+  const auto view = ledger_.view();
+  std::unique_lock lock(mutex_);
+  const auto room = too_little_room_;
+  lock.unlock();
+  return judge({.config = view->config(),
+                .self = key_.public_key,
+                .core = core,
+                .last_block_ms = view->head().time_ms,
+                .now_ms = runtime_.wall_ms(),
+                .disk_trouble = disk_trouble(),
+                .room = room,
+                .network = peers_.facts(),
+                .store_away = ledger_.away(),
+                .has_key_in_device = key_.device != nullptr,
+                .device_trouble = key_.device ? key_.device->status().trouble : std::nullopt});
+}
+
+void HealthMonitor::note_damage() {
+  const auto broken = damage_noted_ ? std::nullopt : ledger_.broken();
+  if (!broken || broken->code != Code::corrupt) return;  // the writer tells of failed writes
+  damage_noted_ = true;
+  metrics_.disk_failing.set(1);
+  log_.error("the store is damaged, what cannot be read is not answered: {}", broken->text);
+}
+
+void HealthMonitor::look_at_disk() {
+  const auto room = ledger_.disk_room();
+  if (!room) return;
+  metrics_.store_bytes.set(static_cast<double>(room->used_bytes));
+  metrics_.disk_free_bytes.set(static_cast<double>(room->free_bytes));
+  metrics_.disk_needed_bytes.set(static_cast<double>(room->needed_bytes));
+  const std::lock_guard lock(mutex_);
+  too_little_room_ = room->lacks(too_little_room_.has_value()) ? room : std::nullopt;
+}
+
+void HealthMonitor::publish_memory() {
+  const kv::StoreMemory store = ledger_.memory();
+  const BodyStore::Memory of_bodies = bodies_.memory();
+  metrics_.latest_row_bytes.set(static_cast<double>(ledger_.latest_bytes()));
+  metrics_.trie_bytes.set(static_cast<double>(ledger_.trie_bytes()));
+  metrics_.store_cache_bytes.set(static_cast<double>(store.cache_bytes));
+  metrics_.write_buffer_bytes.set(static_cast<double>(store.write_buffer_bytes));
+  metrics_.pool_bytes.set(static_cast<double>(of_bodies.waiting));
+  metrics_.spare_body_bytes.set(static_cast<double>(of_bodies.spare));
+  metrics_.code_bytes.set(static_cast<double>(executor::code_cache_bytes()));
+}
+
+void HealthMonitor::publish_health(const group::GroupStatus& core) {
+  const Health found = health(core);
+  metrics_.ready.set(found.ready ? 1 : 0);
+  metrics_.sealers_voting.set(static_cast<double>(found.voting));
+  metrics_.quorum_margin.set(static_cast<double>(found.margin));
+  metrics_.undecided_seconds.set(static_cast<double>(core.waits_ms) / 1000);
+  metrics_.last_block_time.set(static_cast<double>(ledger_.view()->head().time_ms) / 1000);
+  metrics_.clock_ahead.set(static_cast<double>(core.clock_ahead_ms.value_or(0)) / 1000);
+  for (std::size_t i = 0; i < metrics_.problems.size(); ++i) {
+    const auto one = std::ranges::find(found.problems, static_cast<port::ProblemKind>(i), &port::Problem::kind);
+    metrics_.problems[i]->set(one == found.problems.end() ? 0 : 1);
+  }
+  health_log_.tell(found.problems, runtime_.steady_ms());
+}
+
+}  // namespace hanse::node
