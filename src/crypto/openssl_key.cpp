@@ -9,7 +9,7 @@
 #include <openssl/pkcs12.h>
 
 #include "base/check.hpp"
-#include "crypto/pem_file.hpp"
+#include "keys/pem_file.hpp"
 
 namespace hanse {
 namespace {

@@ -9,7 +9,7 @@
 #include <type_traits>
 
 #include "base/check.hpp"
-#include "crypto/device_key.hpp"
+#include "keys/device/device_key.hpp"
 #include "crypto/keccak.hpp"
 #include "crypto/simd/hash_each.hpp"
 #include "crypto/simd/known_signers.hpp"

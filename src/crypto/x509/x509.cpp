@@ -14,7 +14,7 @@
 
 #include "base/check.hpp"
 #include "crypto/openssl_key.hpp"
-#include "crypto/pem_file.hpp"
+#include "keys/pem_file.hpp"
 #include "crypto/x509/x509_text.hpp"
 
 namespace hanse::x509 {

@@ -9,7 +9,7 @@
 #include <ctime>
 
 #include "base/check.hpp"
-#include "crypto/pem_file.hpp"
+#include "keys/pem_file.hpp"
 #include "crypto/x509/x509_text.hpp"
 
 namespace hanse::x509 {

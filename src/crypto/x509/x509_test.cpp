@@ -8,7 +8,7 @@
 
 #include <chrono>
 
-#include "crypto/key_file.hpp"
+#include "keys/key_file.hpp"
 #include "crypto/openssl_handle.hpp"
 
 namespace hanse::x509 {

@@ -8,7 +8,7 @@
 #include <ctime>
 
 #include "base/check.hpp"
-#include "crypto/pem_file.hpp"
+#include "keys/pem_file.hpp"
 
 namespace hanse::x509 {
 namespace {

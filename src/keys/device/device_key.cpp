@@ -1,0 +1,332 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "keys/device/device_key.hpp"
+
+#include <algorithm>
+#include <array>
+#include <atomic>
+#include <condition_variable>
+#include <deque>
+#include <future>
+#include <list>
+#include <mutex>
+
+#include "keys/device/sdf_device.hpp"
+
+namespace hanse {
+namespace {
+
+using Clock = std::chrono::steady_clock;
+using Lock = std::unique_lock<std::mutex>;
+using std::chrono::milliseconds;
+
+constexpr milliseconds kLookEvery{100}, kProbeWhenSuspect{2'000}, kProbeInTrouble{500};
+constexpr std::size_t kStuckMax = 32;  // threads beyond the sessions; with the pauses between them they last 18 hours
+
+// When any key of this process last failed. A vendor's library is initialised again only once all keys have closed
+// their dead sessions, so keys that are seldom probed must notice the failures of others.
+std::atomic<Clock::time_point> last_failure_at{Clock::time_point()};
+
+// No message of the ledger has this hash.
+Hash probe_digest() { return sha256(as_bytes("hanse asks whether the device still signs")); }
+
+struct Request {
+  Hash digest;
+  DeviceKey::Done done;  // empty: a probe
+  Clock::time_point deadline;
+};
+
+struct Worker {
+  std::thread thread;
+  std::optional<Clock::time_point> deadline;  // set: it is in the library
+  DeviceKey::Done done;                       // of that call
+  bool is_stuck = false;                      // that deadline has passed
+  bool has_ended = false;
+};
+
+// Collected under the lock, and given without it.
+class Answers {
+ public:
+  void add(DeviceKey::Done& done, Result<Bytes> result) {
+    if (done) all_.emplace_back(std::exchange(done, nullptr), std::move(result));
+  }
+  void give(Lock& lock) {
+    if (all_.empty()) return;
+    lock.unlock();
+    for (auto& [done, result] : all_) done(std::move(result));
+    all_.clear();
+    lock.lock();
+  }
+
+ private:
+  std::vector<std::pair<DeviceKey::Done, Result<Bytes>>> all_;
+};
+
+}  // namespace
+
+struct DeviceKey::Impl : std::enable_shared_from_this<Impl> {
+  Impl(DeviceReference given, std::optional<Error> refused)
+      : reference(std::move(given)), refusal(std::move(refused)), status{refusal} {}
+
+  // Without the lock.
+  Result<Bytes> sign_in(SigningSession& session, const Hash& digest) const;
+  void work(Worker& self);
+  void watch_over();
+
+  // With it.
+  void start();
+  void enqueue(Request request, Urgency urgency);
+  void serve(Worker& self, SigningSession& session, Lock& lock);
+  void look(Answers& answers);
+  void begin_trouble(const Error& error, Answers& answers);
+  Error described(const Error& error) const;
+  std::size_t waiting() const { return queues[0].size() + queues[1].size(); }
+  std::size_t count(bool (*which)(const Worker&)) const { return std::ranges::count_if(workers, which); }
+  std::size_t stuck() const {
+    return count([](const Worker& one) { return one.is_stuck; });
+  }
+  std::size_t able() const {
+    return count([](const Worker& one) { return !one.is_stuck && !one.has_ended; });
+  }
+  std::size_t idle() const {
+    return count([](const Worker& one) { return !one.deadline && !one.has_ended; });
+  }
+
+  const DeviceReference reference;
+  const std::optional<Error> refusal;
+  mutable std::mutex mutex;
+  std::condition_variable has_work, changed;
+  std::array<std::deque<Request>, 2> queues;  // by urgency
+  std::list<Worker> workers;
+  std::thread watchdog;
+  Status status;
+  std::uint64_t generation = 0;  // sessions of an earlier one are closed, so that the library can begin anew
+  Clock::time_point probe_at, trouble_at, signed_at;
+  bool is_stopping = false;
+  std::map<std::thread::id, Error> untaken_failures;
+};
+
+Result<Bytes> DeviceKey::Impl::sign_in(SigningSession& session, const Hash& digest) const {
+  if (refusal) return std::unexpected(*refusal);
+  if (!session) {
+    auto opened = reference.suite == Suite::sm ? sdf_signing_session(reference.uri, reference.public_key)
+                                               : pkcs11_signing_session(reference.uri);
+    if (!opened) return pass(opened);
+    session = std::move(*opened);
+  }
+  const auto given = session(digest);
+  auto signature = given ? wire_signature(reference.suite, reference.public_key, digest, *given) : pass(given);
+  if (!signature) session = nullptr;
+  return signature;
+}
+
+Error DeviceKey::Impl::described(const Error& error) const {
+  const std::string uri = reference.uri_text();
+  return {error.code, fmt::format("the key {} cannot sign: {}", uri.substr(0, uri.find('?')), error.text)};
+}
+
+void DeviceKey::Impl::start() {
+  if (!watchdog.joinable()) watchdog = start_device_thread([self = shared_from_this()] { self->watch_over(); });
+}
+
+void DeviceKey::Impl::enqueue(Request request, Urgency urgency) {
+  queues[static_cast<std::size_t>(urgency)].push_back(std::move(request));
+  const std::size_t sessions = reference.uri.sessions;
+  if (waiting() > idle() && able() < sessions && able() + stuck() < sessions + kStuckMax) {
+    Worker& worker = workers.emplace_back();
+    worker.thread = start_device_thread([self = shared_from_this(), &worker] { self->work(worker); });
+  }
+  has_work.notify_one();
+}
+
+void DeviceKey::Impl::begin_trouble(const Error& error, Answers& answers) {
+  status.trouble = error, trouble_at = Clock::now();
+  for (auto& queue : queues)
+    for (Request& request : std::exchange(queue, {})) answers.add(request.done, std::unexpected(error));
+  const std::size_t replaced = stuck() - std::min(stuck(), reference.uri.sessions);
+  probe_at = Clock::now() + kProbeInTrouble * (1 << (replaced / 2));
+}
+
+void DeviceKey::Impl::work(Worker& self) {
+  SigningSession session;
+  std::uint64_t opened_in = 0;
+  Lock lock(mutex);
+  for (;;) {
+    const auto ends = [&] { return is_stopping || able() > reference.uri.sessions; };
+    const auto is_outdated = [&] { return session && opened_in != generation; };
+    has_work.wait(lock, [&] { return ends() || is_outdated() || waiting() > 0; });
+    if (session && (ends() || is_outdated())) {
+      self.deadline = Clock::now() + reference.uri.timeout;
+      lock.unlock();
+      session = nullptr;
+      lock.lock();
+      self.deadline.reset(), self.is_stuck = false;
+    } else if (ends()) {
+      break;
+    } else {
+      opened_in = generation;
+      serve(self, session, lock);
+    }
+  }
+  self.has_ended = true;
+  has_work.notify_one();  // it may have been woken for a request
+  changed.notify_all();
+}
+
+void DeviceKey::Impl::serve(Worker& self, SigningSession& session, Lock& lock) {
+  auto& queue = queues[queues[0].empty() ? 1 : 0];
+  const Hash digest = queue.front().digest;
+  const Clock::time_point began = Clock::now();
+  self.done = std::move(queue.front().done), self.deadline = began + reference.uri.timeout;
+  queue.pop_front();
+  lock.unlock();
+  const bool was_open = static_cast<bool>(session);
+  Result<Bytes> result = sign_in(session, digest);
+  const bool tries_again = !result && was_open;  // a device that was restarted knows no earlier session
+  if (tries_again) result = sign_in(session, digest);
+  lock.lock();
+  self.deadline.reset();
+  if (std::exchange(self.is_stuck, false)) {  // its caller was told; whether the device is back, a probe finds out
+    probe_at = std::min(probe_at, Clock::now());
+    return;
+  }
+  Answers answers;
+  status.failures += (tries_again ? 1 : 0) + (result ? 0 : 1);
+  if (result) {
+    ++status.signatures;
+    status.busy_us += std::chrono::duration_cast<std::chrono::microseconds>(Clock::now() - began).count();
+    if (began > trouble_at) {
+      status.trouble.reset();
+      signed_at = Clock::now();
+      probe_at = signed_at + reference.uri.probe_interval;
+    }
+  } else {
+    last_failure_at = Clock::now();
+    if (stuck() > 0)
+      result.error().text +=
+          ". A call is stuck in the vendor's library: if `hanse key check` succeeds, restart this process";
+    result = std::unexpected(described(result.error()));
+    begin_trouble(result.error(), answers);
+    ++generation;
+    has_work.notify_all();
+  }
+  answers.add(self.done, std::move(result));
+  answers.give(lock);
+}
+
+void DeviceKey::Impl::look(Answers& answers) {
+  const Clock::time_point now = Clock::now();
+  const auto timeout_ms = reference.uri.timeout.count();
+  for (Worker& worker : workers) {
+    if (worker.is_stuck || !worker.deadline || now < *worker.deadline) continue;
+    const Error error = described({Code::timeout, fmt::format("the device has not answered for {} ms", timeout_ms)});
+    worker.is_stuck = true, ++status.failures;
+    answers.add(worker.done, std::unexpected(error));
+    begin_trouble(error, answers);
+  }
+  for (auto& queue : queues)
+    for (; !queue.empty() && queue.front().deadline <= now; queue.pop_front(), ++status.failures)
+      answers.add(
+          queue.front().done,
+          std::unexpected(described({Code::rate_limited, fmt::format("no session was free for {} ms", timeout_ms)})));
+  for (Worker& worker : workers)
+    if (worker.has_ended) worker.thread.join();
+  workers.remove_if([](const Worker& worker) { return worker.has_ended; });
+  if (!status.trouble && last_failure_at.load() > signed_at)
+    probe_at = std::min(probe_at, signed_at + kProbeWhenSuspect);
+  if (now >= probe_at && waiting() == 0 && idle() == able())
+    enqueue({probe_digest(), nullptr, now + reference.uri.timeout}, Urgency::later);
+}
+
+void DeviceKey::Impl::watch_over() {
+  for (Lock lock(mutex); !is_stopping; changed.wait_for(lock, kLookEvery, [this] { return is_stopping; })) {
+    Answers answers;
+    look(answers);
+    answers.give(lock);
+  }
+}
+
+DeviceKey::DeviceKey(DeviceReference reference, std::optional<Error> refusal)
+    : impl_(std::make_shared<Impl>(std::move(reference), std::move(refusal))) {}
+
+DeviceKey::~DeviceKey() {
+  Impl& impl = *impl_;
+  const auto leave = [](std::thread& thread, bool ends) {
+    if (!thread.joinable()) return;
+    ends&& thread.get_id() != std::this_thread::get_id() ? thread.join() : thread.detach();
+  };
+  Lock lock(impl.mutex);
+  impl.is_stopping = true;
+  Answers answers;
+  const Error error = impl.described({Code::unreachable, "it is being closed"});
+  impl.begin_trouble(error, answers);
+  for (Worker& worker : impl.workers) answers.add(worker.done, std::unexpected(error));
+  impl.has_work.notify_all(), impl.changed.notify_all();
+  answers.give(lock);
+  impl.changed.wait_for(lock, impl.reference.uri.timeout, [&] { return impl.able() == 0; });
+  for (Worker& worker : impl.workers) leave(worker.thread, worker.has_ended);
+  lock.unlock();
+  leave(impl.watchdog, true);
+}
+
+const DeviceReference& DeviceKey::reference() const { return impl_->reference; }
+
+DeviceKey::Status DeviceKey::status() const {
+  const std::lock_guard lock(impl_->mutex);
+  return impl_->status;
+}
+
+void DeviceKey::watch() {
+  const std::lock_guard lock(impl_->mutex);
+  impl_->start();
+}
+
+void DeviceKey::request(const Hash& digest, Urgency urgency, Done done) {
+  Lock lock(impl_->mutex);
+  impl_->start();
+  std::optional<Error> error = impl_->status.trouble;
+  if (!error && impl_->queues[static_cast<std::size_t>(urgency)].size() >= kWaitingMax)
+    error = impl_->described({Code::rate_limited, fmt::format("{} signatures wait for the device", kWaitingMax)});
+  if (!error) return impl_->enqueue({digest, std::move(done), Clock::now() + impl_->reference.uri.timeout}, urgency);
+  lock.unlock();
+  done(std::unexpected(std::move(*error)));
+}
+
+Result<Bytes> DeviceKey::sign(const Hash& digest) {
+  std::promise<Result<Bytes>> promise;
+  auto answer = promise.get_future();
+  request(digest, Urgency::first,
+          [promise = std::move(promise)](Result<Bytes> result) mutable { promise.set_value(std::move(result)); });
+  return answer.get();
+}
+
+Result<void> DeviceKey::probe() {
+  const auto signature = sign(probe_digest());
+  return signature ? Result<void>() : pass(signature);
+}
+
+Bytes DeviceKey::sign_or_zeros(const Hash& digest) {
+  auto signature = sign(digest);
+  if (signature) return std::move(*signature);
+  const std::lock_guard lock(impl_->mutex);
+  impl_->untaken_failures[std::this_thread::get_id()] = std::move(signature.error());
+  return Bytes(impl_->reference.suite == Suite::sm ? 128 : 65);
+}
+
+std::optional<Error> DeviceKey::take_failure() {
+  const std::lock_guard lock(impl_->mutex);
+  auto found = impl_->untaken_failures.extract(std::this_thread::get_id());
+  return found ? std::optional(std::move(found.mapped())) : std::nullopt;
+}
+
+KeyPair key_in_device(DeviceReference reference, std::optional<Error> refusal) {
+  KeyPair key{reference.suite, {}, reference.public_key};
+  key.device = std::make_shared<DeviceKey>(std::move(reference), std::move(refusal));
+  return key;
+}
+
+Result<PublicKey> ask_public_key(const DeviceReference& reference) {
+  return reference.suite == Suite::sm ? sdf_public_key(reference.uri) : pkcs11_public_key(reference.uri);
+}
+
+}  // namespace hanse

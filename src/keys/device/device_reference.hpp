@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What a key file holds in place of a secret when a device keeps the key:
+//   -----BEGIN HANSE DEVICE KEY-----
+//   uri = pkcs11:token=bank;object=node0?module-path=/usr/lib/vendor.so&pin-source=/etc/hanse/pin
+//   public_key = 128 hex digits
+//   -----END HANSE DEVICE KEY-----
+// The scheme tells the suite: pkcs11 is standard, sdf is sm. With the public key in the file, only signing needs the
+// device.
+#pragma once
+
+#include "keys/device/pkcs11_uri.hpp"
+#include "crypto/suite.hpp"
+
+namespace hanse {
+
+struct DeviceReference {
+  Suite suite = Suite::standard;
+  DeviceUri uri;
+  PublicKey public_key;
+
+  std::string uri_text() const;
+  bool operator==(const DeviceReference&) const = default;
+};
+
+// A URI of either scheme; the public key stays zero. Errors: bad_config.
+Result<DeviceReference> parse_key_uri(std::string_view text);
+
+bool is_device_reference(std::string_view text);
+Result<DeviceReference> parse_device_reference(std::string_view text);  // errors: bad_key
+std::string format_device_reference(const DeviceReference& reference);
+
+// A device's r ‖ s as the suite has signatures on the wire (suite.hpp): with a low s and the recovery id, or with the
+// key. Errors: bad_signature, unless it holds for that key and digest.
+Result<Bytes> wire_signature(Suite suite, const PublicKey& key, const Hash& digest, const FixedBytes<64>& given);
+
+}  // namespace hanse

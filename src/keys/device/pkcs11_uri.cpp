@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "keys/device/pkcs11_uri.hpp"
+
+#include <algorithm>
+#include <array>
+#include <limits>
+#include <ranges>
+
+#include "base/config_file.hpp"
+#include "base/hex.hpp"
+#include "base/lower_case.hpp"
+#include "base/text_encoding.hpp"
+
+namespace hanse {
+namespace {
+
+using Attributes = decltype(DeviceUri::path);
+
+constexpr std::array<std::string_view, 5> kQueryNames{"module-path", "pin-source", "x-sessions", "x-timeout-ms",
+                                                      "x-probe-ms"};
+constexpr std::array<std::string_view, 8> kTokenNames{"token",   "manufacturer", "model", "serial",
+                                                      "slot-id", "object",       "id",    "type"};
+constexpr std::uint64_t kTimeoutMsMin = 50, kTimeoutMsMax = 600'000, kProbeMsMin = 100, kProbeMsMax = 86'400'000;
+
+Result<std::string> percent_decoded(std::string_view text, std::string_view name) {
+  std::string out;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    if (text[i] != '%') {
+      out += text[i];
+      continue;
+    }
+    const auto byte = fixed_from_hex<1>(text.substr(i + 1, 2));
+    if (!byte) return fail(Code::bad_config, "in {} of the URI, a % is not followed by two hex digits", name);
+    out += static_cast<char>(byte->bytes[0]);
+    i += 2;
+  }
+  return out;
+}
+
+std::string percent_encoded(std::string_view text) {
+  std::string out;
+  for (const char c : text) {
+    const bool is_plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+                          std::string_view("-._~/").contains(c);
+    out += is_plain ? std::string(1, c) : fmt::format("%{:02X}", static_cast<unsigned char>(c));
+  }
+  return out;
+}
+
+Result<void> check_name(const std::string& name, std::span<const std::string_view> names, std::string_view place) {
+  if (std::ranges::find(names, name) != names.end()) return {};
+  if (name == "pin-value")
+    return fail(Code::bad_config, "a PIN has no place in a URI: put it into a file, and name that as pin-source");
+  const bool is_word = name.size() <= 24 && name.find_first_not_of("abcdefghijklmnopqrstuvwxyz-") == name.npos;
+  return fail(Code::bad_config, "the URI has {} {} its question mark; there may be {}",
+              is_word ? '"' + name + '"' : "something else", place, fmt::join(names, ", "));
+}
+
+Result<Attributes> attributes_of(std::string_view text, char separator, std::span<const std::string_view> names) {
+  Attributes all;
+  for (const auto piece : std::views::split(text, separator)) {
+    const std::string_view pair = trimmed({piece.begin(), piece.end()});
+    if (pair.empty()) continue;
+    const std::size_t sign = pair.find('=');
+    if (sign == pair.npos) return fail(Code::bad_config, "a part of the URI is not NAME=VALUE");
+    const std::string name = in_lower_case(trimmed(pair.substr(0, sign)));
+    if (const auto known = check_name(name, names, separator == ';' ? "before" : "after"); !known) return pass(known);
+    const std::string_view written = trimmed(pair.substr(sign + 1));
+    if (written.contains('='))
+      return fail(Code::bad_config,
+                  "{} of the URI has a second =: attributes are separated by ; before the question mark and by & "
+                  "after it, and in a value = is written %3D",
+                  name);
+    auto value = percent_decoded(written, name);
+    if (!value) return pass(value);
+    if (!all.emplace(name, std::move(*value)).second) return fail(Code::bad_config, "the URI has {} twice", name);
+  }
+  return all;
+}
+
+Result<std::string> absolute_path(std::string_view value, std::string_view name) {
+  if (has_scheme(value, "file")) value = trimmed(value).substr(5);
+  while (value.starts_with("///")) value.remove_prefix(2);
+  if (!value.starts_with('/') || value.contains('\0'))
+    return fail(Code::bad_config, "the URI needs a file as {}, by a path that begins with /", name);
+  return std::string(value);
+}
+
+Result<std::uint64_t> number_of(const Attributes& all, std::string_view name, std::uint64_t fallback, std::uint64_t min,
+                                std::uint64_t max) {
+  const auto found = all.find(name);
+  if (found == all.end()) return fallback;
+  if (const auto number = number_in(found->second, min, max)) return *number;
+  return fail(Code::bad_config, "{} of the URI is a number from {} to {}", name, min, max);
+}
+
+Result<void> read_query(std::string_view text, DeviceUri& uri) {
+  auto query = attributes_of(text, '&', kQueryNames);
+  if (!query) return pass(query);
+  const auto module = absolute_path((*query)["module-path"], "module-path");
+  const auto pin = query->contains("pin-source") ? absolute_path(query->at("pin-source"), "pin-source") : std::string();
+  if (!module || !pin) return pass(module ? pin : module);
+  const auto sessions = number_of(*query, "x-sessions", uri.sessions, 1, DeviceUri::kSessionsMax);
+  const auto timeout = number_of(*query, "x-timeout-ms", uri.timeout.count(), kTimeoutMsMin, kTimeoutMsMax);
+  if (!sessions || !timeout) return pass(sessions ? timeout : sessions);
+  const auto probe = number_of(*query, "x-probe-ms", uri.probe_interval.count(), kProbeMsMin, kProbeMsMax);
+  if (!probe) return pass(probe);
+  uri.probe_interval = std::chrono::milliseconds(*probe);
+  uri.module_path = *module, uri.pin_file = *pin;
+  uri.sessions = *sessions, uri.timeout = std::chrono::milliseconds(*timeout);
+  return {};
+}
+
+}  // namespace
+
+bool has_scheme(std::string_view text, std::string_view scheme) {
+  return in_lower_case(trimmed(text).substr(0, scheme.size() + 1)) == std::string(scheme) + ':';
+}
+
+Result<DeviceUri> parse_device_uri(std::string_view text, std::string_view scheme,
+                                   std::span<const std::string_view> names) {
+  if (!has_scheme(text, scheme)) return fail(Code::bad_config, "the URI does not begin with {}:", scheme);
+  if (text.size() > DeviceUri::kSizeMax) return fail(Code::bad_config, "the URI has {} bytes", text.size());
+  text = trimmed(text).substr(scheme.size() + 1);
+  const std::size_t mark = text.find('?');
+  auto path = attributes_of(text.substr(0, mark), ';', names);
+  if (!path) return pass(path);
+  if (mark == text.npos)
+    return fail(Code::bad_config,
+                "the URI lacks ?module-path=/the/vendor's/library.so; in a shell the whole URI stands in quotes");
+  DeviceUri uri{.path = std::move(*path)};
+  if (const auto read = read_query(text.substr(mark + 1), uri); !read) return pass(read);
+  if (format_device_uri(uri, scheme).size() > DeviceUri::kSizeMax) return fail(Code::bad_config, "the URI is too long");
+  return uri;
+}
+
+Result<DeviceUri> parse_pkcs11_uri(std::string_view text) {
+  auto uri = parse_device_uri(text, "pkcs11", kTokenNames);
+  if (!uri) return uri;
+  if (!uri->path.contains("object") && !uri->path.contains("id"))
+    return fail(Code::bad_config, "the URI names no key: it needs object=LABEL or id=%01");
+  const auto slot = number_of(uri->path, "slot-id", 0, 0, std::numeric_limits<std::uint64_t>::max());
+  if (!slot) return pass(slot);
+  uri->path.erase("type");  // tools print it; what is done with the key decides which of its objects is meant
+  return uri;
+}
+
+std::string format_device_uri(const DeviceUri& uri, std::string_view scheme) {
+  std::vector<std::string> path;
+  path.reserve(uri.path.size());
+  for (const auto& [name, value] : uri.path) path.push_back(name + '=' + percent_encoded(value));
+  std::string text =
+      fmt::format("{}:{}?module-path={}", scheme, fmt::join(path, ";"), percent_encoded(uri.module_path));
+  if (!uri.pin_file.empty()) text += "&pin-source=" + percent_encoded(uri.pin_file);
+  const DeviceUri usual;
+  if (uri.sessions != usual.sessions) text += fmt::format("&x-sessions={}", uri.sessions);
+  if (uri.timeout != usual.timeout) text += fmt::format("&x-timeout-ms={}", uri.timeout.count());
+  if (uri.probe_interval != usual.probe_interval) text += fmt::format("&x-probe-ms={}", uri.probe_interval.count());
+  return text;
+}
+
+}  // namespace hanse

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "keys/encryption/key_service.hpp"
+
+#include <openssl/evp.h>
+
+#include "base/text_encoding.hpp"
+#include "keys/encryption/vault_transit.hpp"
+#include "crypto/openssl_handle.hpp"
+#include "keys/pem_file.hpp"
+#include "keys/device/pkcs11_token.hpp"
+
+namespace hanse::encryption {
+namespace {
+
+constexpr std::size_t kPasswordSizeMin = 8;
+
+// Wrapped by a password: form(1), salt(32), then the key and its tag. The form stands for these costs of scrypt
+// (RFC 7914), so that no file decides how much memory is taken: 32 MiB.
+constexpr std::uint8_t kPasswordForm = 1;
+constexpr std::uint64_t kScryptN = 1u << 15, kScryptR = 8, kScryptP = 3, kScryptBytesMax = 64u << 20;
+constexpr std::size_t kSealedAt = 1 + Secret::kSize, kPasswordWrappedSize = kSealedAt + Secret::kSize + kTagSize;
+
+Result<Secret> key_of_password(std::string_view password, BytesView salt) {
+  Secret key;
+  if (EVP_PBE_scrypt(password.data(), password.size(), salt.data(), salt.size(), kScryptN, kScryptR, kScryptP,
+                     kScryptBytesMax, key.bytes.data(), Secret::kSize) != 1)
+    return fail(Code::io, "no key can be made of the password: {}", take_openssl_reason());
+  return key;
+}
+
+Result<Bytes> wrap_by_password(const std::string& file, Cipher cipher, const Secret& secret) {
+  const auto password = read_secret_line(file);
+  if (!password) return pass(password);
+  if (password->size() < kPasswordSizeMin)
+    return fail(Code::bad_key, "the password in {} has fewer than {} bytes: `openssl rand -hex 32` prints a good one",
+                file, kPasswordSizeMin);
+  const Secret salt = random_secret();
+  const auto key = key_of_password(*password, salt);
+  if (!key) return pass(key);
+  Bytes wrapped(kSealedAt, kPasswordForm);
+  std::ranges::copy(salt.bytes, wrapped.begin() + 1);
+  Gcm(cipher, *key).seal({}, secret, wrapped);  // the salt makes a key that is used once
+  return wrapped;
+}
+
+Result<Bytes> unwrap_by_password(const std::string& file, Cipher cipher, BytesView wrapped) {
+  if (wrapped.size() != kPasswordWrappedSize || wrapped[0] != kPasswordForm)
+    return fail(Code::bad_key, "it was not wrapped by a password");
+  const auto password = read_secret_line(file);
+  const auto key = password ? key_of_password(*password, wrapped.subspan(1, Secret::kSize)) : pass(password);
+  if (!key) return pass(key);
+  Bytes sealed = to_bytes(wrapped.subspan(kSealedAt));
+  if (!Gcm(cipher, *key).open({}, sealed))
+    return fail(Code::bad_key, "the password is wrong: it is not the one that wrapped this key");
+  sealed.resize(Secret::kSize);
+  return sealed;
+}
+
+}  // namespace
+
+Result<void> check_service(const KeyService& service) {
+  const int count = !service.password_file.empty() + !service.vault_url.empty() + !service.pkcs11.empty();
+  if (count != 1)
+    return fail(Code::bad_config, "{} key service is named: a password file, a key of Vault or a PKCS#11 key",
+                count == 0 ? "no" : "more than one");
+  if (service.vault_url.empty()) {
+    if (service.vault_token_file.empty() && service.vault_ca.empty()) return {};
+    return fail(Code::bad_config, "a token or an authority of Vault is named, and no key of Vault");
+  }
+  if (service.vault_token_file.empty()) return fail(Code::bad_config, "a key of Vault needs a file with a token");
+  const auto url = parse_transit_url(service.vault_url);
+  return url ? Result<void>() : pass(url);
+}
+
+std::string describe(const KeyService& service) {
+  if (!service.password_file.empty()) return "the password in " + service.password_file;
+  if (!service.vault_url.empty()) return "the key " + service.vault_url;
+  return "the key " + service.pkcs11.substr(0, std::min(service.pkcs11.find('?'), service.pkcs11.find("pin-value")));
+}
+
+Result<Bytes> wrap(const KeyService& service, Cipher cipher, const Secret& secret) {
+  if (!service.password_file.empty()) return wrap_by_password(service.password_file, cipher, secret);
+  if (!service.vault_url.empty()) return transit_encrypt(service, secret);
+  return pkcs11_wrap(service.pkcs11, secret);
+}
+
+Result<Secret> unwrap(const KeyService& service, Cipher cipher, BytesView wrapped) {
+  const auto plain = !service.password_file.empty() ? unwrap_by_password(service.password_file, cipher, wrapped)
+                     : !service.vault_url.empty()   ? transit_decrypt(service, wrapped)
+                                                    : pkcs11_unwrap(service.pkcs11, wrapped);
+  if (!plain)
+    return fail(plain.error().code == Code::corrupt ? Code::bad_key : plain.error().code, "{}", plain.error().text);
+  if (plain->size() != Secret::kSize)
+    return fail(Code::bad_key, "it unwraps to {} bytes, which are no key", plain->size());
+  return Secret::of(*plain);
+}
+
+Result<std::string> read_secret_line(const std::string& path) {
+  const auto text = read_text_file(path);
+  if (!text) return text;
+  const std::string_view rest = trimmed(*text);
+  if (rest.empty()) return fail(Code::bad_key, "{} is empty", path);
+  return std::string(trimmed(rest.substr(0, rest.find('\n'))));
+}
+
+}  // namespace hanse::encryption

@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "keys/encryption/node_keys.hpp"
+
+#include <filesystem>
+#include <map>
+#include <mutex>
+
+#include "base/config_file.hpp"
+#include "base/hex.hpp"
+#include "keys/pem_file.hpp"
+#include "keys/device/pkcs11_pin.hpp"
+
+namespace hanse::encryption {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr int kFoldersAboveMax = 3;  // groups/<id>/data: the group's folder, groups, the node's
+
+struct ServiceKey {
+  const char* name;
+  std::string KeyService::* member;
+  bool is_path;
+};
+constexpr ServiceKey kServiceKeys[] = {{"password_file", &KeyService::password_file, true},
+                                       {"vault_url", &KeyService::vault_url, false},
+                                       {"vault_token_file", &KeyService::vault_token_file, true},
+                                       {"vault_ca", &KeyService::vault_ca, true},
+                                       {"pkcs11", &KeyService::pkcs11, false}};
+
+Result<Bytes> hex_of(ConfigFile& file, const char* key) {
+  auto bytes = from_hex(file.text_or("key", key, ""));
+  if (!bytes) return std::unexpected(file.error_at("key", key, "is damaged: " + bytes.error().text));
+  return bytes;
+}
+
+// By the wrapped form, which differs each time that a key is wrapped.
+class UnwrappedKeys {
+ public:
+  std::optional<Secret> find(const Bytes& wrapped) const {
+    const std::lock_guard lock(mutex_);
+    const auto found = secrets_.find(wrapped);
+    return found == secrets_.end() ? std::nullopt : std::optional(found->second);
+  }
+  void add(const Bytes& wrapped, const Secret& secret) {
+    const std::lock_guard lock(mutex_);
+    secrets_.emplace(wrapped, secret);
+  }
+  static UnwrappedKeys& of_process() {
+    static UnwrappedKeys keys;
+    return keys;
+  }
+
+  std::mutex asking_mutex;  // all stores notice a rotation at once, and one asks the service for them
+
+ private:
+  mutable std::mutex mutex_;
+  std::map<Bytes, Secret> secrets_;
+};
+
+Result<KeyRing> unwrap_keys(const WrappedKeys& keys) {
+  UnwrappedKeys& unwrapped = UnwrappedKeys::of_process();
+  std::unique_lock asking(unwrapped.asking_mutex, std::defer_lock);
+  if (!unwrapped.find(keys.wrapped)) asking.lock();
+  const auto known = unwrapped.find(keys.wrapped);
+  const auto secret = known ? Result<Secret>(*known) : unwrap(keys.service, keys.cipher, keys.wrapped);
+  if (!secret) return pass(secret);
+  KeyRing ring{{keys.cipher, *secret}};
+  if (ring.front().id() != keys.id)
+    return fail(Code::bad_key, "it gives another key: the service has a different one, or [key] was edited");
+  unwrapped.add(keys.wrapped, *secret);
+  if (keys.earlier.empty()) return ring;
+  const auto plain = decrypt(ring, keys.earlier);
+  const auto earlier = plain ? decode_keys(*plain) : pass(plain);
+  if (!earlier) return fail(Code::bad_key, "[key] earlier is damaged: put a copy of the file back");
+  ring.insert(ring.end(), earlier->begin(), earlier->end());
+  return ring;
+}
+
+}  // namespace
+
+std::string to_text(const WrappedKeys& keys) {
+  std::string text =
+      "# Without this file and its key service nothing encrypted can be read again: keep a copy of it.\n[service]\n";
+  for (const ServiceKey& key : kServiceKeys)
+    if (const std::string& value = keys.service.*key.member; !value.empty())
+      text += fmt::format("{} = {}\n", key.name, value);
+  text += fmt::format("\n# Written by `hanse encryption`.\n[key]\ncipher = {}\nid = {}\nwrapped = {}\n",
+                      name_of(keys.cipher), to_hex(keys.id), to_hex(keys.wrapped));
+  if (!keys.earlier.empty()) text += fmt::format("earlier = {}\n", to_hex(keys.earlier));
+  return text;
+}
+
+Result<WrappedKeys> parse_wrapped_keys(std::string_view saved, const std::string& path) {
+  auto file = ConfigFile::parse(saved, path);
+  if (!file) return pass(file);
+  WrappedKeys keys;
+  for (const ServiceKey& key : kServiceKeys) {
+    const std::string value = file->text_or("service", key.name, "");
+    keys.service.*key.member = key.is_path && !value.empty() ? (fs::path(path).parent_path() / value).string() : value;
+  }
+  const auto cipher = cipher_named(file->text_or("key", "cipher", ""));
+  auto id = hex_of(*file, "id"), wrapped = hex_of(*file, "wrapped"), earlier = hex_of(*file, "earlier");
+  if (const auto known = file->check_all_read(); !known) return pass(known);
+  if (const auto good = check_service(keys.service); !good)
+    return fail(Code::bad_config, "{}: [service]: {}", path, good.error().text);
+  if (!cipher) return std::unexpected(file->error_at("key", "cipher", "must be aes-256-gcm or sm4-gcm"));
+  if (!id || !wrapped || !earlier) return pass(!id ? id : !wrapped ? wrapped : earlier);
+  if (id->size() != KeyId::kSize || wrapped->empty())
+    return std::unexpected(file->error_at("key", wrapped->empty() ? "wrapped" : "id", "is missing or cut off"));
+  keys.cipher = *cipher, keys.id = KeyId::of(*id);
+  keys.wrapped = std::move(*wrapped), keys.earlier = std::move(*earlier);
+  return keys;
+}
+
+Result<WrappedKeys> load_wrapped_keys(const std::string& path) {
+  const auto saved = read_small_file(path);
+  if (!saved) return pass(saved);
+  std::error_code ignored;
+  const fs::path whole = fs::is_symlink(path, ignored) ? fs::canonical(path, ignored) : fs::absolute(path, ignored);
+  return parse_wrapped_keys(*saved, whole.string());
+}
+
+Result<WrappedKeys> wrap_keys(const KeyService& service, const KeyRing& ring) {
+  if (const auto good = check_service(service); !good) return pass(good);
+  if (ring.size() > kKeyCountMax) return fail(Code::too_large, "a node has at most {} keys in its life", kKeyCountMax);
+  const Key& key = ring.front();
+  auto wrapped = wrap(service, key.cipher, key.secret);
+  if (!wrapped) return fail(wrapped.error().code, "{} wraps no key: {}", describe(service), wrapped.error().text);
+  WrappedKeys keys{service, key.cipher, key.id(), std::move(*wrapped),
+                   ring.size() > 1 ? encrypt(key, encode_keys(std::span(ring).subspan(1))) : Bytes()};
+  if (parse_wrapped_keys(to_text(keys), "/") != keys)
+    return fail(Code::bad_config, "{} cannot stand in {}: a name has line ends, or blanks around it", describe(service),
+                kKeysFileName);
+  if (const auto back = unwrap_keys(keys); !back)
+    return fail(back.error().code, "{} wraps a key and does not unwrap it: {}", describe(service), back.error().text);
+  return keys;
+}
+
+Error NodeKeys::explain(std::string_view path, const Error& error) const {
+  Error told = about_file(path, error);
+  if (error.code == Code::bad_key)
+    told.text += fmt::format(
+        ", which {} does not have (its newest is {}): that file is another node's, or older than a rotation. Put the "
+        "right one back; each backup has a copy",
+        file, to_hex(ring.front().id()));
+  return told;
+}
+
+// A link that leads nowhere counts: else its node would write without encryption.
+std::optional<std::string> keys_file_of(const std::string& path) {
+  std::error_code ignored;
+  fs::path folder = fs::absolute(path, ignored).lexically_normal();
+  if (!folder.has_filename()) folder = folder.parent_path();
+  for (int above = 0; above < kFoldersAboveMax; ++above) {
+    folder = folder.parent_path();
+    if (fs::exists(fs::symlink_status(folder / kKeysFileName, ignored))) return (folder / kKeysFileName).string();
+    if (fs::exists(folder / "config.ini", ignored)) break;
+  }
+  return std::nullopt;
+}
+
+Result<NodeKeys> load_node_keys(const std::string& keys_file) {
+  const auto keys = load_wrapped_keys(keys_file);
+  if (!keys) return pass(keys);
+  if (!keys->service.pkcs11.empty()) add_pin_record_directory_of(keys_file);
+  auto ring = unwrap_keys(*keys);
+  if (!ring)
+    return fail(ring.error().code, "{}: {} does not unwrap the node's key {}: {}", keys_file, describe(keys->service),
+                to_hex(keys->id), ring.error().text);
+  return NodeKeys{keys_file, std::move(*ring)};
+}
+
+Result<NodeKeys> keys_for(const std::string& path) {
+  auto file = keys_file_of(path);
+  std::error_code failed;
+  if (const fs::path real = fs::canonical(path, failed); !file && !failed) file = keys_file_of(real.string());
+  if (file) return load_node_keys(*file);
+  return fail(Code::bad_key,
+              "{} is encrypted, and the {} with its key is missing: put that file back into the node's folder; each "
+              "backup has a copy",
+              path, kKeysFileName);
+}
+
+}  // namespace hanse::encryption

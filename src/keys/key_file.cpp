@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "keys/key_file.hpp"
+
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "keys/device/device_key.hpp"
+#include "crypto/openssl_key.hpp"
+#include "keys/pem_file.hpp"
+#include "keys/device/pkcs11_pin.hpp"
+
+namespace hanse {
+namespace {
+
+// Whoever can write the file chooses a library for this process. Its public key may be read all the same.
+std::optional<Error> reason_to_distrust(const std::string& path) {
+  struct stat file{};
+  if (::stat(path.c_str(), &file) != 0 || (file.st_uid != ::geteuid() && file.st_uid != 0))
+    return fail(Code::refused, "{} names a library to load, and belongs to another user: run this as that user", path)
+        .error();
+  if ((file.st_mode & (S_IWGRP | S_IWOTH)) == 0) return std::nullopt;
+  return fail(Code::refused, "{0} names a library to load, and others may change it: chmod 600 {0}, and start again",
+              path)
+      .error();
+}
+
+}  // namespace
+
+std::string to_pem(const KeyPair& key, std::string_view password) {
+  return key.device ? format_device_reference(key.device->reference()) : to_pem(to_openssl(key).get(), password);
+}
+
+Result<KeyPair> key_from_pem(std::string_view pem, std::string_view password) {
+  if (is_device_reference(pem))
+    return fail(Code::bad_key,
+                "this is no key but names one in a device, and a library to load: such a file is not imported; "
+                "`hanse key link` writes one for a device of your own");
+  const auto key = read_openssl_key(pem, password);
+  if (!key) return pass(key);
+  return from_openssl(key->get());
+}
+
+Result<KeyPair> load_key_file(const std::string& path) {
+  if (const auto text = read_text_file(path); text && is_device_reference(*text)) {
+    auto reference = parse_device_reference(*text);
+    if (!reference) return fail(Code::bad_key, "{}: {}", path, reference.error().text);
+    add_pin_record_directory_of(path);
+    return key_in_device(std::move(*reference), reason_to_distrust(path));
+  }
+  const auto pem = read_open_key_file(path);
+  if (!pem) return pass(pem);
+  auto key = key_from_pem(*pem);
+  if (!key) return fail(key.error().code, "{}: {}", path, key.error().text);
+  return key;
+}
+
+Result<void> save_key_file(const std::string& path, const KeyPair& key) {
+  return write_small_file(path, to_pem(key), kSecretMode);
+}
+
+}  // namespace hanse
