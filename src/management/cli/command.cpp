@@ -10,8 +10,8 @@
 
 #include "access/rpc/version.hpp"
 #include "codec/json_writer.hpp"
-#include "management/cli/command_errors.hpp"
-#include "management/cli/command_values.hpp"
+#include "management/cli/parser/command_errors.hpp"
+#include "management/cli/parser/command_values.hpp"
 
 namespace hanse::cli {
 namespace {

@@ -1,0 +1,258 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/chain/chain_entry.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <limits>
+#include <map>
+
+#include "access/net/address.hpp"
+#include "keys/certificate_files.hpp"
+#include "keys/key_file.hpp"
+#include "keys/pem_file.hpp"
+#include "crypto/x509/x509.hpp"
+#include "management/admin/pki/certificate_trust.hpp"
+#include "management/admin/chain/config_text.hpp"
+#include "management/admin/pki/pki_change.hpp"
+#include "management/admin/site/site_addresses.hpp"
+#include "management/admin/pki/trust_bundle.hpp"
+#include "node/folder/group_status.hpp"
+#include "os/files.hpp"
+
+namespace hanse::admin {
+namespace {
+
+std::string config_file(const node::NodeConfig& node) { return node.folder + "/config.ini"; }
+
+// A node that has voted in one chain must not begin another with the same data.
+Result<void> check_genesis(const node::GroupFolder& group, const Genesis& genesis) {
+  const auto key = load_key_file(group.key_file);
+  if (!key) return pass(key);
+  if (key->suite != genesis.config.suite)
+    return fail(Code::bad_config, "{} is a key of the other suite than group {} has", group.key_file, group.id);
+  std::error_code failed;
+  if (!std::filesystem::exists(group.data_folder + ".initialised", failed)) return {};
+  const auto old = Genesis::load(group.genesis_file);
+  if (!old) return pass(old);
+  const std::string difference = genesis_difference(old->to_text(), genesis.to_text());
+  if (difference.empty()) return {};
+  return fail(Code::wrong_genesis, "{} holds blocks of group {} that began otherwise ({})", group.data_folder, group.id,
+              difference);
+}
+
+Result<const Genesis*> genesis_for(const node::NodeConfig& node, const node::GroupFolder& group,
+                                   const Invitation& chain) {
+  const auto found = std::ranges::find(chain.groups, group.id, [](const Genesis& one) { return one.config.group_id; });
+  if (found == chain.groups.end())
+    return fail(Code::group_not_found,
+                "{} is to take part in group {}, which the chain does not have or the invitation leaves out (hanse "
+                "chain invite --group)",
+                node.name, group.id);
+  if (found->config.chain_id != node.chain_id)
+    return fail(Code::bad_config, "{} is to take part in chain {}, and this is {}", node.name, node.chain_id,
+                found->config.chain_id);
+  return &*found;
+}
+
+// `protocols` is set too, unless it is empty.
+Result<void> set_peers(const node::NodeConfig& node, const std::vector<std::string>& peers, CertificateChange& change,
+                       const std::string& protocols = {}) {
+  if (peers == node.gateway.peers && protocols.empty()) return {};
+  std::error_code ignored;
+  const std::string file = std::filesystem::weakly_canonical(config_file(node), ignored);
+  const auto saved = read_small_file(file);
+  if (!saved) return pass(saved);
+  std::vector<ConfigEdit> edits{{"p2p", "peers", fmt::format("{}", fmt::join(peers, ", "))}};
+  if (!protocols.empty()) edits.push_back({"p2p", "protocols", protocols});
+  auto text = edit_config(*saved, file, edits);
+  if (!text) return pass(text);
+  change.write(file, std::move(*text), static_cast<unsigned>(std::filesystem::status(file, ignored).permissions()));
+  return {};
+}
+
+// Where each authority has a twin for SM2, every member speaks TLCP.
+Result<std::string> choose_protocols(const node::NodeConfig& node, const std::string& authorities) {
+  const auto all = x509::parse_certificates(authorities);
+  if (!all) return pass(all);
+  const auto twin_count = static_cast<std::size_t>(std::ranges::count(*all, Suite::sm, &x509::Certificate::suite));
+  return 2 * twin_count == all->size() && node.gateway.protocols.empty() ? "tlcp, tls" : "";
+}
+
+// Where others reach it: as its request says, or where it listens. Empty: nobody here knows.
+std::string p2p_address(const node::NodeConfig& node) {
+  const gateway::GatewayConfig& p2p = node.gateway;
+  const auto saved = read_small_file(fmt::format("{}/../{}.request", node.folder, node.name));
+  const auto request = saved ? read_request(*saved, node.name) : pass(saved);
+  if (request) return request->address;
+  return net::reachable_host(p2p.listen_host) == p2p.listen_host ? net::to_text({p2p.listen_host, p2p.listen_port})
+                                                                 : "";
+}
+
+// A site has an address for each gateway. One that listens on all addresses is reached at the node's host.
+std::vector<std::string> p2p_addresses(const node::NodeConfig& node) {
+  const std::string own = p2p_address(node);
+  if (services_of(node, Role::gateway).empty()) return {own};
+  const auto known = net::parse_host_port(own);
+  std::vector<std::string> addresses;
+  for (const net::HostPort& one : p2p_listeners(node)) {
+    if (net::reachable_host(one.host) == one.host) addresses.push_back(net::to_text(one));
+    else if (known) addresses.push_back(net::to_text({known->host, one.port}));
+  }
+  return addresses;
+}
+
+// Of all members, and the node's own: whoever invites it may not trust its organisation yet.
+Result<std::string> authorities_for(const node::NodeConfig& node, const Invitation& chain) {
+  const auto own = x509::load_certificate(node.gateway.cert_file);
+  if (!own) return pass(own);
+  const auto trusted = read_pem_file(node.gateway.ca_file);
+  if (!trusted) return trusted;
+  Result<std::string> bundle = chain.authorities;
+  for (const std::string& one : split_certificates(*trusted)) {
+    const auto authority = x509::parse_certificate(one);
+    if (bundle && authority && authority->name == own->issuer) bundle = add_authority(*bundle, one);
+  }
+  return bundle;
+}
+
+Result<void> enter(const node::NodeConfig& node, const Invitation& chain, CertificateChange& change) {
+  for (const node::GroupFolder& group : node.groups) {
+    const auto genesis = genesis_for(node, group, chain);
+    if (!genesis) return pass(genesis);
+    if (auto good = check_genesis(group, **genesis); !good) return good;
+    change.write(group.genesis_file, (*genesis)->to_text(), kPublicMode);
+  }
+  const auto authorities = authorities_for(node, chain);
+  if (!authorities) return pass(authorities);
+  change.write(node.gateway.ca_file, *authorities, kPublicMode);
+  const std::string of_clients = node.rpc.ca_file.empty() ? "" : read_pem_file(node.rpc.ca_file).value_or("");
+  const auto lists = collect_revocation_lists({node}, *authorities + of_clients, chain.revocation_lists);
+  if (!lists) return pass(lists);
+  change.write(net::revocation_file(node.gateway.ca_file), *lists, kPublicMode);
+  const auto protocols = choose_protocols(node, *authorities);
+  if (!protocols) return pass(protocols);
+  std::vector<std::string> others = chain.peers;
+  std::erase(others, p2p_address(node));
+  return set_peers(node, others, change, *protocols);
+}
+
+// The groups of `chain new` or `chain assemble` share one genesis timestamp. Any later group may be private, so it is
+// included only by name. Groups that the nodes have left still count when that timestamp is determined.
+Result<std::vector<Genesis>> invited_groups(const Nodes& nodes, const std::vector<std::string>& named) {
+  std::map<std::string, Genesis> known;
+  TimeMs created_ms = std::numeric_limits<TimeMs>::max();
+  for (const node::NodeConfig& node : nodes)
+    for (const node::GroupFolder& group : node.groups) {
+      auto genesis = Genesis::load(group.genesis_file);
+      if (!genesis) return pass(genesis);
+      created_ms = std::min(created_ms, genesis->timestamp_ms);
+      if (group.status != node::GroupStatus::removed) known.emplace(group.id, std::move(*genesis));
+    }
+  for (const std::string& id : named)
+    if (!known.contains(id)) return fail(Code::group_not_found, "no node here has the group {}", id);
+  std::vector<Genesis> groups;
+  for (auto& [id, genesis] : known)
+    if (named.empty() ? genesis.timestamp_ms == created_ms : std::ranges::count(named, id) > 0)
+      groups.push_back(std::move(genesis));
+  if (groups.empty())
+    return fail(Code::group_not_found,
+                "these nodes have left the chain's first groups: name the newcomer's groups with --group");
+  return groups;
+}
+
+Result<void> plan_org_trust(const NodeRequest& newcomer, const Nodes& nodes, CertificateChange& change,
+                            CertificateReport&) {
+  for (const node::NodeConfig& node : nodes) {
+    const auto bundle = read_pem_file(node.gateway.ca_file);
+    if (!bundle) return pass(bundle);
+    const auto more = add_authority(*bundle, newcomer.authority);
+    if (!more) return pass(more);
+    change.write(node.gateway.ca_file, *more, kPublicMode);
+    std::vector<std::string> peers = node.gateway.peers;
+    if (std::ranges::find(peers, newcomer.address) == peers.end()) peers.push_back(newcomer.address);
+    if (auto planned = set_peers(node, peers, change); !planned) return planned;
+  }
+  return {};
+}
+
+Result<void> plan_org_distrust(const std::string& folder, const std::string& organisation,
+                               const std::vector<std::string>& addresses, const Nodes& nodes, CertificateChange& change,
+                               CertificateReport&) {
+  const auto is_meant = [&](const std::string& authority) {
+    return authority == organisation || organisation_of(authority) == organisation;
+  };
+  for (const node::NodeConfig& node : nodes) {
+    const auto own = x509::load_certificate(node.gateway.cert_file);
+    if (!own) return pass(own);
+    if (is_meant(own->issuer))
+      return fail(Code::refused, "{} certifies {} itself: without it nobody would let that node in", organisation,
+                  node.name);
+    std::vector<std::string> peers = node.gateway.peers;
+    for (const std::string& address : addresses) std::erase(peers, address);
+    if (auto planned = set_peers(node, peers, change); !planned) return planned;
+  }
+  const auto found =
+      take_out_authorities(nodes, folder, [&](const x509::Certificate& one) { return is_meant(one.name); }, change);
+  if (!found) return pass(found);
+  if (!*found)
+    return fail(Code::not_found, "no authority is called \"{}\"; `hanse certificate show {}` lists them", organisation,
+                folder);
+  return {};
+}
+
+}  // namespace
+
+Result<CertificateReport> enter_chain(const std::string& folder, const Invitation& chain, bool force) {
+  const PkiChange command{
+      .folder = folder, .operation = "chain assemble or join", .scope = PkiScope::membership, .force = force};
+  return run_pki_change(command,
+                        [&](const Nodes& nodes, CertificateChange& change, CertificateReport&) -> Result<void> {
+                          for (const node::NodeConfig& node : nodes)
+                            if (auto entered = enter(node, chain, change); !entered) return entered;
+                          return {};
+                        });
+}
+
+Result<Invitation> invite(const std::string& folder, const std::vector<std::string>& groups) {
+  const auto nodes = nodes_in(folder);
+  if (!nodes) return pass(nodes);
+  auto invited = invited_groups(*nodes, groups);
+  if (!invited) return pass(invited);
+  Invitation chain{.groups = std::move(*invited), .authorities = {}, .peers = {}};
+  for (const node::NodeConfig& node : *nodes) {
+    const auto is_served = [&](const Genesis& one) {
+      const node::GroupFolder* group = find_group(node, one.config.group_id);
+      return group != nullptr && group->status != node::GroupStatus::removed;
+    };
+    if (std::ranges::none_of(chain.groups, is_served)) continue;
+    const auto trusted = read_pem_file(node.gateway.ca_file);
+    auto merged = trusted ? add_authority(chain.authorities, *trusted) : trusted;
+    if (!merged) return pass(merged);
+    chain.authorities = std::move(*merged);
+    for (const auto& addresses : {node.gateway.peers, p2p_addresses(node)})
+      for (const std::string& address : addresses)
+        if (!address.empty() && std::ranges::count(chain.peers, address) == 0) chain.peers.push_back(address);
+  }
+  if (chain.peers.empty())
+    return fail(Code::bad_config, "{} knows no address at which others reach a node: write one into [p2p] peers",
+                config_file(nodes->front()));
+  auto lists = collect_revocation_lists(*nodes, chain.authorities);
+  if (!lists) return pass(lists);
+  chain.revocation_lists = std::move(*lists);
+  return chain;
+}
+
+Result<CertificateReport> trust(const std::string& folder, const NodeRequest& newcomer) {
+  const PkiChange command{.folder = folder, .operation = "org trust " + newcomer.organisation};
+  return run_pki_change(command, std::bind_front(plan_org_trust, newcomer));
+}
+
+Result<CertificateReport> distrust(const std::string& folder, const std::string& organisation,
+                                   const std::vector<std::string>& addresses, bool force) {
+  const PkiChange command{
+      .folder = folder, .operation = "org distrust " + organisation, .runs_once = true, .force = force};
+  return run_pki_change(command, std::bind_front(plan_org_distrust, folder, organisation, addresses));
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,321 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/chain/group_files.hpp"
+
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <filesystem>
+#include <ranges>
+#include <thread>
+
+#include "access/gateway/admission.hpp"
+#include "base/config_file.hpp"
+#include "keys/device/device_key.hpp"
+#include "management/admin/pki/certificate_files.hpp"
+#include "management/admin/chain/config_text.hpp"
+#include "management/admin/storage/encryption.hpp"
+#include "management/admin/pki/folder_writer.hpp"
+#include "management/admin/governance/governance.hpp"
+#include "management/admin/client/node_client.hpp"
+#include "management/admin/site/node_pair.hpp"
+#include "management/admin/process/node_process.hpp"
+#include "management/admin/chain/organisation.hpp"
+#include "management/admin/site/site_addresses.hpp"
+#include "management/admin/site/site_journal.hpp"
+#include "node/folder/memory_budget.hpp"
+#include "os/files.hpp"
+
+namespace hanse::admin {
+namespace {
+
+namespace fs = std::filesystem;
+using node::GroupFolder;
+using node::GroupStatus;
+using ConfigEdits = std::vector<ConfigEdit>;
+
+constexpr std::chrono::seconds kNodeFollowsWithin{120}, kServiceFollowsWithin{10};
+
+bool comes_true(std::chrono::seconds within, const std::function<bool()>& holds) {
+  const auto deadline = std::chrono::steady_clock::now() + within;
+  for (; !holds(); std::this_thread::sleep_for(std::chrono::milliseconds(25)))
+    if (std::chrono::steady_clock::now() > deadline) return false;
+  return true;
+}
+
+bool is_present(const fs::path& path) {
+  std::error_code ignored;
+  return fs::exists(path, ignored);
+}
+
+// That of `own_file`, else the first one of the suite among `others`, else a new one in `own_file`.
+Result<KeyPair> key_of_suite(Suite suite, const fs::path& own_file, const std::vector<std::string>& others) {
+  if (is_present(own_file)) return load_key_file(own_file);
+  for (const std::string& file : others)
+    if (auto key = load_key_file(file); key && key->suite == suite) return key;
+  std::error_code ignored;
+  fs::create_directories(own_file.parent_path(), ignored);
+  const KeyPair key = KeyPair::generate(suite);
+  const auto saved = save_node_key_file(own_file, to_pem(key));
+  return saved ? Result<KeyPair>(key) : pass(saved);
+}
+
+Result<FileWrites> edited_config(const std::string& folder, const ConfigEdits& edits) {
+  if (edits.empty()) return FileWrites();
+  std::error_code ignored;
+  const std::string file = fs::weakly_canonical(folder + "/config.ini", ignored);
+  auto text = read_small_file(file);
+  if (text) text = edit_config(*text, file, edits);
+  if (!text) return pass(text);
+  return FileWrites{{file, *text, static_cast<unsigned>(fs::status(file, ignored).permissions() & fs::perms::all)}};
+}
+
+Result<void> edit_config_of(const std::string& folder, const ConfigEdits& edits) {
+  const auto files = edited_config(folder, edits);
+  if (!files) return pass(files);
+  if (files->empty()) return {};
+  return write_small_file(files->front().path, files->front().text, files->front().mode);
+}
+
+// The last line is written again so that the new one follows it: the web3 port belongs to the first standard group.
+Result<ConfigEdits> listing(const std::string& folder, const std::string& id, const std::string& value) {
+  auto file = ConfigFile::load(folder + "/config.ini");
+  if (!file) return pass(file);
+  const std::vector<std::string> listed = file->keys("groups");
+  ConfigEdits edits;
+  if (std::ranges::count(listed, id) != 0) return edits;
+  if (!listed.empty()) edits.push_back({"groups", listed.back(), file->find("groups", listed.back())});
+  edits.push_back({"groups", id, value});
+  return edits;
+}
+
+ConfigEdits web3_listing(const rpc::RpcConfig& rpc, const std::string& id) {
+  std::vector<std::string> ids = rpc.web3_groups;
+  if (std::ranges::count(ids, id) != 0) return {};
+  ids.push_back(id);
+  return {{"rpc", "web3_groups", fmt::format("{}", fmt::join(ids, ", "))}};
+}
+
+// Groups that run keep their shares, so each one that comes or goes moves the budget by the least that it needs.
+ConfigEdit budget_for(const node::NodeConfig& config, std::size_t group_count) {
+  const std::size_t needed = node::memory_budget_mb_min(kept_group_count(config));
+  const std::size_t spare = config.memory_budget_mb.value_or(needed) - needed;
+  return {"limits", "memory_budget_mb",
+          std::to_string(spare + node::memory_budget_mb_min(std::max<std::size_t>(1, group_count)))};
+}
+
+Result<void> check_lets_members_in(const LocalNode& node, const GroupConfig& group) {
+  const auto lists = gateway::AccessLists::parse(node.config.gateway.allow, node.config.gateway.deny);
+  const auto keys = founding_keys(node, group.suite);
+  if (!lists || !keys) return lists ? pass(keys) : pass(lists);
+  std::vector<NodeId> members = group.observers;
+  for (const Sealer& sealer : sealers_and_candidates(group)) members.push_back(sealer.node);
+  std::erase(members, keys->node.public_key);
+  for (const NodeId& member : members)
+    if (const auto listed = lists->check(member); !listed && listed.error().reason == gateway::Refusal::not_allowed)
+      return fail(Code::refused,
+                  "{}: {}, and would lose its session in all groups: add it to [p2p] allow and send SIGHUP", node.name,
+                  listed.error().text);
+  return {};
+}
+
+Result<void> write_group_folder(const LocalNode& node, const std::string& folder, const Genesis& genesis) {
+  const auto keys = founding_keys(node, genesis.config.suite);
+  if (!keys) return pass(keys);
+  return write_folder(folder, true, [&](FolderWriter& writer) -> Result<void> {
+    writer.file("genesis", genesis.to_text(), kPublicMode);
+    writer.file("node.key", to_pem(keys->node), kSecretMode);
+    if (!keys->governor_link.empty()) writer.link("governor.pem", keys->governor_link);
+    else if (!genesis.committee.governors.empty()) writer.file("governor.pem", to_pem(keys->governor), kSecretMode);
+    return {};
+  });
+}
+
+Result<void> list_at_services(const LocalNode& node, const GroupConfig& group, bool with_web3) {
+  for (const site::ServiceConfig& service : services_of(node.config, Role::rpc)) {
+    auto edits = listing(service.folder, group.group_id, group.suite == Suite::sm ? "sm" : "standard");
+    if (!edits) return pass(edits);
+    if (with_web3) std::ranges::copy(web3_listing(service.rpc, group.group_id), std::back_inserter(*edits));
+    if (auto edited = edit_config_of(service.folder, *edits); !edited) return edited;
+  }
+  return {};
+}
+
+Result<void> await_node(LocalNode& node, const std::string& id, const std::string& token) {
+  node::GroupsReport report;
+  const bool is_over = comes_true(kNodeFollowsWithin, [&] {
+    report = node::read_groups_report(node.folder).value_or(report);
+    return report.token == token || !running_process(node.folder);
+  });
+  if (report.token != token)
+    return fail(Code::timeout, "{} {}; its folder is changed, and it follows that at its next start", node.name,
+                is_over ? "has ended" : "does not answer");
+  if (!report.error.empty()) return fail(Code::bad_config, "{}: {}", node.name, report.error);
+  if (report.groups[id].empty()) return {};
+  if (auto stopped = set_group_status(node, *find_group(node.config, id), GroupStatus::stopped); !stopped)
+    return stopped;
+  return fail(Code::bad_config, "group {} stays stopped on {}: {}", id, node.name, report.groups[id]);
+}
+
+void await_services(const LocalNode& node, const std::string& id) {
+  for (const site::ServiceConfig& service : services_of(node.config, Role::rpc)) {
+    const auto pid = running_process(service.folder);
+    if (!pid || std::ranges::count(std::views::keys(service.groups), id) == 0) continue;
+    ::kill(*pid, SIGHUP);
+    const auto url = service.rpc.native_port ? native_url({.rpc = service.rpc}) : std::nullopt;
+    if (node.pid != 0 && url && !comes_true(kServiceFollowsWithin, [&] { return answers(*url, id); }))
+      fmt::print(stderr, "{} does not serve group {} yet; a service of an older release needs a restart for it\n",
+                 service.folder, id);
+  }
+}
+
+Result<void> follow_folders(std::vector<LocalNode>& nodes, const std::string& id) {
+  std::vector<Result<std::string>> tokens;
+  tokens.reserve(nodes.size());
+  for (const LocalNode& one : nodes) tokens.push_back(node::request_groups(one.folder));
+  Result<void> all;
+  for (std::size_t i = 0; i < nodes.size(); ++i) {
+    Result<void> followed;
+    if (nodes[i].pid != 0 && !nodes[i].config.failover.port)
+      followed = tokens[i] ? await_node(nodes[i], id, *tokens[i]) : pass(tokens[i]);
+    if (followed && runs_group(nodes[i].config, id)) await_services(nodes[i], id);
+    if (all) all = std::move(followed);
+  }
+  return all;
+}
+
+}  // namespace
+
+Result<FoundingKeys> founding_keys(const LocalNode& node, Suite suite) {
+  std::vector<std::string> node_files, governor_files;
+  for (const GroupFolder& group : node.config.groups) {
+    node_files.push_back(group.key_file);
+    governor_files.push_back(governance_key_file(group));
+  }
+  const fs::path own = fs::path(node.folder) / "conf", above = fs::path(node.folder) / "..";
+  const bool has_organisation =
+      is_present(above / governor_file(Suite::standard)) || is_present(above / governor_file(Suite::sm));
+  if (has_organisation) governor_files.clear();
+  const auto key = key_of_suite(suite, own / (suite == Suite::sm ? "node-sm.key" : "node.key"), node_files);
+  const auto governor = key_of_suite(suite, (has_organisation ? above : own) / governor_file(suite), governor_files);
+  if (!key || !governor) return pass(key ? governor : key);
+  for (const auto& device : {key->device, governor->device})  // a copy would be followed where the file is not
+    if (const auto refusal = device ? device->status().trouble : std::nullopt) return std::unexpected(*refusal);
+  return FoundingKeys{*key, *governor, has_organisation ? "../../../" + governor_file(suite) : ""};
+}
+
+Result<std::optional<GroupFolder>> group_folder(const LocalNode& node, const std::string& id) {
+  if (const GroupFolder* listed = find_group(node.config, id)) return *listed;
+  GroupFolder group = node::group_in(id, node.folder + "/groups/" + id);
+  const auto genesis = Genesis::load(group.genesis_file);
+  if (!genesis || genesis->config.group_id != id) return std::nullopt;
+  const auto status = read_status(group);
+  if (!status) return pass(status);
+  group.status = *status;
+  return group;
+}
+
+Result<void> check_joinable(const LocalNode& node, const Genesis& genesis) {
+  const std::string& id = genesis.config.group_id;
+  if (genesis.config.chain_id != node.config.chain_id)
+    return fail(Code::refused, "group {} is of chain {}, and {} of chain {}", id, genesis.config.chain_id, node.name,
+                node.config.chain_id);
+  const auto found = group_folder(node, id);
+  if (!found) return pass(found);
+  const std::optional<GroupFolder>& group = *found;
+  if (!group && node.config.groups.size() >= gateway::kClaimCountMax)
+    return fail(Code::refused, "{} lists {} groups, which is the most", node.name, node.config.groups.size());
+  for (const GroupFolder& listed : node.config.groups)
+    if (auto present = check_has_folder(listed); !present) return present;
+  if (!group) return check_lets_members_in(node, genesis.config);
+  const auto present = Genesis::load(group->genesis_file);
+  if (!present) return pass(present);
+  const std::string difference = genesis_difference(present->to_text(), genesis.to_text());
+  if (group->status != GroupStatus::removed && difference.empty()) return {};
+  if (group->status != GroupStatus::removed)
+    return fail(Code::refused, "{} has a group {} already, with another genesis ({})", node.name, id, difference);
+  if (difference.empty())
+    return fail(Code::refused, "{} keeps the removed group {} in {}: `hanse group recover` brings it back", node.name,
+                id, folder_of(*group));
+  return fail(Code::refused,
+              "{} keeps a removed group {} with another genesis ({}). `hanse group recover` brings that one back; to "
+              "give it up, take its line out of [groups] in config.ini and delete {}",
+              node.name, id, difference, folder_of(*group));
+}
+
+Result<void> write_joined(LocalNode& node, const Genesis& genesis, bool with_web3) {
+  const std::string& id = genesis.config.group_id;
+  const auto found = group_folder(node, id);
+  if (!found) return pass(found);
+  const GroupFolder group = found->value_or(node::group_in(id, node.folder + "/groups/" + id));
+  auto done = *found ? Result<void>() : write_group_folder(node, folder_of(group), genesis);
+  if (done && with_web3) done = edit_config_of(node.folder, web3_listing(node.config.rpc, id));
+  if (done) done = set_group_status(node, group, GroupStatus::running);
+  return done ? list_at_services(node, genesis.config, with_web3) : done;
+}
+
+Result<void> set_group_status(LocalNode& node, const GroupFolder& group, GroupStatus status) {
+  const bool was_kept = find_group(node.config, group.id) != nullptr && group.status != GroupStatus::removed;
+  const bool is_kept = status != GroupStatus::removed;
+  const bool has_share = was_kept && check_has_folder(group);  // a deleted one gave it up when it was removed
+  const std::size_t count = kept_group_count(node.config);
+  auto edits = is_kept ? listing(node.folder, group.id, "groups/" + group.id) : ConfigEdits();
+  if (!edits) return pass(edits);
+  if (is_kept && !was_kept) edits->push_back(budget_for(node.config, count + 1));
+  if (has_share && !is_kept) edits->push_back(budget_for(node.config, count - 1));
+  auto files = edited_config(node.folder, *edits);
+  if (!files) return pass(files);
+  // The budget covers the group at every moment, and changes only once if the command is repeated.
+  if (status != group.status)
+    files->insert(is_kept ? files->end() : files->begin(),
+                  FileWrite{status_file(group), fmt::format("{}\n", name_of(status)), kPublicMode});
+  const std::string site = site_of(node.folder);
+  const auto journal = read_site_journal(site);
+  if (!journal) return pass(journal);
+  if (auto written = write_site_journal(site, *journal, *files); !written) return written;
+  auto changed = load_node(node.folder);
+  if (!changed) return pass(changed);
+  node = std::move(*changed);
+  return {};
+}
+
+Result<void> check_follows_folder(const LocalNode& node) {
+  struct stat folder{};
+  if (::stat(node.folder.c_str(), &folder) == 0 && folder.st_uid != ::geteuid())
+    return fail(Code::refused, "{} belongs to another user, who could not read what this one writes: use sudo -u '#{}'",
+                node.folder, folder.st_uid);
+  if (node.config.failover.port) return {};  // check_pairs_stopped() covers it
+  comes_true(kServiceFollowsWithin, [&] { return !running_process(node.folder) || is_serving(node.folder); });
+  if (!running_process(node.folder) || node::read_groups_report(node.folder)) return {};
+  return fail(
+      Code::not_supported,
+      "{} is still starting, or runs a release that changes groups only when it starts: upgrade it, or stop it first",
+      node.name);
+}
+
+Result<void> check_pairs_stopped(const std::vector<LocalNode>& nodes) {
+  for (const LocalNode& node : nodes)
+    if (node.config.failover.port && is_node_running(node))
+      return fail(Code::in_use, "{} has a standby, and changes its groups only while both processes are stopped",
+                  node.name);
+  return {};
+}
+
+Result<void> apply_group_change(std::vector<LocalNode>& nodes, const std::string& id, const std::string& command,
+                                const std::function<Result<void>(std::size_t index)>& write_files) {
+  for (const LocalNode& node : nodes)
+    if (auto begun = write_site_journal(site_of(node.folder), {.command = command}); !begun) return begun;
+  for (std::size_t i = 0; i < nodes.size(); ++i) {
+    if (!check_pairs_stopped({nodes[i]})) continue;
+    if (auto written = write_files(i); !written) return written;
+    CertificateReport report;
+    sync_standby(nodes[i].folder, report);
+    for (const std::string& step : report.next) fmt::print(stderr, "next: {}\n", step);
+  }
+  auto followed = follow_folders(nodes, id);
+  for (const LocalNode& node : nodes)
+    if (auto removed = remove_site_journal(site_of(node.folder)); !removed) return removed;
+  return followed;
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What `hanse group` changes in the folder of a node, and how a running node is made to follow. Each file is replaced
+// whole, in an order that leaves a folder from which the node starts; a command that was broken off is run again.
+#pragma once
+
+#include "management/admin/chain/local_node.hpp"
+#include "node/folder/group_status.hpp"
+#include "protocol/genesis.hpp"
+
+namespace hanse::admin {
+
+// With which a node and its owner take part in new groups of a suite: those of an earlier group, or else new ones.
+struct FoundingKeys {
+  KeyPair node, governor;
+  std::string governor_link;  // the file of an organisation's account, which is not copied
+};
+Result<FoundingKeys> founding_keys(const LocalNode& node, Suite suite);
+
+// Also one that lies in groups/ and is not listed; none: the node has no folder of it.
+Result<std::optional<node::GroupFolder>> group_folder(const LocalNode& node, const std::string& id);
+
+// Errors: refused (the node has another group of that id, has removed this one, or would not let a member in).
+Result<void> check_joinable(const LocalNode& node, const Genesis& genesis);
+Result<void> write_joined(LocalNode& node, const Genesis& genesis, bool with_web3);
+// Lists the group if need be, and keeps the memory budget in step. Both functions run inside apply_group_change().
+Result<void> set_group_status(LocalNode& node, const node::GroupFolder& group, node::GroupStatus status);
+
+Result<void> check_follows_folder(const LocalNode& node);  // refuses another user's node, and an older release
+// Fails with in_use if a member of a pair runs: both members must start with the same groups.
+Result<void> check_pairs_stopped(const std::vector<LocalNode>& nodes);
+
+// Calls `write_files` for each node, copies the result to its standby, and returns once the running nodes and their RPC
+// services have followed. Until then the sites' journals name `command`. If the group `id` cannot start, it is left
+// stopped, so that it does not keep its node from starting. Pairs that run are skipped.
+Result<void> apply_group_change(std::vector<LocalNode>& nodes, const std::string& id, const std::string& command,
+                                const std::function<Result<void>(std::size_t index)>& write_files);
+
+}  // namespace hanse::admin

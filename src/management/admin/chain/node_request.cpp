@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/chain/node_request.hpp"
+
+#include <algorithm>
+#include <limits>
+
+#include "access/net/address.hpp"
+#include "base/check.hpp"
+#include "base/config_file.hpp"
+#include "base/hex.hpp"
+#include "base/text_encoding.hpp"
+#include "keys/device/device_key.hpp"
+#include "crypto/x509/x509.hpp"
+#include "management/admin/pki/trust_bundle.hpp"
+#include "protocol/bound_hash.hpp"
+
+namespace hanse::admin {
+namespace {
+
+constexpr std::string_view kCertificateBegins = "-----BEGIN CERTIFICATE-----";
+constexpr std::size_t kOrganisationSizeMax = 48, kIdSizeMax = 64;
+
+bool is_alphanumeric(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9'); }
+
+// Names from elsewhere stand in file names, certificates and on terminals.
+bool is_name(std::string_view text, std::size_t size_max) {
+  return !text.empty() && text.size() <= size_max && is_alphanumeric(text.front()) &&
+         std::ranges::all_of(text, [](char c) { return is_alphanumeric(c) || c == '.' || c == '_' || c == '-'; });
+}
+
+std::string_view name_of(Suite suite) { return suite == Suite::sm ? "sm" : "standard"; }
+
+std::string signed_text(const NodeRequest& request, const Hash& authority) {
+  std::string text = fmt::format(
+      "[request]\nchain = {}\norganisation = {}\nnode = {}\naddress = {}\ntime_ms = {}\nauthority = {}\n\n[groups]\n",
+      request.chain_id, request.organisation, request.node, request.address, request.time_ms, to_hex(authority));
+  for (const RequestedGroup& group : request.groups) text += fmt::format("{} = {}\n", group.id, name_of(group.suite));
+  text += "\n[nodes]\n";
+  for (const RequestedGroup& group : request.groups) text += fmt::format("{} = {}\n", group.id, to_hex(group.node));
+  text += "\n[governors]\n";
+  for (const RequestedGroup& group : request.groups)
+    text += fmt::format("{} = {}\n", group.id, to_hex0x(group.governor));
+  return text;
+}
+
+Hash digest_of(const NodeRequest& request, const RequestedGroup& group, std::string_view text) {
+  return bound_hash(group.suite, "hanse.node-request.v1", request.chain_id, group.id, as_bytes(text));
+}
+
+// Reads keys that must be there; keeps the first error.
+class Fields {
+ public:
+  explicit Fields(ConfigFile& file) : file_(file) {}
+
+  std::string text(std::string_view section, std::string_view key) {
+    const auto found = file_.find(section, key);
+    if (!found) refuse(section, key, "is missing");
+    return found.value_or("");
+  }
+  std::string name(std::string_view section, std::string_view key) {
+    std::string found = text(section, key);
+    if (!is_name(found, kIdSizeMax))
+      refuse(section, key, "is no name of letters, digits, dots, dashes and underscores");
+    return found;
+  }
+  template <std::size_t N>
+  FixedBytes<N> bytes(std::string_view section, std::string_view key) {
+    const auto found = fixed_from_hex<N>(text(section, key));
+    if (!found) refuse(section, key, found.error().text);
+    return found.value_or(FixedBytes<N>{});
+  }
+  void refuse(std::string_view section, std::string_view key, std::string_view why) {
+    if (!error_) error_ = file_.error_at(section, key, why);
+  }
+  const std::optional<Error>& error() const { return error_; }
+
+ private:
+  ConfigFile& file_;
+  std::optional<Error> error_;
+};
+
+std::vector<RequestedGroup> read_groups(ConfigFile& file, Fields& fields) {
+  std::vector<RequestedGroup> groups;
+  for (const std::string& id : file.keys("groups")) {
+    const std::string suite = fields.text("groups", id);
+    if (!is_name(id, kIdSizeMax)) fields.refuse("groups", "", "holds an id that is no name");
+    else if (suite != "standard" && suite != "sm") fields.refuse("groups", id, "is neither standard nor sm");
+    if (fields.error()) return {};
+    groups.push_back({.id = id,
+                      .suite = suite == "sm" ? Suite::sm : Suite::standard,
+                      .node = fields.bytes<NodeId::kSize>("nodes", id),
+                      .governor = fields.bytes<Address::kSize>("governors", id)});
+  }
+  if (groups.empty()) fields.refuse("groups", "", "names no group");
+  std::ranges::sort(groups, {}, &RequestedGroup::id);
+  return groups;
+}
+
+// Of its certificate; where it has one for SM2 too, of both.
+Hash fingerprint_of(const std::vector<x509::Certificate>& authority) {
+  Bytes all;
+  for (const x509::Certificate& one : authority) append(all, one.fingerprint);
+  return authority.size() == 1 ? authority.front().fingerprint : sha256(all);
+}
+
+Result<void> check_authority(const NodeRequest& request, const Hash& named, const std::string& name) {
+  const auto certificates = x509::parse_certificates(request.authority);
+  if (!certificates) return fail(Code::bad_certificate, "{}: {}", name, certificates.error().text);
+  if (fingerprint_of(*certificates) != named)
+    return fail(Code::bad_signature, "{}: the certificate is not the one that was signed: the request was changed",
+                name);
+  for (const x509::Certificate& one : *certificates)
+    if (!one.authority || one.issuer != one.name || organisation_of(one.name) != request.organisation)
+      return fail(Code::bad_certificate, "{}: the certificate is not that of {}'s own authority", name,
+                  request.organisation);
+  return {};
+}
+
+Result<void> check_signatures(const NodeRequest& request, std::string_view text, Fields& fields,
+                              const std::string& name) {
+  const auto signer = [&](const RequestedGroup& group, std::string_view section) -> Result<PublicKey> {
+    const auto signature = from_hex(fields.text(section, group.id));
+    if (!signature) return pass(signature);
+    return recover(group.suite, digest_of(request, group, text), *signature);
+  };
+  for (const RequestedGroup& group : request.groups) {
+    const auto node = signer(group, "node_signatures"), governor = signer(group, "governor_signatures");
+    if (fields.error()) return std::unexpected(*fields.error());
+    if (!node || *node != group.node || !governor || address_of(group.suite, *governor) != group.governor)
+      return fail(Code::bad_signature,
+                  "{}: the keys of group {} did not sign this text: it was changed on its way. Ask {} for it again",
+                  name, group.id, request.organisation);
+  }
+  return {};
+}
+
+}  // namespace
+
+Result<void> check_organisation_name(std::string_view name) {
+  if (is_name(name, kOrganisationSizeMax)) return {};
+  return fail(
+      Code::bad_config,
+      "an organisation's name has 1 to {} letters, digits, dots, dashes or underscores, and begins with one of the "
+      "first two",
+      kOrganisationSizeMax);
+}
+
+Result<void> check_address(std::string_view address) {
+  const auto parsed = net::parse_host_port(address);
+  if (!parsed) return pass(parsed);
+  const auto may_stand = [](char c) { return is_alphanumeric(c) || std::string_view(".-_:%").contains(c); };
+  if (!std::ranges::all_of(parsed->host, may_stand))
+    return fail(Code::bad_config, "the host of an address has letters, digits, dots and dashes");
+  return {};
+}
+
+Result<std::string> sign_request(const NodeRequest& request, std::span<const GroupKeys> keys) {
+  CHECK(keys.size() == request.groups.size() && std::ranges::is_sorted(request.groups, {}, &RequestedGroup::id));
+  const auto authority = x509::parse_certificates(request.authority);
+  if (!authority) return pass(authority);
+  const std::string text = signed_text(request, fingerprint_of(*authority));
+  std::string nodes, governors;
+  for (std::size_t i = 0; i < keys.size(); ++i) {
+    const RequestedGroup& group = request.groups[i];
+    const Hash digest = digest_of(request, group, text);
+    const auto of_node = try_sign(keys[i].node, digest), of_governor = try_sign(keys[i].governor, digest);
+    if (!of_node || !of_governor) return pass(of_node ? of_governor : of_node);
+    nodes += fmt::format("{} = {}\n", group.id, to_hex(*of_node));
+    governors += fmt::format("{} = {}\n", group.id, to_hex(*of_governor));
+  }
+  std::string whole = fmt::format("{}\n[node_signatures]\n{}\n[governor_signatures]\n{}\n{}", text, nodes, governors,
+                                  request.authority);
+  const auto read = read_request(whole, "the request");
+  return read ? Result<std::string>(std::move(whole)) : pass(read);
+}
+
+Result<NodeRequest> read_request(std::string_view saved, const std::string& name) {
+  const auto text = decode_text(saved, name);
+  if (!text) return pass(text);
+  const auto certificates = split_certificates(*text);
+  const std::string authority_text = fmt::format("{}", fmt::join(certificates, ""));
+  const bool has_twin = certificates.size() == 2 && x509::suite_of(certificates.back()) == Suite::sm;
+  if ((certificates.size() != 1 && !has_twin) ||
+      trimmed(authority_text) != trimmed(std::string_view(*text).substr(text->find(kCertificateBegins))))
+    return fail(Code::bad_config, "{} is no whole request: it ends with one certificate, and nothing after it", name);
+  auto file = ConfigFile::parse(std::string_view(*text).substr(0, text->find(kCertificateBegins)), name);
+  if (!file) return pass(file);
+
+  Fields fields(*file);
+  NodeRequest request{.chain_id = fields.name("request", "chain"),
+                      .organisation = fields.name("request", "organisation"),
+                      .node = fields.name("request", "node"),
+                      .address = fields.text("request", "address"),
+                      .groups = {},
+                      .authority = authority_text};
+  const Hash authority = fields.bytes<Hash::kSize>("request", "authority");
+  const auto time = file->number_or("request", "time_ms", 0, 0, std::numeric_limits<TimeMs>::max());
+  if (!time) return pass(time);
+  request.time_ms = static_cast<TimeMs>(*time);
+  if (const auto good = check_organisation_name(request.organisation); !good)
+    fields.refuse("request", "organisation", good.error().text);
+  if (const auto good = check_address(request.address); !good) fields.refuse("request", "address", good.error().text);
+  request.groups = read_groups(*file, fields);
+  if (fields.error()) return std::unexpected(*fields.error());
+  if (const auto good = check_authority(request, authority, name); !good) return pass(good);
+  if (const auto good = check_signatures(request, signed_text(request, authority), fields, name); !good)
+    return pass(good);
+  if (const auto good = file->check_all_read(); !good) return pass(good);
+  return request;
+}
+
+}  // namespace hanse::admin

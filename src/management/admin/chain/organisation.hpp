@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// An organisation's folder. It makes all its keys itself, and none has to leave it:
+//
+//   ca/ca.crt ca.key                its own authority, <name>-ca
+//   sdk/ca.crt sdk.crt sdk.key      for its programs that connect to its nodes over TLS
+//   governor.pem, governor-sm.pem   the accounts that govern groups of either suite for it
+//   <name>-node<i>.request          what the others get of a node (node_request.hpp)
+//   node<i>/                        as in a chain's folder (chain_files.hpp). groups/<id>/governor.pem is a link to the
+//   account
+//                                   above, so that a node that is moved to its machine does not take it along
+#pragma once
+
+#include "crypto/x509/x509.hpp"
+#include "management/admin/chain/chain_files.hpp"
+
+namespace hanse::admin {
+
+struct Organisation {
+  std::string folder, name;
+  x509::Identity authority;
+};
+
+// With an account for each of the suites. Errors: bad_config, io.
+Result<void> write_organisation(const std::string& folder, const std::string& name, const std::vector<Suite>& suites);
+Result<Organisation> load_organisation(const std::string& folder);
+std::string governor_file(Suite suite);  // "governor.pem"
+
+struct RequestedNode {
+  std::string folder, request_file;
+};
+// Makes the next node of the organisation, for `plan`'s chain and groups, and the request that it be let in. `host` is
+// where the others reach it. An account that the organisation lacks for the suite of a group is made. Errors:
+// bad_config, io.
+Result<RequestedNode> request_node(const Organisation& organisation, ChainPlan plan, const std::string& host,
+                                   TimeMs now_ms, std::span<const KeyPair> node_keys = {},  // by suite; none: new ones
+                                   std::size_t first_index = 0);
+
+}  // namespace hanse::admin

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The init code of a contract as compilers write it: hex text (solc's .bin), JSON of one contract with `bytecode` or
+// `evm.bytecode.object` and perhaps `abi` (Hardhat, Foundry, Truffle, Remix), or JSON of many (solc's combined and
+// standard output, Hardhat's build-info).
+#pragma once
+
+#include <string>
+
+#include "base/bytes.hpp"
+#include "base/result.hpp"
+
+namespace hanse::admin {
+
+struct ContractCode {
+  Bytes init_code;
+  std::string abi;          // JSON text; empty when the file has none
+  std::string constructor = "()";  // its types by the ABI, as "(string,uint256)"
+};
+
+// `contract` chooses among several, as "Token" or "contracts/Token.sol:Token"; empty: the one that has code. Errors:
+// bad_encoding (libraries that were not linked are named as such), not_found (the text lists the contracts).
+Result<ContractCode> parse_contract_code(std::string_view text, std::string_view contract = {});
+
+}  // namespace hanse::admin

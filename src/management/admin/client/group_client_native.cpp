@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include <nlohmann/json.hpp>
+
+#include "access/sdk/account.hpp"
+#include "access/sdk/client.hpp"
+#include "base/hex.hpp"
+#include "codec/abi.hpp"
+#include "keys/device/device_key.hpp"
+#include "management/admin/client/group_client.hpp"
+
+namespace hanse::admin {
+namespace {
+
+using Json = nlohmann::json;
+
+constexpr std::uint64_t kGasLimit = 300'000'000;  // what FISCO BCOS clients send; a group may allow less
+constexpr BlockNumber kBlocksToLive = 500;
+
+std::string text_member(const Json& object, const char* key) {
+  return object.is_object() && object.contains(key) && object[key].is_string() ? object[key].get<std::string>() : std::string();
+}
+std::int64_t number_member(const Json& object, const char* key, std::int64_t otherwise) {
+  return object.is_object() && object.contains(key) && object[key].is_number_integer() ? object[key].get<std::int64_t>() : otherwise;
+}
+
+struct Attempt {
+  std::string nonce;
+  BlockNumber blocks_to_live = 0;
+  std::uint64_t gas_limit = 0;
+};
+
+class NativeGroupClient : public GroupClient {
+ public:
+  NativeGroupClient(sdk::JsonRpcClient rpc, std::string group) : rpc_(std::move(rpc)), group_(std::move(group)) {}
+
+  Result<void> learn() {
+    const auto info = ask("getGroupInfo", Json::array());
+    if (!info) return pass(info);
+    chain_id_ = text_member(*info, "chainID");
+    const Json nodes = info->is_object() ? info->value("nodeList", Json::array()) : Json::array();
+    suite_ = !nodes.empty() && number_member(nodes.front(), "type", 0) == 1 ? Suite::sm : Suite::standard;
+    return {};
+  }
+
+  Suite suite() const override { return suite_; }
+
+  // No method of this port returns the group's range of block limits, or a balance. So a rejected transaction is signed
+  // again with lower limits. All attempts have the same nonce, so at most one of them can run.
+  Result<Outcome> send(const KeyPair& key, const Order& order) override {
+    const auto gas_max = allowed_gas();
+    if (!gas_max) return pass(gas_max);
+    Attempt attempt{sdk::random_nonce(), kBlocksToLive, *gas_max};
+    const std::uint64_t gas_min = intrinsic_gas({.to = order.to, .input = order.input});
+    for (;;) {
+      auto outcome = send_once(key, order, attempt);
+      if (outcome) return outcome;
+      const Code code = outcome.error().code;
+      if (code == Code::block_limit_failed && attempt.blocks_to_live > 1) attempt.blocks_to_live /= 4;
+      else if (code != Code::insufficient_funds) return outcome;
+      else if (attempt.gas_limit == *gas_max) attempt.gas_limit = 0;  // with execution_v2: all that the sender can pay
+      else if (attempt.gas_limit == 0) attempt.gas_limit = *gas_max / 2;
+      else if (attempt.gas_limit > gas_min) attempt.gas_limit = std::max(attempt.gas_limit / 2, gas_min);
+      else
+        return fail(code,
+                    "insufficient funds: {} cannot pay for gas and value. Send coins to it, or choose another account "
+                    "with --from",
+                    to_hex0x(address_of(suite_, key.public_key)));
+    }
+  }
+
+  Result<Outcome> send_once(const KeyPair& key, const Order& order, const Attempt& attempt) {
+    const auto account = sdk::Account::from_key(suite_, key);
+    if (!account) return pass(account);
+    const auto head = ask("getBlockNumber", Json::array({""}));
+    if (!head) return pass(head);
+    const BlockNumber number = head->is_number_integer() ? head->get<BlockNumber>() : 0;
+    const auto signed_form = signed_with(key, [&] {
+      return sdk::sign_native(*account, {.chain_id = chain_id_,
+                                         .group_id = group_,
+                                         .block_limit = number + attempt.blocks_to_live,
+                                         .to = order.to,
+                                         .value = order.value,
+                                         .input = order.input,
+                                         .gas_limit = attempt.gas_limit,
+                                         .abi = order.abi,
+                                         .nonce = attempt.nonce});
+    });
+    if (!signed_form) return pass(signed_form);
+    const auto receipt = ask("sendTransaction", Json::array({"", to_hex0x(*signed_form), false}));
+    if (!receipt && receipt.error().code == Code::timeout)
+      return fail(Code::timeout, "{}. `hanse chain status DIR` says what keeps the group from it",
+                  receipt.error().text);
+    if (!receipt) return pass(receipt);
+    const std::int64_t status = number_member(*receipt, "status", -1);
+    const std::string message = text_member(*receipt, "message");
+    return Outcome{
+        .transaction_hash = text_member(*receipt, "transactionHash"),
+        .succeeded = status == 0,
+        .message = message.empty() ? fmt::format("status {}", status) : fmt::format("status {}: {}", status, message),
+        .block_number = number_member(*receipt, "blockNumber", 0),
+        .contract_address = text_member(*receipt, "contractAddress"),
+        .receipt = receipt->dump(),
+        .output = from_hex(text_member(*receipt, "output")).value_or(Bytes())};
+  }
+
+  Result<Bytes> call(const Order& order) override {
+    const auto answer = ask("call", Json::array({"", order.to ? to_hex0x(*order.to) : "", to_hex0x(order.input)}));
+    if (!answer) return pass(answer);
+    const std::int64_t status = number_member(*answer, "status", -1);
+    const std::string hex = text_member(*answer, "output");
+    const auto output = from_hex(hex);
+    if (status == 0) return output;
+    const auto why = output ? abi::error_text(*output) : std::nullopt;
+    return fail(Code::execution_reverted, "the call ended with status {}: {}", status, why ? *why : hex);
+  }
+
+  Result<std::string> block(const std::string& name) override {
+    if (name.size() >= 64) return text("getBlockByHash", Json::array({"", name, false, true}));
+    std::string number = name;
+    if (name == "latest") {
+      const auto head = ask("getBlockNumber", Json::array({""}));
+      if (!head) return pass(head);
+      number = head->dump();
+    }
+    const auto value = U256::from_decimal(number);
+    if (!value || !value->fits_u64()) return fail(Code::bad_request, "\"{}\" is neither a block number, a hash nor latest", name);
+    return text("getBlockByNumber", Json::array({"", value->limbs[0], false, true}));
+  }
+  Result<std::string> transaction(const std::string& hash) override { return text("getTransaction", Json::array({"", hash, false})); }
+  Result<std::string> receipt(const std::string& hash) override { return text("getTransactionReceipt", Json::array({"", hash, false})); }
+
+ private:
+  Result<std::uint64_t> allowed_gas() {
+    const auto setting = ask("getSystemConfigByKey", Json::array({"", "tx_gas_limit"}));
+    if (!setting) return pass(setting);
+    const auto limit = U256::from_decimal(text_member(*setting, "value"));
+    return limit && *limit < U256(kGasLimit) ? limit->limbs[0] : kGasLimit;
+  }
+  // `params` follow the group.
+  Result<Json> ask(std::string_view method, Json params) {
+    params.insert(params.begin(), group_);
+    const auto answer = rpc_.call(method, params.dump(-1, ' ', false, Json::error_handler_t::replace));
+    if (!answer) return pass(answer);
+    Json value = Json::parse(*answer, nullptr, false);
+    if (value.is_discarded()) return fail(Code::bad_encoding, "{}: the answer to {} is not JSON", rpc_.url(), method);
+    return value;
+  }
+  Result<std::string> text(std::string_view method, Json params) {
+    const auto value = ask(method, std::move(params));
+    if (!value) return pass(value);
+    if (value->is_null()) return fail(Code::not_found, "{} of group {} answers nothing to {}", rpc_.url(), group_, method);
+    return value->dump();
+  }
+
+  sdk::JsonRpcClient rpc_;
+  std::string group_, chain_id_;
+  Suite suite_ = Suite::standard;
+};
+
+}  // namespace
+
+Result<std::unique_ptr<GroupClient>> connect_native(const std::string& url, const std::string& group) {
+  auto client = std::make_unique<NativeGroupClient>(sdk::JsonRpcClient(url), group);
+  if (auto learnt = client->learn(); !learnt) return pass(learnt);
+  return client;
+}
+
+}  // namespace hanse::admin

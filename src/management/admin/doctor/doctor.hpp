@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What `hanse doctor` looks at: everything outside the node's own logic that keeps it from running, or soon will. Each
+// finding names what is wrong and what to do about it. Looking changes nothing.
+#pragma once
+
+#include <sys/types.h>
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "management/cli/command.hpp"
+#include "node/folder/channel_reports.hpp"
+#include "node/folder/node_config.hpp"
+
+namespace hanse::admin {
+
+struct Finding {
+  bool stops = true;           // else it will, or it makes something weaker
+  std::string subject;  // port, peer, clock, disk, limits, certificate, key, genesis, data, version, config, or a
+                        // problem that the running node names (protocol/ports/health_port.hpp)
+  std::string text, fix;       // one line each
+  bool is_advisory = false;    // a warning that does not change the exit code
+
+  bool operator==(const Finding&) const = default;
+};
+using Findings = std::vector<Finding>;
+
+struct Patient {
+  node::NodeConfig config;
+  std::optional<pid_t> pid;                  // set: a node runs in the folder
+  std::vector<std::string> stopped_peers;    // host:port of nodes of the same chain folder that do not run
+  node::ChannelExamination channels = {};
+};
+
+constexpr std::uint64_t kFreeBytesMin = 1ull << 30, kFreeBytesLow = 5ull << 30;
+
+// doctor_files.cpp
+void look_at_certificates(const Patient& node, std::chrono::system_clock::time_point now, Findings& out);
+void look_at_keys(const Patient& node, Findings& out);
+void look_at_mode(const std::string& path, Findings& out);
+void look_at_channels(const Patient& node, Findings& out);
+void look_at_data(const Patient& node, Findings& out);
+// doctor_machine.cpp
+void look_at_clock(const Patient& node, std::chrono::system_clock::time_point now, Findings& out);
+void look_at_disk(const Patient& node, Findings& out);
+std::optional<Finding> space_problem(const std::string& folder, std::uint64_t free_bytes, std::uint64_t free_files);
+std::optional<Finding> disk_kind_problem(const std::string& folder, std::uint64_t kind);   // f_type of statfs(2)
+void look_at_limits(const Patient& node, Findings& out);
+std::optional<Finding> limit_problem(std::uint64_t open_files_max, std::size_t group_count, bool running);
+// doctor_network.cpp
+void look_at_ports(const Patient& node, Findings& out);
+// Warns if the RPC ports accept every origin or host name only because config.ini lacks the keys.
+void look_at_origins(const rpc::RpcConfig& config, Findings& out);
+void look_at_peers(const Patient& node, Findings& out);
+void look_at_version(const Patient& node, Findings& out);
+
+Findings examine(const Patient& node);
+// Of a chain's folder all nodes, and that they agree on the genesis; of a node's folder that one. Errors: neither.
+struct Examined {
+  std::string name;            // node0
+  Findings findings;
+  bool runs = false;
+  std::vector<std::string> notes = {};  // what somebody chose, and who reads this should know; nothing is wrong with it
+};
+Result<std::vector<Examined>> examine_folder(const std::string& folder);
+// doctor_site.cpp: adds what is wrong with the services and links of each folder to its entry in `out`.
+void look_at_sites(const std::vector<std::string>& folders, std::vector<Examined>& out);
+Answer report(const std::vector<Examined>& nodes);
+
+}  // namespace hanse::admin

@@ -1,0 +1,246 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "access/net/tls/tls.hpp"
+#include "base/hex.hpp"
+#include "keys/device/device_key.hpp"
+#include "keys/encryption/encrypted_pem.hpp"
+#include "keys/key_file.hpp"
+#include "crypto/x509/x509.hpp"
+#include "management/admin/doctor/doctor.hpp"
+#include "management/admin/governance/governance.hpp"
+#include "management/admin/site/node_pair.hpp"
+#include "node/folder/certificates.hpp"
+#include "node/folder/recovery/copy_request.hpp"
+#include "node/folder/encrypted_node.hpp"
+#include "node/folder/group_status.hpp"
+#include "node/folder/ledger_location.hpp"
+#include "node/folder/pending_operation.hpp"
+#include "node/group/health/expiry.hpp"
+#include "os/files.hpp"
+#include "protocol/genesis.hpp"
+#include "storage/kv/kv_store.hpp"
+#include "storage/kv/verify_store.hpp"
+
+namespace hanse::admin {
+namespace {
+
+namespace fs = std::filesystem;
+
+void look_at_validity(const node::NodeConfig& config, std::int64_t now_s, Findings& out) {
+  const auto all = node::certificates_of(config);
+  if (!all)
+    return out.push_back({true, "certificate", all.error().text,
+                          "put that file back, or have a new one issued: docs/OPERATIONS.md, \"Certificates\""});
+  for (const auto& one : *all)
+    if (auto problem = node::expiry_problem(one, now_s * 1000))
+      out.push_back({problem->is_over, "certificate", std::move(problem->text), std::move(problem->fix)});
+}
+
+Result<Genesis> load_genesis(const node::NodeConfig& config, const node::GroupFolder& group) {
+  auto genesis = Genesis::load(group.genesis_file);
+  if (!genesis) return genesis;
+  if (genesis->config.group_id != group.id || genesis->config.chain_id != config.chain_id)
+    return fail(Code::bad_config, "{} is the genesis of group {} of chain {}, config.ini says group {} of chain {}", group.genesis_file,
+                genesis->config.group_id, genesis->config.chain_id, group.id, config.chain_id);
+  return genesis;
+}
+
+void look_at_group_key(const node::GroupFolder& group, const Result<Genesis>& genesis, Findings& out) {
+  const auto key = load_key_file(group.key_file);
+  if (!key && encryption::is_encrypted_pem(read_text_file(group.key_file).value_or("")))
+    return out.push_back({true, "key", key.error().text, "`hanse encryption status` tells more"});
+  if (!key) return out.push_back({true, "key", key.error().text, "put node.key back: without it this node is another one"});
+  const std::string id = to_hex(key->public_key);
+  const auto writer = read_small_file(group.data_folder + ".initialised");
+  const bool has_run = writer && *writer == id;  // what it is in the group it finds out by itself
+  if (writer && !writer->empty() && !has_run)
+    out.push_back({true, "key", fmt::format("{} is not the key under which {} was written ({:.16}…)", group.key_file,
+                                            group.data_folder, *writer), "put the right node.key back"});
+  if (!genesis) return;
+  if (key->suite != genesis->config.suite)
+    out.push_back({true, "key", fmt::format("{} is a key of the other suite than {}", group.key_file, group.genesis_file),
+                   "put the right node.key back"});
+  else if (!has_run && !is_member(genesis->config, key->public_key))
+    out.push_back({false, "key", fmt::format("{} ({:.16}…) is no member in {}", group.key_file, id, group.genesis_file),
+                   "nothing, if the group admits this node later; otherwise put the right node.key back"});
+}
+
+void look_at_device(const std::string& key_file, Findings& out) {
+  const auto key = load_key_file(key_file);
+  if (!key || !key->device) return;
+  if (const auto signs = key->device->probe(); !signs)
+    out.push_back({true, "key", signs.error().text, "bring the device back, or put " + key_file + " right"});
+}
+
+// Who holds the lock of the store; none: nobody.
+std::optional<pid_t> holder_of(const std::string& lock_file) {
+  const int descriptor = ::open(lock_file.c_str(), O_RDONLY | O_CLOEXEC);
+  if (descriptor < 0) return std::nullopt;
+  struct flock lock{};
+  lock.l_type = F_WRLCK;
+  const bool asked = ::fcntl(descriptor, F_GETLK, &lock) == 0;
+  ::close(descriptor);
+  return asked && lock.l_type != F_UNLCK && lock.l_pid > 0 ? std::optional(lock.l_pid) : std::nullopt;
+}
+
+void look_at_leftovers(const std::string& data, Findings& out) {
+  std::error_code ignored;
+  const fs::path folder(data);
+  for (const auto& entry : fs::directory_iterator(folder.parent_path(), ignored))
+    if (entry.path().filename().string().starts_with(folder.filename().string() + ".damaged-"))
+      out.push_back({false, "data", fmt::format("{} was set aside because it was damaged", entry.path().string()),
+                     "look at the disk; remove it when it is not needed any more"});
+}
+
+void look_at_copy(const std::string& data, Findings& out) {
+  std::error_code ignored;
+  if (const std::string copy = node::copy_folder(data); fs::exists(copy, ignored))
+    out.push_back({false, "data", copy + " is left of a backup that was broken off, and takes room",
+                   "unless one is under way: rm -r " + copy});
+}
+
+std::string fix_of(Code code) {
+  if (code == Code::newer_data || code == Code::older_data) return "run the version of hanse that wrote it";
+  if (code == Code::bad_key || code == Code::bad_config)
+    return "`hanse encryption status` tells more; nothing is damaged";
+  if (code == Code::io || code == Code::unreachable || code == Code::timeout)
+    return "remove that cause; it does not say that anything is damaged";
+  return "start the node: where the other members are a quorum it fetches everything again; else restore a backup";
+}
+
+bool is_read_soon(const std::string& data) {
+  constexpr std::uintmax_t kBytesMax = std::uintmax_t{2} << 30;
+  std::uintmax_t bytes = 0;
+  std::error_code ignored;
+  for (const auto& entry : fs::directory_iterator(data, ignored))
+    if (entry.is_regular_file(ignored)) bytes += entry.file_size(ignored);
+  return bytes <= kBytesMax;
+}
+
+void look_at_rotation(const node::NodeConfig& config, Findings& out) {
+  if (!node::is_encrypted(config)) return;
+  const auto keys = encryption::load_node_keys(node::keys_file_in(config.folder));
+  if (!keys) return;  // look_at_group_key() tells
+  for (const node::EncryptedPart& part : node::encrypted_parts(config, *keys))
+    if (part.state == node::EncryptedPart::State::failing)
+      out.push_back({false, "data", part.path + ": " + part.detail, "`hanse encryption status` tells more"});
+}
+
+Result<void> read_store(const std::string& data) {
+  return is_read_soon(data) ? kv::verify_rocksdb(data) : kv::inspect_rocksdb(data);
+}
+
+void look_at_store(const std::string& data, const Patient& node, Findings& out) {
+  std::error_code ignored;
+  const bool there = fs::exists(data + "/CURRENT", ignored);
+  if (fs::exists(data + ".lost", ignored))
+    out.push_back({false, "data", data + " is marked as lost", "start the node: it begins a new one and fetches the blocks"});
+  else if (!there && fs::exists(data + ".initialised", ignored))
+    out.push_back(
+        {true, "data", data + " is gone, but this node has voted",
+         fmt::format("put it back, or restore a backup; if it is lost for good: mv {0}.initialised {0}.lost", data)});
+  look_at_leftovers(data, out);
+  look_at_copy(data, out);
+  if (!there || node.pid) return;
+  if (const auto holder = holder_of(data + "/LOCK"))
+    return out.push_back({true, "data", fmt::format("process {} has {} open, and it is not this node", *holder, data),
+                          "stop that process first"});
+  if (const auto good = read_store(data); !good)
+    out.push_back({true, "data", good.error().text, fix_of(good.error().code)});
+}
+
+// A command may have worked on the standby's databases, if that member led last.
+void look_at_operations(const node::NodeConfig& config, Findings& out) {
+  for (const LocalProcess& member : pair_members(config.folder))
+    for (const node::InterruptedOperation& operation : node::interrupted_operations(member.folder))
+      out.push_back({operation.name == node::kRestoreOperation, "data",
+                     fmt::format("`{}` was interrupted, and is half done", operation.command),
+                     "run it again with the same arguments"});
+}
+
+}  // namespace
+
+void look_at_mode(const std::string& path, Findings& out) {
+  struct stat status{};
+  if (::stat(path.c_str(), &status) != 0) return;  // whoever reads it says so
+  if ((status.st_mode & 077) == 0) return;
+  out.push_back({false, "key", fmt::format("{} may be read by others (mode {:o})", path, status.st_mode & 0777),
+                 "chmod 600 " + path});
+}
+
+void look_at_certificates(const Patient& node, std::chrono::system_clock::time_point now, Findings& out) {
+  const auto& p2p = node.config.gateway;
+  const auto now_s = std::chrono::duration_cast<std::chrono::seconds>(now.time_since_epoch()).count();
+  const std::size_t before = out.size();
+  look_at_validity(node.config, now_s, out);
+  look_at_mode(p2p.key_file, out);
+  if (out.size() > before) return;
+  const auto context = gateway::read_tls(served_gateway(node.config));
+  if (!context)
+    return out.push_back({true, "certificate", context.error().text,
+                          "put that file right; certificate, key and authority belong together"});
+  if (const auto own = (*context)->check_own_certificate(); !own)
+    out.push_back({true, "certificate", fmt::format("{}: {}", p2p.cert_file, own.error().text),
+                   "put certificate, key and authority back that belong together"});
+  if (const auto for_clients = rpc::read_tls(served_rpc(node.config)); !for_clients)
+    out.push_back({true, "certificate", for_clients.error().text, "put [rpc] or its files right"});
+  if (!p2p.protocols.empty() && net::protocol_named(p2p.protocols.front()) != net::TlsProtocol::tls &&
+      x509::suite_of((*context)->files().certificate.text) != Suite::sm)
+    out.push_back({false, "certificate",
+                   fmt::format("{} has no SM2 certificates, so the node dials with TLS", p2p.cert_file),
+                   "docs/SM.md, \"A chain that runs\""});
+}
+
+void look_at_keys(const Patient& node, Findings& out) {
+  for (const node::GroupFolder& group : node.config.groups) {
+    if (const auto present = node::check_has_folder(group); !present) {
+      out.push_back({true, "genesis", present.error().text, "do one of the two"});
+      continue;
+    }
+    const auto genesis = load_genesis(node.config, group);
+    if (!genesis) out.push_back({true, "genesis", genesis.error().text, "copy the genesis of another member"});
+    look_at_mode(group.key_file, out);
+    look_at_mode(governance_key_file(group), out);
+    look_at_group_key(group, genesis, out);
+    if (!node.pid) look_at_device(group.key_file, out);  // a node that runs tells of it by itself
+  }
+}
+
+void look_at_data(const Patient& node, Findings& out) {
+  const std::size_t before = out.size();
+  look_at_operations(node.config, out);
+  if (const auto restored = node::check_no_partial_restore(node.config); !restored) {
+    if (out.size() == before)
+      out.push_back({true, "data", restored.error().text, "the node does not start until then"});
+    return;
+  }
+  for (const node::GroupFolder& group : node.config.groups)
+    if (const auto located = node::check_ledger_location(node.config, group); !located)
+      out.push_back(
+          {true, "config", located.error().text, "edit config.ini: the group does not start with this setting"});
+  if (node.config.storage == node::StorageEngine::memory) return;
+  for (const node::GroupFolder& group : node.config.groups) look_at_store(group.data_folder, node, out);
+  look_at_rotation(node.config, out);
+}
+
+void look_at_channels(const Patient& node, Findings& out) {
+  for (const auto& [is_error, subject, text, fix] : node.channels.findings)
+    out.push_back({is_error, subject, text, fix});
+  for (const std::string& file : node.channels.key_files) look_at_mode(file, out);
+  if (node.pid) return;
+  const node::ChannelFiles files{node.config.folder};
+  for (const node::ChannelStore& store : files.stores())
+    if (const auto good = read_store(files.folder_of(store)); !good)
+      out.push_back({true, "data", good.error().text,
+                     good.error().code == Code::corrupt ? "see docs/FABRIC.md, \"When something is wrong\""
+                                                        : fix_of(good.error().code)});
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/governance/choose_governors.hpp"
+
+#include <filesystem>
+
+#include "base/config_file.hpp"
+#include "base/hex.hpp"
+#include "management/admin/storage/encryption.hpp"
+
+namespace hanse::admin {
+namespace {
+
+Result<Governor> read_governor(const std::string& text) {
+  const std::size_t colon = std::min(text.find(':'), text.size());
+  const auto account = fixed_from_hex<Address::kSize>(text.substr(0, colon));
+  const auto weight = colon == text.size() ? 1 : number_in(text.substr(colon + 1), 1, kGovernorWeightMax);
+  if (account && weight) return Governor{*account, static_cast<std::uint32_t>(*weight)};
+  return fail(Code::bad_request, "\"{}\" is no governor: write ADDRESS, or ADDRESS:WEIGHT with a weight of 1 to {}",
+              text, kGovernorWeightMax);
+}
+
+// The parts that sealers of the folder have in the group.
+Result<std::vector<const node::GroupFolder*>> parts_of_sealers(const LocalGroup& group) {
+  std::vector<const node::GroupFolder*> parts;
+  for (const LocalNode& node : group.nodes) {
+    const node::GroupFolder* part = group.part_of(node);
+    if (part == nullptr) continue;
+    const auto key = load_key_file(part->key_file);
+    if (!key) return pass(key);
+    if (group.has_sealer(key->public_key)) parts.push_back(part);
+  }
+  return parts;
+}
+
+}  // namespace
+
+Result<Address> governing_account(const node::GroupFolder& group) {
+  const std::string file = governance_key_file(group);
+  std::error_code failed;
+  if (!std::filesystem::exists(file, failed)) {
+    const auto of_node = load_key_file(group.key_file);
+    if (!of_node) return pass(of_node);
+    if (const auto saved = save_node_key_file(file, to_pem(KeyPair::generate(of_node->suite))); !saved)
+      return pass(saved);
+  }
+  const auto key = load_key_file(file);
+  return key ? Result<Address>(address_of(key->suite, key->public_key)) : pass(key);
+}
+
+Result<std::vector<Governor>> choose_governors(const LocalGroup& group, std::span<const std::string> named) {
+  std::vector<Governor> governors;
+  for (const std::string& text : named) {
+    const auto governor = read_governor(text);
+    if (!governor) return pass(governor);
+    governors.push_back(*governor);
+  }
+  if (!named.empty()) return governors;
+  const auto parts = parts_of_sealers(group);
+  if (!parts) return pass(parts);
+  if (parts->size() < group.members.sealers.size())
+    return fail(Code::refused,
+                "{} of {} sealers are in this folder: name all who are to govern with --governor. `hanse committee "
+                "account DIR` tells each owner his account",
+                parts->size(), group.members.sealers.size());
+  for (const node::GroupFolder* part : *parts) {
+    const auto account = governing_account(*part);
+    if (!account) return pass(account);
+    governors.push_back({*account});
+  }
+  return governors;
+}
+
+}  // namespace hanse::admin

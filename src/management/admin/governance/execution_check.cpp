@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/governance/execution_check.hpp"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+#include "access/sdk/client.hpp"
+#include "base/hex.hpp"
+#include "management/admin/client/node_client.hpp"
+
+namespace hanse::admin {
+namespace {
+
+constexpr std::string_view kExecutionKey = "feature_execution_v2";
+constexpr std::string_view kUpgradeAdvice =
+    "Upgrade all nodes of the group, then pass the proposal `setting feature_execution_v2 1`";
+
+bool sets_gas_price(const ProposedChange& change) {
+  return change.type == ProposalType::setting && change.name == "tx_gas_price" &&
+         !U256::from_quantity(change.value).value_or(U256()).is_zero();
+}
+
+// Returns the entry for `node` in a list of getSyncStatus, or an empty object.
+nlohmann::json peer_entry(const nlohmann::json& status, const char* list, const NodeId& node) {
+  for (const auto& entry : status.value(list, nlohmann::json::array()))
+    if (entry.contains("nodeID") && entry["nodeID"] == to_hex(node)) return entry;
+  return nlohmann::json::object();
+}
+
+}  // namespace
+
+Result<ExecutionSupport> query_execution_support(const std::string& url, const std::string& group) {
+  using nlohmann::json;
+  const auto members = ask_members(url, group);
+  if (!members) return pass(members);
+  const auto response = sdk::JsonRpcClient(url).call("getSyncStatus", json::array({group, ""}).dump());
+  if (!response) return pass(response);
+  const json text = json::parse(*response, nullptr, false);
+  const json status = json::parse(text.is_string() ? text.get<std::string>() : "", nullptr, false);
+  if (!status.contains("nodeID")) return fail(Code::bad_encoding, "{} returned an invalid sync status", url);
+  std::vector<NodeId> nodes = members->observers;
+  for (const Sealer& sealer : members->sealers) nodes.push_back(sealer.node);
+  ExecutionSupport support;
+  const bool reports_features = status.contains("peerFeatures");
+  for (const NodeId& node : nodes) {
+    const json features = peer_entry(status, "peerFeatures", node).value("features", json::array());
+    if (status["nodeID"] == to_hex(node)) {
+      if (!reports_features) support.outdated.push_back(node);
+    } else if (!reports_features || peer_entry(status, "peers", node).empty()) {
+      support.unknown.push_back(node);
+    } else if (std::find(features.begin(), features.end(), "execution_v2") == features.end()) {
+      support.outdated.push_back(node);
+    }
+  }
+  return support;
+}
+
+Result<void> check_members_upgraded(const std::string& url, const std::string& group,
+                                    std::span<const ProposedChange> changes) {
+  if (std::ranges::count(changes, kExecutionKey, &ProposedChange::name) == 0) return {};
+  const auto support = query_execution_support(url, group);
+  if (!support) return pass(support);
+  std::string lines;
+  for (const NodeId& node : support->outdated)
+    lines += fmt::format("\n  node {:.16} runs an older version", to_hex(node));
+  for (const NodeId& node : support->unknown)
+    lines += fmt::format("\n  the version of node {:.16} is unknown", to_hex(node));
+  if (lines.empty()) return {};
+  return fail(Code::refused,
+              "older versions halt at the block that proposes {}. Upgrade and start all members of group {} first, or "
+              "use --force:{}",
+              kExecutionKey, group, lines);
+}
+
+Result<std::string> check_execution_rules(GroupClient& group, std::span<const ProposedChange> changes) {
+  const bool mints = std::ranges::count(changes, ProposalType::mint, &ProposedChange::type) > 0;
+  if (!mints && std::ranges::none_of(changes, sets_gas_price)) return "";
+  const auto enabled = ask_setting(group, kExecutionKey);
+  if (!enabled) return pass(enabled);
+  if (*enabled == "1") return "";
+  if (mints) return fail(Code::not_supported, "this group cannot mint coins yet. {}", kUpgradeAdvice);
+  return fmt::format(
+      "\nWarning: in this group votes cost gas, so governors without coins cannot vote once there is a price. {} to "
+      "make votes free.",
+      kUpgradeAdvice);
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// How the committee of one group agrees on the id and the genesis of another (docs/WIRE.md §4). The proposal abolishes
+// three accounts for which nobody has a key: one spells the id, and two the digest of the genesis. The contracts of
+// every release allow one open proposal about an account and abolish it only once, so an id has one winner, and no node
+// has to execute anything new.
+#pragma once
+
+#include "management/admin/governance/governance.hpp"
+#include "protocol/genesis.hpp"
+
+namespace hanse::admin {
+
+std::vector<ProposedChange> founding_changes(const Genesis& genesis);
+std::optional<std::string> founding_words(const ProposedChange& change);  // none: it is about a real account
+
+// The last proposal of this very genesis, whatever became of it; none: the id is free. Errors: refused (a proposal of
+// another genesis has the id).
+Result<std::optional<NumberedProposal>> find_founding(GroupClient& group, const Committee& committee,
+                                                      const Genesis& genesis);
+
+}  // namespace hanse::admin

@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// A group as the nodes of a folder serve it: a chain's folder, or that of one organisation's node.
+#pragma once
+
+#include <memory>
+
+#include "management/admin/governance/governance.hpp"
+#include "management/admin/client/node_client.hpp"
+
+namespace hanse::admin {
+
+struct LocalGroup {
+  std::vector<LocalNode> nodes;
+  std::string id, chain_id;
+  std::unique_ptr<GroupClient> client;  // of a node that runs
+  GroupMembers members;
+  BlockNumber head = 0;
+  std::string url;  // that `client` is connected to
+
+  const node::GroupFolder* part_of(const LocalNode& node) const;  // null: the node has none
+  bool has_sealer(const NodeId& node) const;
+};
+
+// `id` empty: the first group. Errors: unreachable (no node of the folder runs).
+Result<LocalGroup> find_local_group(const std::string& folder, const std::string& id);
+
+// The node keys of the folder's sealers that run. Refused: a node of the folder is of a version that cannot carry out
+// acts of the sealers. Whoever signs one says that his node can; one that cannot would be lost to the group.
+Result<std::vector<KeyPair>> keys_of_sealers(const LocalGroup& group);
+
+}  // namespace hanse::admin

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/governance/member_order.hpp"
+
+#include <algorithm>
+
+#include "base/hex.hpp"
+#include "management/admin/client/account_store.hpp"
+#include "management/admin/client/node_client.hpp"
+#include "management/admin/client/return_code.hpp"
+
+namespace hanse::admin {
+namespace {
+
+Bytes input_for(Suite suite, const MemberOrder& order) {
+  const std::string id = to_hex(order.node);
+  const auto call = [&](std::string_view signature, std::initializer_list<abi::Value> arguments) {
+    Bytes input = precompiled::selector(suite, signature);
+    append(input, abi::encode(arguments));
+    return input;
+  };
+  if (order.step == Step::seal) return call("addSealer(string,uint256)", {id, U256(order.weight)});
+  return call(order.step == Step::observe ? "addObserver(string)" : "remove(string)", {id});
+}
+
+Result<void> change_openly(GroupClient& group, const MemberOrder& order, const Signers& signers) {
+  const auto key = signers.from.empty() ? KeyPair::generate(group.suite())
+                                        : find_account(signers.accounts, signers.from, group.suite());
+  if (!key) return pass(key);
+  const auto sent = group.send(*key, {.to = built_in(0x1003), .input = input_for(group.suite(), order)});
+  if (!sent && sent.error().code == Code::insufficient_funds && signers.from.empty())
+    return fail(Code::insufficient_funds, "gas has a price in group {}: choose an account that has coins with --from",
+                order.group);
+  if (!sent) return pass(sent);
+  if (!sent->succeeded) return fail(Code::refused, "group {}: {}", order.group, sent->message);
+  if (const auto why = refusal_in(sent->output)) return fail(Code::refused, "group {}: {}", order.group, *why);
+  return {};
+}
+
+ProposedChange change_of(const MemberOrder& order) {
+  ProposedChange change{.type = ProposalType::node_weight, .name = to_hex(order.node), .adds = true};
+  if (order.step == Step::leave) change = {.type = ProposalType::node_removal, .name = change.name};
+  if (order.step == Step::seal) change.weight = static_cast<std::uint32_t>(order.weight);
+  return change;
+}
+
+// Nobody has to vote about what is so already.
+Result<bool> is_so(const MemberOrder& order) {
+  const auto members = ask_members(order.url, order.group);
+  if (!members) return pass(members);
+  if (order.step == Step::observe) return std::ranges::find(members->observers, order.node) != members->observers.end();
+  const auto sealer = std::ranges::find(members->sealers, order.node, &Sealer::node);
+  return order.step == Step::seal && sealer != members->sealers.end() && sealer->weight == order.weight;
+}
+
+}  // namespace
+
+Result<std::optional<OpenProposal>> change_member(const MemberOrder& order, const Signers& signers) {
+  const auto group = connect_native(order.url, order.group);
+  if (!group) return pass(group);
+  const auto governed = is_governed(**group);
+  if (!governed) return pass(governed);
+  if (!*governed) {
+    const auto changed = change_openly(**group, order, signers);
+    return changed ? Result<std::optional<OpenProposal>>(std::nullopt) : pass(changed);
+  }
+  const auto done = is_so(order);
+  if (!done) return pass(done);
+  if (*done) return std::nullopt;
+  const auto committee = ask_committee(**group);
+  if (!committee) return pass(committee);
+  const auto keys = keys_of(signers, order.group, (*group)->suite(), *committee);
+  if (!keys) return pass(keys);
+  const auto proposal = propose(**group, *committee, *keys, {{change_of(order)}});
+  if (!proposal) return fail(proposal.error().code, "group {}: {}", order.group, proposal.error().text);
+  if (proposal->proposal.status == ProposalStatus::passed) return std::nullopt;
+  return OpenProposal{proposal->id, votes_text(*proposal, *committee)};
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/governance/proposal_changes.hpp"
+
+#include <algorithm>
+#include <limits>
+
+#include "base/hex.hpp"
+#include "base/lower_case.hpp"
+
+namespace hanse::admin {
+namespace {
+
+using precompiled::ProposalType;
+using precompiled::ProposedChange;
+using enum ProposalType;
+using Words = std::span<const std::string>;
+
+constexpr std::string_view kAnd = "and";
+
+Result<Address> address_of_text(const std::string& text) {
+  const auto address = fixed_from_hex<Address::kSize>(text);
+  return address ? Result<Address>(*address)
+                 : fail(Code::bad_request, "\"{}\" is no address: {}", text, address.error().text);
+}
+
+template <class Number>
+Result<void> read_number(const std::string& text, Number& number) {
+  const auto read = U256::from_decimal(text);
+  if (!read || *read > U256(std::numeric_limits<Number>::max()))
+    return fail(Code::bad_request, "\"{}\" is no number up to {}", text, std::numeric_limits<Number>::max());
+  number = static_cast<Number>(read->limbs[0]);
+  return {};
+}
+
+Result<void> read_account(const std::string& text, Address& account) {
+  const auto address = address_of_text(text);
+  if (!address) return pass(address);
+  account = *address;
+  return {};
+}
+
+Result<void> read_account_and_weight(Words values, ProposedChange& change) {
+  const auto account = read_account(values[0], change.account);
+  return account ? read_number(values[1], change.weight) : account;
+}
+
+Result<void> read_rates(Words values, ProposedChange& change) {
+  const auto voted = read_number(values[0], change.weight);
+  return voted ? read_number(values[1], change.rate) : voted;
+}
+
+Result<void> read_threshold(Words values, ProposedChange& change) {
+  change.name = in_lower_case(values[0]);
+  if (subject_named(change.name)) return read_number(values[1], change.rate);
+  return fail(Code::bad_request, "\"{}\" is none of {}", values[0], fmt::join(kSubjectNames, ", "));
+}
+
+Result<void> read_rules(Words values, ProposedChange& change) {
+  change.account = kCommitteeRules;
+  return read_number(values[0], change.weight);
+}
+
+Result<void> read_setting(Words values, ProposedChange& change) {
+  change.name = in_lower_case(values[0]);
+  change.value = values[1];
+  return {};
+}
+
+Result<void> read_node(Words values, ProposedChange& change) {
+  change.name = in_lower_case(values[0]);
+  change.adds = true;
+  return read_number(values[1], change.weight);
+}
+
+Result<void> read_node_removal(Words values, ProposedChange& change) {
+  change.name = in_lower_case(values[0]);
+  return {};
+}
+
+Result<void> read_deploy_type(Words values, ProposedChange& change) { return read_number(values[0], change.weight); }
+
+Result<void> read_deploy_right(Words values, ProposedChange& change) {
+  std::uint8_t right = 0;
+  const auto account = read_account(values[0], change.account);
+  const auto read = account ? read_number(values[1], right) : account;
+  change.adds = right != 0;
+  return read;
+}
+
+Result<void> read_administrator(Words values, ProposedChange& change) {
+  const auto contract = read_account(values[0], change.contract);
+  return contract ? read_account(values[1], change.account) : contract;
+}
+
+Result<void> read_vote_computer(Words values, ProposedChange& change) {
+  return read_account(values[0], change.account);
+}
+
+Result<void> read_account_status(Words values, ProposedChange& change) {
+  for (const std::uint32_t status : {0u, 1u, 2u}) {
+    change = precompiled::status_change(change.account, status);
+    if (change.name == values[1]) return read_account(values[0], change.account);
+  }
+  return fail(Code::bad_request, "an account is normal, frozen or abolished, not \"{}\"", values[1]);
+}
+
+Result<void> read_mint(Words values, ProposedChange& change) {
+  const auto amount = values[1].starts_with("0x") ? U256::from_quantity(values[1]) : U256::from_decimal(values[1]);
+  if (!amount) return fail(Code::bad_request, "\"{}\" is not an amount in wei: {}", values[1], amount.error().text);
+  change.value = amount->to_decimal();
+  return read_account(values[0], change.account);
+}
+
+struct Kind {
+  std::string_view name;
+  ProposalType type;
+  std::size_t value_count;
+  std::string_view values;  // as --help shows them
+  Result<void> (*read)(Words values, ProposedChange& change);
+};
+constexpr Kind kKinds[] = {
+    {"governor", governor, 2, "ADDRESS WEIGHT (0 removes it)", read_account_and_weight},
+    {"rates", rates, 2, "VOTE% AGREE%", read_rates},
+    {"threshold", threshold, 2, "SUBJECT PERCENT (of all weight; 0: the least)", read_threshold},
+    {"setting", setting, 2, "KEY VALUE", read_setting},
+    {"node", node_weight, 2, "NODE_ID WEIGHT (0 observes)", read_node},
+    {"remove-node", node_removal, 1, "NODE_ID", read_node_removal},
+    {"deployers", deploy_type, 1, "TYPE (0 everybody, 1 only who has the right, 2 all but who lost it)",
+     read_deploy_type},
+    {"deployer", deploy_right, 2, "ADDRESS 1 (0 takes the right)", read_deploy_right},
+    {"admin", administrator, 2, "CONTRACT ADDRESS", read_administrator},
+    {"account", account_status, 2, "ADDRESS normal|frozen|abolished", read_account_status},
+    {"mint", mint, 2, "ADDRESS WEI (creates coins)", read_mint},
+    {"vote-computer", vote_computer, 1, "CONTRACT", read_vote_computer},
+    {"committee-rules", governor, 1, "NUMBER (gives an older committee what newer ones can do)", read_rules},
+};
+
+Result<ProposedChange> read_change(Words words) {
+  const auto kind = words.empty() ? std::end(kKinds) : std::ranges::find(kKinds, words.front(), &Kind::name);
+  if (kind == std::end(kKinds))
+    return fail(Code::bad_request, "\"{}\" is no change; there are {}", words.empty() ? "" : words.front(),
+                fmt::join(names_of_changes(), ", "));
+  if (words.size() != kind->value_count + 1) return fail(Code::bad_request, "{} takes {}", kind->name, kind->values);
+  ProposedChange change{.type = kind->type};
+  const auto read = kind->read(words.subspan(1), change);
+  return read ? Result<ProposedChange>(std::move(change)) : pass(read);
+}
+
+}  // namespace
+
+Result<std::vector<ProposedChange>> read_changes(Words words) {
+  std::vector<ProposedChange> changes;
+  for (bool more = true; more;) {
+    const auto end = std::ranges::find(words, kAnd);
+    const auto size = static_cast<std::size_t>(end - words.begin());
+    auto change = read_change(words.first(size));
+    if (!change) return pass(change);
+    changes.push_back(std::move(*change));
+    more = end != words.end();
+    if (more) words = words.subspan(size + 1);
+  }
+  return changes;
+}
+
+std::vector<std::string> names_of_changes() {
+  std::vector<std::string> names;
+  for (const Kind& kind : kKinds) names.emplace_back(kind.name);
+  return names;
+}
+
+std::string help_of_changes() {
+  std::string help = "what is to change:";
+  for (const Kind& kind : kKinds) help += fmt::format("{} {} {}", &kind == kKinds ? "" : ",", kind.name, kind.values);
+  return help;
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/governance/signed_act.hpp"
+
+#include "base/hex.hpp"
+#include "computing/precompiled/contract.hpp"
+#include "os/files.hpp"
+
+namespace hanse::admin {
+namespace {
+
+constexpr const char* kSignatures = "signatures";
+constexpr Address kContractAuth = built_in(0x1005);
+
+Bytes input_of(Suite suite, std::string_view signature, const SignedAct& act) {
+  std::vector<abi::Value> signatures;
+  signatures.reserve(act.signatures.size());
+  for (const auto& [node, bytes] : act.signatures) signatures.emplace_back(as_text(bytes));
+  const std::string text = act.act.to_text();
+  Bytes input = precompiled::selector(suite, signature);
+  append(input, abi::encode({std::string_view(text), abi::list(signatures)}));
+  return input;
+}
+
+}  // namespace
+
+std::string SignedAct::to_text() const {
+  std::string text = act.to_text() + "\n[signatures]\n";
+  for (const auto& [node, signature] : signatures) text += fmt::format("{} = {}\n", to_hex(node), to_hex(signature));
+  return text;
+}
+
+Result<SignedAct> parse_signed_act(std::string_view saved, const std::string& name) {
+  auto file = ConfigFile::parse(saved, name);
+  if (!file) return pass(file);
+  auto act = SealersAct::read(*file);
+  if (!act) return pass(act);
+  SignedAct all{std::move(*act), {}};
+  for (const std::string& key : file->keys(kSignatures)) {
+    const auto node = fixed_from_hex<NodeId::kSize>(key);
+    const auto signature = from_hex(file->find(kSignatures, key).value_or(""));
+    if (!node || !signature)
+      return std::unexpected(file->error_at(kSignatures, key, "reads <node id> = <signature>, both in hex"));
+    all.signatures.emplace(*node, *signature);
+  }
+  if (const auto known = file->check_all_read(); !known) return pass(known);
+  return all;
+}
+
+Result<SignedAct> load_signed_act(const std::string& path) {
+  const auto saved = read_small_file(path);
+  return saved ? parse_signed_act(*saved, path) : pass(saved);
+}
+
+Result<SignedAct> load_signed_acts(const std::vector<std::string>& paths) {
+  auto all = load_signed_act(paths.front());
+  for (const std::string& path : paths) {
+    if (!all) return all;
+    auto next = load_signed_act(path);
+    if (!next) return next;
+    if (next->act.to_text() != all->act.to_text())
+      return fail(Code::refused, "{} holds another act than {}", path, paths.front());
+    all->signatures.merge(next->signatures);
+  }
+  return all;
+}
+
+Result<std::uint64_t> ask_act_count(GroupClient& group) {
+  const auto answer = group.call({.to = kContractAuth, .input = precompiled::selector(group.suite(), "actCount()")});
+  if (answer) return U256::from_be(*answer).limbs[0];
+  if (answer.error().code != Code::execution_reverted) return pass(answer);
+  return fail(Code::not_supported, "the node is of a version that cannot carry out acts of the sealers");
+}
+
+Result<PastAct> ask_act(GroupClient& group, std::uint64_t number) {
+  Bytes input = precompiled::selector(group.suite(), "getAct(uint256)");
+  append(input, abi::encode({U256(number)}));
+  const auto answer = group.call({.to = kContractAuth, .input = std::move(input)});
+  if (!answer) return pass(answer);
+  abi::Reader reader(*answer);
+  const auto text = reader.text();
+  const auto block = reader.number();
+  if (!text || !block) return text ? pass(block) : pass(text);
+  auto act = SealersAct::parse(*text);
+  return act ? Result<PastAct>(PastAct{std::move(*act), static_cast<BlockNumber>(block->limbs[0])}) : pass(act);
+}
+
+Result<Standing> check_act(GroupClient& group, const SignedAct& act) {
+  const auto answer =
+      group.call({.to = kContractAuth, .input = input_of(group.suite(), "checkAct(string,bytes[])", act)});
+  if (!answer) return pass(answer);
+  abi::Reader reader(*answer);
+  const auto weight = reader.number(), quorum = reader.number();
+  if (!weight || !quorum) return weight ? pass(quorum) : pass(weight);
+  return Standing{weight->limbs[0], quorum->limbs[0]};
+}
+
+Result<Outcome> carry_out(GroupClient& group, const KeyPair& account, const SignedAct& act) {
+  auto sent =
+      group.send(account, {.to = kContractAuth, .input = input_of(group.suite(), "carryOutAct(string,bytes[])", act)});
+  if (sent && !sent->succeeded) return fail(Code::refused, "{}", sent->message);
+  return sent;
+}
+
+std::string words_of(const SealersAct& act) {
+  if (act.suspends())
+    return fmt::format("node {:.16}… has no vote for {} blocks; then it seals again, unless the committee removes it",
+                       to_hex(act.node), act.blocks);
+  std::string governors;
+  for (const Governor& one : act.governors)
+    governors += fmt::format("{}{} with weight {}", governors.empty() ? "" : ", ", to_hex0x(one.account), one.weight);
+  return "a committee governs the group, and nobody else: " + governors;
+}
+
+}  // namespace hanse::admin

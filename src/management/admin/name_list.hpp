@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Lines that people read, however many nodes, groups and governors they are about.
+#pragma once
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <span>
+#include <string>
+
+namespace hanse::admin {
+
+inline constexpr std::size_t kNamedMax = 8;
+
+// "node0, node1 and 41 more"
+inline std::string some_of(std::span<const std::string> names) {
+  const std::string first = fmt::format("{}", fmt::join(names.first(std::min(names.size(), kNamedMax)), ", "));
+  return names.size() <= kNamedMax ? first : fmt::format("{} and {} more", first, names.size() - kNamedMax);
+}
+
+// A line and what to do about it, which stands once below several lines that ask for the same.
+inline void add_advice(std::string& text, std::string_view line, std::string_view advice) {
+  if (text.ends_with(advice)) text.resize(text.size() - advice.size());
+  text.append(line).append(advice);
+}
+
+}  // namespace hanse::admin

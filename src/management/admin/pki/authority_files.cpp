@@ -1,0 +1,228 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/pki/authority_files.hpp"
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <charconv>
+#include <chrono>
+#include <filesystem>
+#include <map>
+
+#include "keys/certificate_files.hpp"
+#include "keys/pem_file.hpp"
+#include "crypto/x509/x509_keys.hpp"
+#include "management/admin/pki/change_journal.hpp"
+#include "management/admin/pki/identity_files.hpp"
+#include "management/admin/pki/password.hpp"
+#include "os/files.hpp"
+
+namespace hanse::admin {
+namespace {
+
+namespace fs = std::filesystem;
+
+std::int64_t now_s() {
+  return std::chrono::duration_cast<std::chrono::seconds>(std::chrono::system_clock::now().time_since_epoch()).count();
+}
+
+// chain0-ca, chain0-ca-2, chain0-ca-3
+std::string next_name(const std::string& name) {
+  const std::size_t dash = name.rfind('-');
+  std::uint32_t count = 1;
+  if (dash != name.npos) {
+    const char* const end = name.data() + name.size();
+    const auto [at, failed] = std::from_chars(name.data() + dash + 1, end, count);
+    if (failed == std::errc() && at == end && count < 1'000'000)
+      return fmt::format("{}-{}", name.substr(0, dash), count + 1);
+  }
+  return name + "-2";
+}
+
+}  // namespace
+
+void AuthorityOptions::add_to(CLI::App& app) {
+  app.add_option("--authority", folder, "the folder with ca.crt and ca.key; without it `ca` beside the nodes");
+  app.add_option("--password-file", password_file,
+                 "its first line opens ca.key, where that is encrypted; otherwise it is asked for");
+  app.add_option("--days", days, "how long what is issued is valid")
+      ->check(CLI::Range(1, 36'500))
+      ->capture_default_str();
+}
+
+std::string authority_folder(const std::string& folder) {
+  std::error_code failed;
+  const fs::path path = fs::absolute(folder, failed).lexically_normal();
+  if (fs::exists(path / "config.ini", failed)) return (path / "../ca").lexically_normal();
+  return !fs::exists(path / "ca", failed) && fs::exists(path / "ca.key", failed) ? path : path / "ca";
+}
+
+Result<Authority> Authority::open(const AuthorityOptions& options, const std::string& folder_of_nodes) {
+  Authority out;
+  out.folder_ = options.folder.empty() ? authority_folder(folder_of_nodes) : options.folder;
+  for (const std::string& folder : {folder_of_nodes, out.folder_})
+    if (const auto recovered = recover_journaled_files(folder); !recovered) return pass(recovered);
+  out.password_file_ = options.password_file;
+  out.days_ = options.days;
+  auto identity = out.read("ca");
+  if (!identity) return pass(identity);
+  out.identity_ = std::move(*identity);
+  auto certificate = x509::parse_certificate(out.identity_.certificate);
+  if (!certificate) return pass(certificate);
+  out.certificate_ = std::move(*certificate);
+  if (const auto repaired = out.repair_key(); !repaired) return pass(repaired);
+  return out;
+}
+
+// An interrupted `new-authority` of an older release leaves a new ca.key next to the old ca.crt, and the old key in
+// NAME.key. The new key has signed nothing that was kept.
+Result<void> Authority::repair_key() {
+  const auto matches = x509::check_authority_keys(identity_);
+  if (matches) return {};
+  const auto saved = read(name());
+  if (!saved || !x509::check_authority_keys({identity_.certificate, saved->key}))
+    return fail(matches.error().code, "{}: {}", file("ca.key"), matches.error().text);
+  identity_.key = saved->key;
+  return {};
+}
+
+Result<x509::Identity> Authority::read(const std::string& name) {
+  auto certificate = read_pem_file(file(name + ".crt")), key = read_pem_file(file(name + ".key"));
+  if (!certificate || !key)
+    return fail(Code::io,
+                "{}. If the CA is kept elsewhere, revoke there and bring its crl.pem to `hanse certificate install`; "
+                "to renew, start with `hanse certificate request`",
+                (certificate ? key : certificate).error().text);
+  if (key->find("ENCRYPTED") != key->npos) {
+    if (password_.empty()) {
+      auto password = read_password(password_file_, false);
+      if (!password) return pass(password);
+      password_ = std::move(password->text);
+    }
+    key = x509::open_key(*key, password_);
+    if (!key) return fail(key.error().code, "{}: {}", file(name + ".key"), key.error().text);
+  }
+  return x509::Identity{std::move(*certificate), std::move(*key)};
+}
+
+Result<std::string> Authority::answer(const std::string& request, const std::string& name, x509::Usage usage,
+                                      CertificateChange& change) const {
+  const std::int64_t left_s = certificate_.valid_until_s - now_s();
+  if (left_s <= 0)
+    return fail(Code::bad_certificate,
+                "the authority {} expired on {}: replace it with `hanse certificate new-authority DIR`",
+                certificate_.name, date_of(certificate_.valid_until_s));
+  const x509::Validity validity{.until_s = std::min(x509::Validity::days(days_).until_s, left_s)};
+  auto certificate = x509::answer_request(identity_, request, name, usage, validity);
+  if (certificate) keep(*certificate, change);
+  return certificate;
+}
+
+void Authority::keep(const std::string& certificate, CertificateChange& change) const {
+  std::error_code none;
+  if (const auto name = issued_file_name(certificate); name && !fs::exists(file(*name), none))
+    change.write(file(*name), certificate, kPublicMode);
+}
+
+bool Authority::has_revoked(const std::string& certificates) const {
+  const auto lists = x509::load_revocation_lists(file("crl.pem"));
+  const auto parsed = x509::parse_certificates(certificates);
+  return lists && parsed && std::ranges::any_of(*lists, [&](const x509::RevocationList& list) {
+           return std::ranges::any_of(*parsed, std::bind_front(x509::revokes, std::cref(list)));
+         });
+}
+
+Result<void> Authority::check_key_not_revoked(const std::string& certificate) const {
+  std::error_code none;
+  for (const auto& entry : fs::directory_iterator(file("issued"), none)) {
+    const std::string issued = read_pem_file(entry.path()).value_or("");
+    if (x509::certify_same_key(issued, certificate) && has_revoked(issued))
+      return fail(
+          Code::refused,
+          "the request has the key of the revoked certificate {}. Ask for a request with a new key: a node creates one "
+          "once it has installed crl.pem, a client in an empty directory. Use --force if the key is not compromised",
+          entry.path().string());
+  }
+  return {};
+}
+
+std::string Authority::generations() const {
+  std::string all = identity_.certificate;
+  std::error_code none;
+  for (const auto& entry : fs::directory_iterator(folder_, none))
+    if (fs::path path = entry.path(); path.extension() == ".key" && path.stem() != "ca")
+      all += read_pem_file(path.replace_extension(".crt")).value_or("");
+  return all;
+}
+
+Result<std::vector<std::string>> Authority::issued_to(const std::string& name) const {
+  std::vector<std::string> out;
+  std::error_code none;
+  for (const auto& entry : fs::directory_iterator(file("issued"), none)) {
+    if (entry.path().extension() == ".staged" || entry.path().extension() == ".new") continue;
+    auto pem = read_pem_file(entry.path().string());
+    if (!pem) return pass(pem);
+    const auto certificate = x509::parse_certificate(*pem);
+    if (certificate && certificate->name == name && certificate->valid_until_s > now_s())
+      out.push_back(std::move(*pem));
+  }
+  return out;
+}
+
+Result<std::string> Authority::revoke(const std::vector<std::string>& certificates) {
+  std::error_code none;
+  const auto present = fs::exists(file("crl.pem"), none) ? read_pem_file(file("crl.pem")) : Result<std::string>("");
+  if (!present) return pass(present);
+  std::map<std::string, std::vector<std::string>> by_issuer;  // by the name that its files have
+  if (certificates.empty()) by_issuer["ca"];
+  for (const std::string& pem : certificates) {
+    const auto certificate = x509::parse_certificate(pem);
+    if (!certificate) return pass(certificate);
+    by_issuer[certificate->issuer == name() ? "ca" : certificate->issuer].push_back(pem);
+  }
+  std::string lists = *present;
+  for (const auto& [issuer, revoked] : by_issuer) {
+    if (issuer.empty() || issuer.find('/') != issuer.npos)
+      return fail(Code::bad_certificate, "a certificate names no authority that has issued it");
+    const auto identity = issuer == "ca" ? identity_ : read(issuer);
+    if (!identity)
+      return fail(identity.error().code, "{} issued one of them, and only it can revoke it: {}", issuer,
+                  identity.error().text);
+    const auto list = x509::revoke(*identity, lists, revoked, x509::Validity::days(days_));
+    if (!list) return pass(list);
+    auto merged = x509::merge_revocation_lists(lists, *list);
+    if (!merged) return merged;
+    lists = std::move(*merged);
+  }
+  return lists;
+}
+
+Result<x509::Identity> Authority::replace(Suite suite, CertificateChange& change) const {
+  if (const auto saved = read_pem_file(file(name() + ".crt"));
+      saved && !x509::certify_same_key(*saved, identity_.certificate))
+    return fail(Code::in_use, "{0}.crt and {0}.key belong to another CA of the same name: move them away first",
+                file(name()));
+  if (name() == "ca") return fail(Code::not_supported, "a CA named \"ca\" cannot be kept next to its successor");
+  auto next = x509::create_authority(next_name(name()), x509::Validity::days(days_), suite);
+  if (!next) return next;
+  const auto as_saved = [this](const std::string& key) {
+    return password_.empty() ? Result<std::string>(key) : x509::close_key(key, password_);
+  };
+  const auto before = as_saved(identity_.key), now = as_saved(next->key);
+  if (!before || !now) return pass(before ? now : before);
+  change.write(file(name() + ".crt"), identity_.certificate, kPublicMode);
+  change.write(file(name() + ".key"), *before, kSecretMode);
+  change.write(file("ca.key"), *now, kSecretMode);
+  change.write(file("ca.crt"), next->certificate, kPublicMode);
+  return next;
+}
+
+void note_unanswered_parts(std::string_view request, std::string_view answer, CertificateReport& report) {
+  constexpr std::string_view kBegin = "-----BEGIN ";
+  if (x509::suite_of(answer) == Suite::standard && request.find(kBegin) != request.rfind(kBegin))
+    report.next.emplace_back(
+        "its SM2 keys are not certified, so it cannot speak TLCP: the authority needs `hanse certificate new-authority "
+        "DIR --sm`");
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/pki/certificate_files.hpp"
+
+#include <fmt/chrono.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "access/net/tls/tls.hpp"
+#include "codec/json_writer.hpp"
+#include "keys/pem_file.hpp"
+#include "management/admin/chain/chain_files.hpp"
+#include "management/admin/site/node_pair.hpp"
+#include "management/admin/site/site_addresses.hpp"
+#include "management/admin/site/site_change.hpp"
+#include "os/files.hpp"
+
+namespace hanse::admin {
+namespace {
+
+namespace fs = std::filesystem;
+
+// Returns the staged version of the file if there is one. The result has no path if the file will not exist.
+Result<net::PemFile> read_next_version(const std::string& path, Result<std::string> (*read)(const std::string&)) {
+  std::error_code ignored;
+  const std::string staged = staged_path(path);
+  if (fs::is_empty(staged, ignored)) return net::PemFile();
+  auto text = read(fs::exists(staged, ignored) ? staged : path);
+  if (!text) return pass(text);
+  return net::PemFile{path, std::move(*text)};
+}
+
+// `port` is a GatewayConfig or an RpcConfig. The CAs in `other_bundle` share its file of revocation lists.
+Result<std::shared_ptr<const net::TlsContext>> read_staged_tls(const auto& port, const std::string& other_bundle,
+                                                               net::TlsPeers peers) {
+  net::TlsFiles files{.authorities = {port.ca_file}, .certificate = {port.cert_file}, .key = {port.key_file}};
+  if (!port.protocols.empty()) files.protocols = port.protocols;
+  std::error_code ignored;
+  if (const std::string lists = net::revocation_file(port.ca_file);
+      fs::exists(lists, ignored) || fs::exists(staged_path(lists), ignored)) {
+    files.revocation_lists.path = lists;
+    files.other_authorities.path = other_bundle;
+  }
+  for (net::PemFile* file :
+       {&files.authorities, &files.certificate, &files.key, &files.revocation_lists, &files.other_authorities}) {
+    if (file->path.empty()) continue;
+    auto next = read_next_version(file->path, file == &files.key ? read_open_key_file : read_pem_file);
+    if (!next) return pass(next);
+    *file = std::move(*next);
+  }
+  return net::TlsContext::from(std::move(files), peers);
+}
+
+// The other RPC services get the files for clients from their node.
+std::vector<site::ServiceConfig> rpc_services_with_own_tls(const node::NodeConfig& node) {
+  std::vector<site::ServiceConfig> services = services_of(node, Role::rpc);
+  std::erase_if(services, [](const site::ServiceConfig& service) { return service.rpc.ca_file.empty(); });
+  return services;
+}
+
+}  // namespace
+
+Result<Nodes> nodes_in(const std::string& folder) {
+  const auto folders = node_folders(folder);
+  if (!folders) return pass(folders);
+  Nodes nodes;
+  for (const std::string& one : *folders) {
+    auto config = node::load_node_config(one);
+    if (!config) return pass(config);
+    nodes.push_back(std::move(*config));
+  }
+  return nodes;
+}
+
+std::vector<std::string> bundles_of(const node::NodeConfig& node) {
+  std::vector<std::string> files{node.gateway.ca_file};
+  if (const std::string of_clients = served_rpc(node).ca_file; of_clients != files[0]) files.push_back(of_clients);
+  for (const site::ServiceConfig& service : rpc_services_with_own_tls(node))
+    if (std::ranges::count(files, service.rpc.ca_file) == 0) files.push_back(service.rpc.ca_file);
+  return files;
+}
+
+void CertificateChange::write(const std::string& path, std::string text, unsigned mode) {
+  files_.push_back({path, std::move(text), mode});
+}
+
+void CertificateChange::write_as_is(const std::string& path, std::string text, unsigned mode) {
+  files_.push_back({path, std::move(text), mode, true});
+}
+
+Result<CertificateChange> CertificateChange::inverse() const {
+  CertificateChange before;
+  for (const FileWrite& file : files_) {
+    std::error_code ignored;
+    const auto text = fs::exists(file.path, ignored) ? read_small_file(file.path) : Result<std::string>("");
+    if (!text) return pass(text);
+    before.write_as_is(file.path, *text,
+                       static_cast<unsigned>(fs::status(file.path, ignored).permissions() & fs::perms::all));
+  }
+  return before;
+}
+
+Result<void> CertificateChange::apply(const Nodes& nodes) const {
+  const auto plan = plan_staging(files_, "/");
+  if (!plan) return pass(plan);
+  auto done = stage_files(files_);
+  if (done) done = validate_staged_tls(nodes);
+  if (done) done = install_staged(*plan, "/");
+  if (!done) discard_staged(*plan, "/");
+  return done;
+}
+
+Result<std::shared_ptr<const net::TlsContext>> read_staged_p2p_tls(const node::NodeConfig& node) {
+  return read_staged_tls(node.gateway, served_rpc(node).ca_file, net::TlsPeers::nodes);
+}
+
+Result<void> validate_staged_tls(const Nodes& nodes) {
+  for (const node::NodeConfig& node : nodes) {
+    const auto for_nodes = read_staged_p2p_tls(node);
+    if (!for_nodes) return pass(for_nodes);
+    if (!(*for_nodes)->is_own_authority_known())
+      return fail(Code::bad_certificate, "none of the authorities in {} issued {}: renew that one first",
+                  node.gateway.ca_file, node.gateway.cert_file);
+    if (!node.rpc.native_port && !node.site.rpc_port) continue;
+    const auto for_clients = read_staged_tls(served_rpc(node), node.gateway.ca_file, net::TlsPeers::clients);
+    if (!for_clients) return pass(for_clients);
+  }
+  return {};
+}
+
+void CertificateReport::tell(const Nodes& nodes) {
+  for (const node::NodeConfig& node : nodes) {
+    sync_standby(node.folder, *this);
+    reload_process({node.name, node.folder}, *this);
+    for (const site::ServiceConfig& service : rpc_services_with_own_tls(node))
+      reload_process(process_at(service.folder, Role::rpc), *this);
+  }
+}
+
+// Clients show their keys for the certificate with which their node started.
+void CertificateReport::tell_of_own_certificates(const Nodes& nodes) {
+  tell(nodes);
+  std::error_code ignored;
+  for (const node::NodeConfig& node : nodes)
+    if (std::ranges::count(told, node.name) > 0 && fs::exists(node.folder + "/amop", ignored))
+      next.push_back(
+          fmt::format("{} knows private topics (hanse amop): start it again when it suits you, or some nodes "
+                      "refuse private messages of its clients",
+                      node.name));
+}
+
+Answer CertificateReport::answer() const {
+  Answer answer;
+  JsonWriter json;
+  json.begin_object();
+  for (const auto& [key, lines] : {std::pair("done", &done), {"told", &told}, {"next", &next}}) {
+    json.key(key).begin_array();
+    for (const std::string& line : *lines) json.text(line);
+    json.end_array();
+  }
+  answer.json = json.end_object().take();
+  for (const std::string& line : done) answer.text += line + '\n';
+  if (!told.empty()) answer.text += fmt::format("told to read it: {}\n", fmt::join(told, ", "));
+  for (const std::string& line : next) answer.text += "next: " + line + '\n';
+  return answer;
+}
+
+void CertificateReport::append_to(Answer& other) const {
+  const Answer own = answer();
+  if (!own.text.empty() && !other.text.ends_with('\n')) other.text += '\n';
+  other.text += own.text;
+  other.json.back() = ',';
+  other.json += own.json.substr(1);
+}
+
+std::string date_of(std::int64_t time_s) { return fmt::format("{:%F}", fmt::gmtime(static_cast<std::time_t>(time_s))); }
+
+}  // namespace hanse::admin

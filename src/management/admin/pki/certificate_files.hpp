@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Changes to the TLS files of nodes that may be running. Files that a node would reject are never installed, and
+// running nodes are told to reload (SIGHUP).
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "management/cli/command.hpp"
+#include "management/admin/pki/staged_files.hpp"
+#include "node/folder/node_config.hpp"
+
+namespace hanse::admin {
+
+using Nodes = std::vector<node::NodeConfig>;
+
+// Of a chain's folder all, of a node's folder that one.
+Result<Nodes> nodes_in(const std::string& folder);
+
+// Returns the node's CA bundles: that for nodes, that for clients if it differs, and those that its local RPC services
+// have of their own.
+std::vector<std::string> bundles_of(const node::NodeConfig& node);
+
+// Files that belong together. Nothing is written before apply().
+class CertificateChange {
+ public:
+  void write(const std::string& path, std::string text, unsigned mode);
+  void write_as_is(const std::string& path, std::string text, unsigned mode);  // also where keys are encrypted
+  void remove(const std::string& path) { write(path, "", 0); }
+  // Stages, validates and installs the files without a journal. An error leaves the old files, but a kill can leave a
+  // mix, so this suits only changes that are safe to repeat. Otherwise pass files() to ChangeJournal::commit().
+  // Errors: io, and those of validate_staged_tls().
+  Result<void> apply(const Nodes& nodes) const;
+  Result<CertificateChange> inverse() const;  // puts these files back as they are at present. Errors: io
+  const FileWrites& files() const { return files_; }
+
+ private:
+  FileWrites files_;
+};
+
+// Loads the TLS context of the node's P2P port as it will be once the staged files are installed.
+Result<std::shared_ptr<const net::TlsContext>> read_staged_p2p_tls(const node::NodeConfig& node);
+// Loads each node's TLS files as they will be once the staged files are installed, and returns what the node would
+// report.
+Result<void> validate_staged_tls(const Nodes& nodes);
+
+// What a command did, and what is left for people.
+struct CertificateReport {
+  std::vector<std::string> done;  // a sentence each
+  std::vector<std::string> told;  // nodes that run and read their files again
+  std::vector<std::string> next;
+
+  void tell(const Nodes& nodes);                      // updates their standbys; SIGHUP to those that run
+  void tell_of_own_certificates(const Nodes& nodes);  // likewise, and what it means for them
+  Answer answer() const;
+  // Adds the report to an answer that has a text and a JSON object of its own.
+  void append_to(Answer& other) const;
+};
+
+std::string date_of(std::int64_t time_s);  // 2036-12-19
+
+}  // namespace hanse::admin

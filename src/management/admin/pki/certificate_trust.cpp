@@ -1,0 +1,431 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/pki/certificate_trust.hpp"
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <set>
+
+#include "access/net/tls/tls.hpp"
+#include "base/hex.hpp"
+#include "keys/certificate_files.hpp"
+#include "keys/pem_file.hpp"
+#include "management/admin/pki/authority_files.hpp"
+#include "management/admin/pki/client_files.hpp"
+#include "management/admin/pki/pki_change.hpp"
+#include "management/admin/governance/quorum_check.hpp"
+#include "management/admin/pki/trust_bundle.hpp"
+#include "os/files.hpp"
+
+namespace hanse::admin {
+namespace {
+
+namespace fs = std::filesystem;
+
+struct Options {
+  std::string folder, file;
+  std::vector<std::string> who;
+  AuthorityOptions authority;
+  bool sm = false, force = false;
+};
+
+// Bundles of authorities as they will be.
+class Bundles {
+ public:
+  Result<std::string> text(const std::string& file) const {
+    const auto changed = changed_.find(file);
+    return changed == changed_.end() ? read_pem_file(file) : changed->second;
+  }
+  void set(const std::string& file, std::string text) { changed_[file] = std::move(text); }
+  void write(CertificateChange& change) const {
+    for (const auto& [file, text] : changed_) change.write(file, text, kPublicMode);
+  }
+
+ private:
+  std::map<std::string, std::string> changed_;
+};
+
+// The nodes' bundles, and those of the clients whose files lie in the folder.
+std::vector<std::string> all_bundles(const Nodes& nodes, const std::string& folder) {
+  std::vector<std::string> files = client_bundles(folder);
+  for (const node::NodeConfig& node : nodes) std::ranges::move(bundles_of(node), std::back_inserter(files));
+  return files;
+}
+
+Result<bool> trusts(const Bundles& bundles, const std::string& file, const x509::Certificate& authority) {
+  const auto text = bundles.text(file);
+  if (!text) return pass(text);
+  const auto present = x509::parse_certificates(*text);
+  if (!present) return fail(present.error().code, "{}: {}", file, present.error().text);
+  return std::ranges::find(*present, authority.fingerprint, &x509::Certificate::fingerprint) != present->end();
+}
+
+// Where it is not there yet. Errors: bad_certificate (no authority's).
+Result<void> add_authority(const std::string& file, const std::string& pem, Bundles& bundles) {
+  const auto parsed = x509::parse_certificate(pem);
+  if (!parsed) return pass(parsed);
+  if (!parsed->authority) return fail(Code::bad_certificate, "{} is no authority", parsed->name);
+  if (!belongs_in(file, parsed->suite)) return {};
+  const auto is_there = trusts(bundles, file, *parsed);
+  if (!is_there) return pass(is_there);
+  if (*is_there) return {};
+  std::string text = *bundles.text(file);
+  if (!text.ends_with('\n')) text += '\n';
+  bundles.set(file, text + pem);
+  return {};
+}
+
+bool is_called(const x509::Certificate& certificate, const std::string& name) {
+  return certificate.name == name || (name.size() >= 8 && to_hex(certificate.fingerprint).starts_with(name));
+}
+
+using IsMeant = std::function<bool(const x509::Certificate&)>;
+
+Result<bool> take_out(const std::string& file, const IsMeant& is_meant, Bundles& bundles) {
+  const auto text = bundles.text(file);
+  if (!text) return pass(text);
+  const auto all = x509::split_certificates(*text);
+  if (!all) return fail(all.error().code, "{}: {}", file, all.error().text);
+  std::string rest;
+  bool found = false;
+  for (const std::string& one : *all)
+    if (is_meant(*x509::parse_certificate(one))) found = true;
+    else rest += one;
+  if (rest.empty())
+    return fail(Code::bad_config, "{} would trust nobody: add the next authority first (hanse certificate trust)",
+                file);
+  if (found) bundles.set(file, rest);
+  return found;
+}
+
+// The authorities by the file that their revocation lists are in.
+Result<std::map<std::string, std::string>> by_list_file(const node::NodeConfig& node, const Bundles& bundles) {
+  std::map<std::string, std::string> out;
+  for (const std::string& file : bundles_of(node)) {
+    const auto text = bundles.text(file);
+    if (!text) return pass(text);
+    out[net::revocation_file(file)] += *text + '\n';
+  }
+  return out;
+}
+
+Result<std::string> lists_in(const std::string& file) {
+  std::error_code none;
+  return fs::exists(file, none) ? read_pem_file(file) : Result<std::string>("");
+}
+
+// Without the lists of authorities that are not trusted any more.
+Result<void> tidy_lists(const node::NodeConfig& node, const Bundles& bundles, CertificateChange& change) {
+  const auto files = by_list_file(node, bundles);
+  if (!files) return pass(files);
+  for (const auto& [file, authorities] : *files) {
+    const auto present = lists_in(file);
+    if (!present) return pass(present);
+    const auto kept = x509::keep_lists_of(authorities, *present);
+    if (!kept) return fail(kept.error().code, "{}: {}", file, kept.error().text);
+    if (!present->empty()) change.write(file, *kept, kPublicMode);
+  }
+  return {};
+}
+
+// A node may accept clients only from its own organisation. That organisation's next CA belongs in those bundles too.
+std::vector<std::string> client_bundles_for_successor(const Nodes& nodes, const x509::Certificate& authority) {
+  const std::string organisation = organisation_of(authority.name);
+  const auto is_predecessor = [&](const x509::Certificate& one) { return organisation_of(one.name) == organisation; };
+  std::vector<std::string> files;
+  for (const node::NodeConfig& node : nodes) {
+    const auto own = x509::load_certificate(node.gateway.cert_file);
+    if (!own || organisation_of(own->issuer) != organisation) continue;
+    for (const std::string& file : bundles_of(node)) {
+      const auto present = x509::load_certificates(file);
+      if (file != node.gateway.ca_file && present && std::ranges::any_of(*present, is_predecessor))
+        files.push_back(file);
+    }
+  }
+  return files;
+}
+
+Result<void> plan_trust(const Options& options, const Nodes& nodes, CertificateChange& change,
+                        CertificateReport& report) {
+  const auto pem = read_pem_file(options.file);
+  if (!pem) return pass(pem);
+  const auto authorities = x509::split_certificates(*pem);
+  if (!authorities) return fail(authorities.error().code, "{}: {}", options.file, authorities.error().text);
+  std::vector<std::string> files = client_bundles(options.folder);
+  for (const node::NodeConfig& node : nodes) files.push_back(node.gateway.ca_file);
+  Bundles bundles;
+  for (const std::string& one : *authorities) {
+    for (const std::string& file : files)
+      if (const auto added = add_authority(file, one, bundles); !added) return pass(added);
+    const x509::Certificate parsed = *x509::parse_certificate(one);
+    report.done.push_back(fmt::format("trusted: {} ({:.16}…), until {}", parsed.name, to_hex(parsed.fingerprint),
+                                      date_of(parsed.valid_until_s)));
+    for (const std::string& file : client_bundles_for_successor(nodes, parsed)) {
+      if (const auto added = add_authority(file, one, bundles); !added) return pass(added);
+      report.done.push_back(
+          fmt::format("{} has the name of your own organisation, so {} accepts its clients", parsed.name, file));
+    }
+  }
+  bundles.write(change);
+  report.next.push_back(
+      "compare the digits in brackets with whoever keeps that authority, and install its crl.pem if it has one");
+  return {};
+}
+
+Result<Answer> trust(const Options& options) {
+  const PkiChange command{.folder = options.folder,
+                          .operation = "certificate trust",
+                          .needs_nodes = client_bundles(options.folder).empty()};
+  return answer_from(run_pki_change(command, std::bind_front(plan_trust, options)));
+}
+
+// The fingerprints of those that are called so, and of their twins: an SM2 authority stands behind the standard one.
+Result<std::set<Hash>> authorities_called(const std::string& name, const Nodes& nodes, const std::string& folder) {
+  std::set<Hash> found;
+  for (const std::string& file : all_bundles(nodes, folder)) {
+    const auto all = x509::load_certificates(file);
+    if (!all) return pass(all);
+    const x509::Certificate* before = nullptr;
+    for (const x509::Certificate& one : *all) {
+      if (is_called(one, name)) found.insert(one.fingerprint);
+      const bool are_twins = before && before->name == one.name && before->suite < one.suite;
+      if (are_twins && (is_called(one, name) || is_called(*before, name)))
+        found.insert({before->fingerprint, one.fingerprint});
+      before = &one;
+    }
+  }
+  return found;
+}
+
+Result<void> plan_distrust(const Options& options, const Nodes& nodes, CertificateChange& change,
+                           CertificateReport& report) {
+  const auto meant = authorities_called(options.file, nodes, options.folder);
+  if (!meant) return pass(meant);
+  const auto is_meant = [&](const x509::Certificate& one) { return meant->contains(one.fingerprint); };
+  const auto found = take_out_authorities(nodes, options.folder, is_meant, change);
+  if (!found) return pass(found);
+  if (!*found)
+    return fail(Code::not_found, "no authority is called {}; `hanse certificate show {}` lists them", options.file,
+                options.folder);
+  if (nodes.empty())
+    report.next.push_back(
+        fmt::format("only the files of clients have changed. At each of your nodes: hanse certificate distrust DIR {}",
+                    options.file));
+  else
+    report.done.push_back(fmt::format("{} is not trusted any more: sessions under its certificates end", options.file));
+  report.next.push_back(fmt::format("at other organisations: hanse certificate distrust DIR {}", options.file));
+  return {};
+}
+
+Result<Answer> distrust(const Options& options) {
+  const PkiChange command{.folder = options.folder,
+                          .operation = "certificate distrust " + options.file,
+                          .needs_nodes = client_bundles(options.folder).empty(),
+                          .runs_once = true,
+                          .force = options.force};
+  return answer_from(run_pki_change(command, std::bind_front(plan_distrust, options)));
+}
+
+// It is trusted wherever the one before it is.
+Result<void> plan_new_authority(const Options& options, const Nodes& nodes, CertificateChange& change,
+                                CertificateReport& report) {
+  const auto authority = Authority::open(options.authority, options.folder);
+  if (!authority) return pass(authority);
+  const auto next = authority->replace(options.sm ? Suite::sm : authority->suite(), change);
+  if (!next) return pass(next);
+  const std::vector<x509::Certificate> before = *x509::parse_certificates(authority->certificate());
+  const std::vector<std::string> parts = *x509::split_certificates(next->certificate);
+  Bundles bundles;
+  for (const std::string& file : all_bundles(nodes, options.folder)) {
+    const auto part = std::ranges::find_if(before, [&](const auto& one) { return belongs_in(file, one.suite); });
+    const auto trusted = part == before.end() ? Result<bool>(false) : trusts(bundles, file, *part);
+    if (!trusted) return pass(trusted);
+    for (const std::string& one : parts)
+      if (const auto added = *trusted ? add_authority(file, one, bundles) : Result<void>(); !added) return pass(added);
+  }
+  bundles.write(change);
+  report.done.push_back(fmt::format("{} issues certificates in place of {}{}",
+                                    x509::parse_certificate(next->certificate)->name, authority->name(),
+                                    nodes.empty() ? "" : "; the nodes here trust both"));
+  const std::string renewal = nodes.empty() ? "hanse certificate request, issue and install for each node"
+                                            : "hanse certificate renew " + options.folder;
+  report.next.push_back(
+      fmt::format("at your nodes on other machines and at other organisations: hanse certificate trust DIR {}; give "
+                  "clients elsewhere the new sdk/ca.crt",
+                  authority->file("ca.crt")));
+  report.next.push_back(
+      fmt::format("when all trust it: {}, and hanse client renew {} NAME for each client", renewal, options.folder));
+  report.next.push_back(fmt::format("when nobody shows a certificate of the old one: hanse certificate distrust {} {}",
+                                    options.folder, authority->name()));
+  return {};
+}
+
+Result<Answer> new_authority(const Options& options) {
+  const PkiChange command{
+      .folder = options.folder, .operation = "certificate new-authority", .needs_nodes = false, .runs_once = true};
+  return answer_from(run_pki_change(command, std::bind_front(plan_new_authority, options)));
+}
+
+// By which its certificate calls it: node0 of bank-a is bank-a-node0.
+std::string full_name(const std::string& who, const Nodes& nodes) {
+  const auto node = std::ranges::find(
+      nodes, who, [](const node::NodeConfig& one) { return fs::path(one.folder).filename().string(); });
+  return node == nodes.end() ? who : node->name;
+}
+
+// The certificates in a file, and those that were issued with them.
+Result<std::vector<std::string>> with_other_parts(const std::string& file, const Authority& authority) {
+  const auto pem = read_pem_file(file);
+  if (!pem) return pass(pem);
+  std::vector<std::string> all{*pem};
+  const auto first = x509::parse_certificate(*pem);
+  if (!first) return all;
+  auto known = authority.issued_to(first->name);
+  if (!known) return known;
+  known->push_back(read_client_certificates(fs::absolute(file).parent_path().string()));
+  for (const std::string& text : *known)
+    if (const auto parts = x509::parse_certificates(text);
+        parts && std::ranges::count(*parts, first->fingerprint, &x509::Certificate::fingerprint) > 0)
+      all.push_back(text);
+  return all;
+}
+
+// What a word means: a file, or all that a node or client of that name has.
+Result<std::vector<std::string>> certificates_of(const std::string& who, const Nodes& nodes, const std::string& folder,
+                                                 const Authority& authority) {
+  std::error_code none;
+  if (fs::is_regular_file(who, none)) return with_other_parts(who, authority);
+  auto found = authority.issued_to(who);
+  if (!found) return found;
+  if (std::string own = read_client_certificates(client_folder(folder, who)); !own.empty())
+    found->push_back(std::move(own));
+  for (const node::NodeConfig& node : nodes)
+    if (node.name == who && fs::exists(node.gateway.cert_file, none)) {
+      auto pem = read_pem_file(node.gateway.cert_file);
+      if (!pem) return pass(pem);
+      found->push_back(std::move(*pem));
+    }
+  if (found->empty() && number_in_name(who, Role::node))  // a node that has moved to its machine
+    found = authority.issued_to(fmt::format("{}-{}", organisation_of(authority.name()), who));
+  if (found && found->empty())
+    return fail(
+        Code::not_found,
+        "{} is neither a file nor a node or client that the authority {} has a record of; name its certificate file",
+        who, authority.name());
+  return found;
+}
+
+Result<void> plan_revoke(const Options& options, const Nodes& nodes, CertificateChange& change,
+                         CertificateReport& report) {
+  auto authority = Authority::open(options.authority, options.folder);
+  if (!authority) return pass(authority);
+  std::vector<std::string> certificates;
+  for (const std::string& who : options.who) {
+    const auto found = certificates_of(full_name(who, nodes), nodes, options.folder, *authority);
+    if (!found) return pass(found);
+    certificates.insert(certificates.end(), found->begin(), found->end());
+    report.done.push_back(fmt::format("revoked: {}", who));
+  }
+  const auto lists = authority->revoke(certificates);
+  if (!lists) return pass(lists);
+  if (options.who.empty()) report.done.push_back(fmt::format("{} signed its revocation list anew", authority->name()));
+  const std::string file = authority->file("crl.pem");
+  for (const std::string& certificate : certificates) authority->keep(certificate, change);
+  change.write(file, *lists, kPublicMode);
+  if (const auto put = nodes.empty() ? Result<void>() : put_lists(nodes, *lists, change); !put) return pass(put);
+  if (nodes.empty()) report.next.emplace_back("there is no node here, so NO NODE ENFORCES THIS LIST YET");
+  report.next.push_back(fmt::format(
+      "at your nodes on other machines and at other organisations: hanse certificate install DIR {}", file));
+  if (!options.who.empty())
+    report.next.push_back("a revoked node stays a member of its groups until `hanse node remove`");
+  return {};
+}
+
+Result<Answer> revoke(const Options& options) {
+  const PkiChange command{.folder = options.folder,
+                          .operation = fmt::format("certificate revoke {}", fmt::join(options.who, " ")),
+                          .needs_nodes = false,
+                          .force = options.force};
+  return answer_from(run_pki_change(command, std::bind_front(plan_revoke, options)));
+}
+
+}  // namespace
+
+Result<void> put_lists(const Nodes& nodes, const std::string& lists, CertificateChange& change) {
+  bool taken = false;
+  for (const node::NodeConfig& node : nodes) {
+    const auto files = by_list_file(node, {});
+    if (!files) return pass(files);
+    for (const auto& [file, authorities] : *files) {
+      const auto ours = x509::keep_lists_of(authorities, lists), present = lists_in(file);
+      if (!ours || !present) return pass(ours ? present : ours);
+      if (ours->empty()) continue;
+      auto merged = x509::merge_revocation_lists(*present, *ours);
+      if (!merged) return fail(merged.error().code, "{}: {}", file, merged.error().text);
+      change.write(file, std::move(*merged), kPublicMode);
+      taken = true;
+    }
+  }
+  return taken ? Result<void>()
+               : fail(Code::bad_certificate, "no authority that the nodes trust signed a revocation list there");
+}
+
+Result<std::string> collect_revocation_lists(const Nodes& nodes, const std::string& authorities,
+                                             const std::string& more) {
+  Result<std::string> all = more;
+  for (const node::NodeConfig& node : nodes)
+    for (const std::string& bundle : bundles_of(node)) {
+      const auto lists = lists_in(net::revocation_file(bundle));
+      all = lists ? x509::merge_revocation_lists(*all, *lists) : lists;
+      if (!all) return all;
+    }
+  return x509::keep_lists_of(authorities, *all);
+}
+
+Result<bool> take_out_authorities(const Nodes& nodes, const std::string& folder, const IsMeant& is_meant,
+                                  CertificateChange& change) {
+  Bundles bundles;
+  bool found = false;
+  for (const std::string& file : all_bundles(nodes, folder)) {
+    const auto taken = take_out(file, is_meant, bundles);
+    if (!taken) return taken;
+    found |= *taken;
+  }
+  bundles.write(change);
+  for (const node::NodeConfig& node : nodes)
+    if (const auto tidied = tidy_lists(node, bundles, change); !tidied) return pass(tidied);
+  return found;
+}
+
+void add_certificate_trust(Commands& commands, CLI::App& certificate) {
+  auto options = std::make_shared<Options>();
+  const auto add = [&](const char* verb, const char* description, const char* example,
+                       Result<Answer> (*action)(const Options&)) -> CLI::App& {
+    CLI::App& app =
+        commands.add(certificate, verb, description, example, [options, action](Format) { return action(*options); });
+    app.add_option("DIR", options->folder, "a chain's or a node's folder")->required();
+    return app;
+  };
+  CLI::App& revoked = add("revoke", "refuse nodes and clients from now on, though their certificates have not expired",
+                          "hanse certificate revoke ./mychain node2\n  hanse certificate revoke ./mychain", revoke);
+  revoked.add_option("WHO", options->who, "names of nodes or clients, or files; nobody: only sign the list anew");
+  revoked.add_flag("--force", options->force, kForceHelp);
+  options->authority.add_to(revoked);
+  add("trust", "let in whom another authority certifies, too", "hanse certificate trust ./mychain bank-b-ca.crt", trust)
+      .add_option("FILE", options->file, "the certificate of that authority")
+      ->required();
+  CLI::App& distrusted = add("distrust", "take an authority out: whom it certified is refused",
+                             "hanse certificate distrust ./mychain chain0-ca", distrust);
+  distrusted.add_flag("--force", options->force, kForceHelp);
+  distrusted
+      .add_option("NAME", options->file, "as `hanse certificate show` names it, or the first digits of its fingerprint")
+      ->required();
+  CLI::App& replaced = add("new-authority", "begin to replace the authority in `ca`: a new one beside it",
+                           "hanse certificate new-authority ./mychain", new_authority);
+  replaced.add_flag("--sm", options->sm, "it issues certificates for TLCP too; it does anyway if the present one does");
+  options->authority.add_to(replaced);
+}
+
+}  // namespace hanse::admin

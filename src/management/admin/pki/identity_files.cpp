@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/pki/identity_files.hpp"
+
+#include "keys/pem_file.hpp"
+#include "management/admin/pki/certificate_files.hpp"
+#include "management/admin/pki/change_journal.hpp"
+#include "management/admin/pki/client_files.hpp"
+#include "management/admin/pki/password.hpp"
+#include "os/files.hpp"
+
+namespace hanse::admin {
+
+Result<x509::Identity> write_authority(FolderWriter& writer, std::string_view name, x509::Validity validity,
+                                       Suite suite) {
+  auto authority = x509::create_authority(name, validity, suite);
+  if (!authority) return authority;
+  writer.file("ca/ca.crt", authority->certificate, kPublicMode);
+  writer.file("ca/ca.key", authority->key, kSecretMode);
+  const auto sdk = x509::issue(*authority, "sdk", x509::Usage::client, validity);
+  if (!sdk) return sdk;
+  if (const auto copy = issued_file_name(sdk->certificate)) writer.file("ca/" + *copy, sdk->certificate, kPublicMode);
+  for (const ClientFile& file : client_files(authority->certificate, sdk->certificate, sdk->key))
+    writer.file("sdk/" + file.name, file.text, file.mode);
+  return authority;
+}
+
+Result<x509::Identity> load_authority(const std::string& folder) {
+  if (const auto recovered = recover_journaled_files(folder); !recovered) return pass(recovered);
+  auto certificate = read_pem_file(folder + "/ca/ca.crt"), key = read_pem_file(folder + "/ca/ca.key");
+  if (!certificate || !key)
+    return fail(Code::io, "{}; who holds the chain's authority issues the certificate of a new node",
+                (certificate ? key : certificate).error().text);
+  if (key->contains("ENCRYPTED")) {
+    const auto password = read_password("", false);
+    key = password ? x509::open_key(*key, password->text)
+                   : fail(Code::bad_key, "it has a password, which this command asks for at a terminal");
+    if (!key) return fail(key.error().code, "{}/ca/ca.key: {}", folder, key.error().text);
+  }
+  return x509::Identity{std::move(*certificate), std::move(*key)};
+}
+
+Result<void> write_node_identity(FolderWriter& writer, const std::string& node, const x509::Identity& authority,
+                                 std::string_view name, std::string_view trusted, x509::Validity validity) {
+  const auto own = x509::issue(authority, name, x509::Usage::node, validity);
+  if (!own) return pass(own);
+  const std::string at = node.empty() ? "conf/" : node + "/conf/";
+  writer.file(at + "ca.crt", trusted, kPublicMode);
+  writer.file(at + "tls.crt", own->certificate, kPublicMode);
+  if (const auto copy = issued_file_name(own->certificate); copy && !node.empty())
+    writer.file("ca/" + *copy, own->certificate, kPublicMode);
+  writer.file(at + "tls.key", own->key, kSecretMode);
+  return {};
+}
+
+std::optional<std::string> issued_file_name(std::string_view certificate) {
+  const auto parsed = x509::parse_certificate(certificate);
+  if (!parsed || parsed->name.empty() || parsed->name.contains('/')) return std::nullopt;
+  return fmt::format("issued/{}-{}.crt", parsed->name, parsed->serial);
+}
+
+Result<void> record_node_certificate(const std::string& folder, const std::string& node_folder) {
+  const auto certificate = read_pem_file(node_folder + "/conf/tls.crt");
+  if (!certificate) return pass(certificate);
+  CertificateChange change;
+  if (const auto name = issued_file_name(*certificate))
+    change.write(folder + "/ca/" + *name, *certificate, kPublicMode);
+  return change.apply({});
+}
+
+}  // namespace hanse::admin

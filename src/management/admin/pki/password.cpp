@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/pki/password.hpp"
+
+#include <openssl/evp.h>
+
+#include <array>
+
+#include "base/text_encoding.hpp"
+#include "crypto/openssl_handle.hpp"
+#include "os/files.hpp"
+
+namespace hanse::admin {
+namespace {
+
+std::string first_line(const std::string& text) { return text.substr(0, text.find_first_of("\r\n")); }
+
+}  // namespace
+
+Result<Password> read_password(const std::string& file, bool is_new) {
+  if (!file.empty()) {
+    const auto saved = read_small_file(file);
+    const auto text = saved ? decode_text(*saved, file) : saved;
+    if (!text) return pass(text);
+    return Password{first_line(*text), first_line(*saved)};
+  }
+  std::array<char, 256> typed{};
+  const int failed = EVP_read_pw_string(typed.data(), typed.size() - 1, "Password: ", is_new ? 1 : 0);
+  ERR_clear_error();
+  if (failed)
+    return fail(Code::bad_config, "no password was read at a terminal; --password-file names a file that holds one");
+  Password password{typed.data(), typed.data()};
+  OPENSSL_cleanse(typed.data(), typed.size());
+  return password;
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/pki/pki_change.hpp"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "management/admin/chain/chain_files.hpp"
+#include "management/admin/pki/change_journal.hpp"
+#include "management/admin/site/site_folder.hpp"
+#include "management/admin/pki/trust_quorum.hpp"
+
+namespace hanse::admin {
+namespace {
+
+namespace fs = std::filesystem;
+
+// The state of a journal record is a list of lines that start with one of these.
+constexpr std::string_view kNodeTag = "node ", kDoneTag = "done ", kNextTag = "next ";
+
+// Commands for a chain and for one of its nodes change the same files, so they share the journal next to ca/.
+fs::path journal_directory(const fs::path& folder) {
+  std::error_code ignored;
+  const fs::path parent = folder.parent_path();
+  const bool is_part = fs::exists(folder / "config.ini", ignored) || folder.filename() == "ca";
+  return is_part && fs::exists(parent / "ca/ca.crt", ignored) && ::access(parent.c_str(), W_OK) == 0 ? parent : folder;
+}
+
+bool includes_node(const Nodes& nodes, const std::string& folder) {
+  std::error_code ignored;
+  return std::ranges::any_of(nodes, [&](const auto& node) { return fs::equivalent(node.folder, folder, ignored); });
+}
+
+// An RPC service accepts clients by the files of whichever of its nodes is up, so these nodes must agree.
+Result<Nodes> load_affected_nodes(const PkiChange& command) {
+  const auto folders = node_folders(command.folder);
+  if (!folders) return command.needs_nodes ? Result<Nodes>(pass(folders)) : Nodes();
+  for (const std::string& folder : *folders)
+    if (const auto recovered = recover_journaled_files(folder); !recovered) return pass(recovered);
+  auto nodes = nodes_in(command.folder);
+  if (!nodes || command.scope != PkiScope::trust) return nodes;
+  for (const std::string& folder : *folders)
+    for (const LocalProcess& member : nodes_of_site(site_of(folder))) {
+      if (includes_node(*nodes, member.folder)) continue;
+      auto config = node::load_node_config(member.folder);
+      if (!config) return pass(config);
+      nodes->push_back(std::move(*config));
+    }
+  return nodes;
+}
+
+void note_unchanged_siblings(const fs::path& folder, const Nodes& nodes, CertificateReport& report) {
+  if (!includes_node(nodes, folder)) return;
+  std::vector<std::string> names;
+  for (const std::string& sibling : chain_nodes(folder.parent_path()).value_or(std::vector<std::string>()))
+    if (!includes_node(nodes, sibling)) names.push_back(folder_name(sibling));
+  if (!names.empty())
+    report.next.push_back(fmt::format("{} did not get this change: run the command for {}", fmt::join(names, ", "),
+                                      folder.parent_path().string()));
+}
+
+std::vector<std::string> encode_resume_state(const fs::path& base, const Nodes& nodes,
+                                             const CertificateReport& report) {
+  std::vector<std::string> state;
+  std::error_code ignored;
+  for (const node::NodeConfig& node : nodes)
+    state.push_back(fmt::format("{}{}", kNodeTag, fs::proximate(node.folder, base, ignored).string()));
+  for (const std::string& line : report.done) state.push_back(fmt::format("{}{}", kDoneTag, line));
+  for (const std::string& line : report.next) state.push_back(fmt::format("{}{}", kNextTag, line));
+  return state;
+}
+
+// The journal has put the files in place. This has the nodes reload, and returns the report that was never printed.
+CertificateReport resume_pki_change(const fs::path& base, const JournalRecord& record) {
+  CertificateReport report{.done = {"finished the interrupted command: " + record.operation}};
+  Nodes nodes;
+  for (const std::string& line : record.state) {
+    if (line.starts_with(kDoneTag)) report.done.push_back(line.substr(kDoneTag.size()));
+    if (line.starts_with(kNextTag)) report.next.push_back(line.substr(kNextTag.size()));
+    if (!line.starts_with(kNodeTag)) continue;
+    std::error_code ignored;
+    auto config = node::load_node_config(fs::weakly_canonical(base / line.substr(kNodeTag.size()), ignored));
+    if (config) nodes.push_back(std::move(*config));
+    else report.next.push_back("send SIGHUP to this node yourself: " + config.error().text);
+  }
+  report.tell(nodes);
+  return report;
+}
+
+}  // namespace
+
+Result<CertificateReport> run_pki_change(const PkiChange& command, const PkiPlanner& plan) {
+  std::error_code failed;
+  const fs::path folder = fs::canonical(command.folder, failed);
+  if (failed) return fail(Code::io, "{} cannot be opened: {}", command.folder, failed.message());
+  if (const auto found = node_folders(command.folder); !found && command.needs_nodes) return pass(found);
+  const fs::path base = journal_directory(folder);
+  const std::string operation =
+      base == folder ? command.operation : fmt::format("{} in {}", command.operation, folder.filename().string());
+  auto journal = ChangeJournal::open(base, "certificates");
+  if (!journal) return pass(journal);
+  CertificateReport report;
+  if (const auto interrupted = journal->pending()) {
+    CertificateReport resumed = resume_pki_change(base, *interrupted);
+    if (interrupted->operation != operation) {
+      report = {.done = std::move(resumed.done), .next = std::move(resumed.next)};
+    } else if (command.runs_once) {
+      journal->finish();
+      return resumed;
+    }
+  }
+  auto nodes = load_affected_nodes(command);
+  if (!nodes) return pass(nodes);
+  CertificateChange change;
+  if (const auto planned = plan(*nodes, change, report); !planned) return pass(planned);
+  if (command.scope == PkiScope::trust) note_unchanged_siblings(folder, *nodes, report);
+  if (command.scope == PkiScope::files) nodes->clear();
+  const auto validate = [&] {
+    auto valid = validate_staged_tls(*nodes);
+    return valid && !command.force ? check_staged_trust_keeps_quorums(*nodes, report) : valid;
+  };
+  const auto committed =
+      journal->commit(operation, encode_resume_state(base, *nodes, report), change.files(), validate);
+  if (!committed) return pass(committed);
+  if (command.scope == PkiScope::certificates) report.tell_of_own_certificates(*nodes);
+  else report.tell(*nodes);
+  journal->finish();
+  return report;
+}
+
+}  // namespace hanse::admin

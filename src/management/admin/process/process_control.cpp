@@ -1,0 +1,260 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/process/process_control.hpp"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <csignal>
+#include <cstring>
+#include <filesystem>
+#include <thread>
+
+#include "base/temporary_folder.hpp"
+#include "management/admin/client/node_client.hpp"
+#include "management/admin/process/node_process.hpp"
+#include "management/admin/site/site_health.hpp"
+#include "management/admin/site/site_standby.hpp"
+#include "node/folder/group_status.hpp"
+#include "os/files.hpp"
+#include "os/process.hpp"
+
+namespace hanse::admin {
+namespace {
+
+namespace fs = std::filesystem;
+using std::chrono::seconds;
+
+constexpr auto kPollEvery = std::chrono::milliseconds(20);
+constexpr seconds kStopWithin{15}, kKilledWithin{5}, kLinkedWithin{10};
+constexpr std::size_t kShownLines = 12;
+
+bool holds_within(seconds limit, const std::function<bool()>& holds) {
+  const auto deadline = std::chrono::steady_clock::now() + limit;
+  while (!holds()) {
+    if (std::chrono::steady_clock::now() > deadline) return false;
+    std::this_thread::sleep_for(kPollEvery);
+  }
+  return true;
+}
+
+// What the process wrote before it could open its log, or at its end.
+std::string output_file(const std::string& folder) { return folder + "/log/node.out"; }
+
+std::string last_lines(const std::string& path) {
+  const auto text = read_small_file(path);
+  if (!text || text->empty()) return {};
+  std::size_t at = text->size() - (text->back() == '\n');
+  for (std::size_t lines = 0; lines < kShownLines && at != 0 && at != text->npos; ++lines)
+    at = text->rfind('\n', at - 1);
+  return fmt::format("\n--- {}\n{}", path, std::string_view(*text).substr(at == text->npos || at == 0 ? 0 : at + 1));
+}
+
+std::string end_of_log(const LocalProcess& process) {
+  const auto config = load_process_config(process);
+  return config ? last_lines(config->log.file) : "";
+}
+
+// In a process group of its own, so that the terminal's Ctrl-C does not reach it. Not in a session of its own: Linux
+// shares processors out among sessions first (sched(7), autogroups), and of a chain's nodes that share a few under
+// load, now one and now another would stand still for a quarter of a second, long enough for a view change.
+Result<pid_t> spawn(const std::vector<std::string>& argv, const std::string& output) {
+  auto pid = spawn_process({.argv = argv,
+                            .executable = argv.front(),
+                            .files = {{.path = "/dev/null", .flags = O_RDONLY},
+                                      {.path = output, .flags = O_WRONLY | O_CREAT | O_TRUNC, .mode = 0644},
+                                      {.descriptor = STDOUT_FILENO}},
+                            .closes_other_files = false,
+                            .signals = ChildSignals::inherit,
+                            .has_own_process_group = true});
+  if (!pid) return fail(Code::io, "{} cannot be started: {}", argv.front(), pid.error().text);
+  return pid;
+}
+
+Result<pid_t> launch(const LocalProcess& process, const std::string& program) {
+  std::error_code failed;
+  fs::create_directories(process.folder + "/log", failed);
+  return spawn(
+      {program.empty() ? fs::read_symlink("/proc/self/exe", failed).string() : program,
+       std::string(site::name_of(is_node(process.role) ? Role::node : process.role)), "run", "--dir", process.folder},
+      output_file(process.folder));
+}
+
+// A child that nobody has waited for yet still owns its number.
+void end_child(pid_t pid) {
+  const auto has_ended = [pid] { return ::waitpid(pid, nullptr, WNOHANG) != 0; };
+  ::kill(pid, SIGTERM);
+  if (holds_within(kStopWithin, has_ended)) return;
+  ::kill(pid, SIGKILL);
+  holds_within(kKilledWithin, has_ended);
+}
+
+// One that ran already may hang, or be of a release that does not tell when it serves.
+bool serves(const LocalProcess& process) {
+  if (!process.was_running) return is_serving(process.folder);
+  if (const auto air = node::load_node_config(process.folder); air && !air->site.has_services()) {
+    const auto url = native_url(*air);
+    return !url || answers(*url, first_running_group(*air).id);
+  }
+  const auto config = load_process_config(process);
+  return config && is_serving(process.folder) && (!has_console(config->rpc) || ask_metrics(config->rpc));
+}
+
+// Empty: it serves. None: not yet. One that ran already may have been about to end.
+std::optional<std::string> advance_start(LocalProcess& process, const std::string& program) {
+  if (process.was_running ? !running_process(process.folder) : process.pid == 0) {
+    const auto pid = launch(process, program);
+    process.was_running = false;
+    process.pid = pid.value_or(0);
+    return pid ? std::nullopt : std::optional(pid.error().text);
+  }
+  if (!process.was_running && ::waitpid(process.pid, nullptr, WNOHANG) == process.pid) {
+    // A process that an interrupted command had launched may have taken the directory's lock first.
+    process.pid = running_process(process.folder).value_or(0);
+    process.was_running = process.pid != 0;
+    if (process.was_running) return std::nullopt;
+    return fmt::format("stopped while it started{}{}", end_of_log(process), last_lines(output_file(process.folder)));
+  }
+  return serves(process) ? std::optional<std::string>("") : std::nullopt;
+}
+
+// The nodes, or the services, that have no problem so far.
+void start_together(std::span<LocalProcess> all, bool nodes, const StartOptions& options,
+                    std::vector<std::string>& problems) {
+  std::set<std::size_t> waiting;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    if (is_node(all[i].role) != nodes || !problems[i].empty()) continue;
+    if (const auto config = load_process_config(all[i])) waiting.insert(i);
+    else problems[i] = config.error().text;
+  }
+  holds_within(seconds(options.within_s), [&] {
+    std::erase_if(waiting, [&](std::size_t i) {
+      const auto outcome = advance_start(all[i], options.program);
+      problems[i] = outcome.value_or("");
+      return outcome.has_value();
+    });
+    return waiting.empty();
+  });
+  for (const std::size_t i : waiting)
+    problems[i] = fmt::format("runs (process {}) but does not answer{}", all[i].pid, end_of_log(all[i]));
+}
+
+// A missing link is the service's problem, or the node's where only that one was to be started.
+void wait_for_links(std::span<const LocalProcess> all, seconds limit, std::vector<std::string>& problems) {
+  std::vector<std::pair<std::size_t, LocalProcess>> waiting;  // whose problem it would be, and the service
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    if (!problems[i].empty()) continue;
+    if (all[i].role != Role::node) waiting.emplace_back(i, all[i]);
+    else
+      for (const LocalProcess& service : services_in(site_of(all[i].folder)))
+        if (service.pid != 0 && std::ranges::count(all, service.pid, &LocalProcess::pid) == 0)
+          waiting.emplace_back(i, service);
+  }
+  holds_within(limit, [&] {
+    std::erase_if(waiting, [](const auto& one) { return check_linked(one.second).has_value(); });
+    return waiting.empty();
+  });
+  for (const auto& [i, service] : waiting)
+    if (const auto linked = check_linked(service); !linked)
+      problems[i] = fmt::format("runs, but {} is not linked: {}", service.name, linked.error().text);
+}
+
+}  // namespace
+
+std::vector<std::string> start_each(std::span<LocalProcess> processes, const StartOptions& options) {
+  std::vector<std::string> problems(processes.size());
+  start_together(processes, true, options, problems);
+  std::set<std::string> failed, running;  // sites, by their nodes
+  for (const LocalProcess& one : processes)
+    if (is_node(one.role)) (one.pid == 0 ? failed : running).insert(site_of(one.folder));
+  for (std::size_t i = 0; i < processes.size(); ++i) {
+    if (is_node(processes[i].role) || processes[i].pid != 0) continue;
+    const std::string home = site_of(processes[i].folder);
+    if (failed.contains(home) && !running.contains(home)) problems[i] = "not started, because its node does not run";
+  }
+  start_together(processes, false, options, problems);
+  wait_for_links(processes, std::min(kLinkedWithin, seconds(options.within_s)), problems);
+  return problems;
+}
+
+Result<void> start_all(std::span<LocalProcess> processes, const StartOptions& options) {
+  const std::vector<std::string> problems = start_each(processes, options);
+  const auto failed = std::ranges::find_if(problems, [](const std::string& problem) { return !problem.empty(); });
+  if (failed == problems.end()) return {};
+  for (LocalProcess& one : processes)
+    if (!one.was_running && one.pid != 0) end_child(std::exchange(one.pid, 0));
+  return fail(Code::internal, "{} {}", label_of(processes[static_cast<std::size_t>(failed - problems.begin())]),
+              *failed);
+}
+
+Result<std::vector<std::string_view>> stop_all(std::span<const LocalProcess> processes) {
+  std::vector<std::string_view> outcomes(processes.size(), "not running");
+  const std::array order{Role::rpc, Role::gateway, Role::executor, Role::standby, Role::node};
+  // A primary goes last, or the other process would take over.
+  std::vector<Role> stages;
+  for (const LocalProcess& process : processes) {
+    const LocalProcess current = process_at(process.folder, process.role);
+    Role stage = process.role;
+    if (stage == Role::standby && leads(current)) stage = Role::node;
+    else if (stage == Role::node && stands_by(current)) stage = Role::standby;
+    stages.push_back(stage);
+  }
+  for (const Role role : order) {
+    std::vector<std::size_t> told;
+    for (std::size_t i = 0; i < processes.size(); ++i) {
+      const auto pid = stages[i] == role ? running_process(processes[i].folder) : std::nullopt;
+      if (!pid) continue;
+      if (::kill(*pid, SIGTERM) != 0 && errno == EPERM)
+        return fail(Code::refused, "{} runs as another user: sudo kill {}", label_of(processes[i]), *pid);
+      told.push_back(i);
+    }
+    for (const std::size_t i : told) {
+      const LocalProcess& process = processes[i];
+      const auto is_gone = [&] { return !running_process(process.folder); };
+      outcomes[i] = "stopped";
+      if (holds_within(kStopWithin, is_gone)) continue;
+      if (const auto pid = running_process(process.folder)) ::kill(*pid, SIGKILL);
+      if (!holds_within(kKilledWithin, is_gone))
+        return fail(Code::timeout, "{} (process {}) does not stop", label_of(process), process.pid);
+      outcomes[i] = "killed";
+    }
+  }
+  return outcomes;
+}
+
+Result<void> restart_process(LocalProcess& process, const StartOptions& options) {
+  if (const auto stopped = stop_all(std::span(&process, 1)); !stopped) return pass(stopped);
+  process.pid = 0, process.was_running = false;
+  const std::vector<std::string> problems = start_each(std::span(&process, 1), options);
+  if (problems.front().empty()) return {};
+  return fail(Code::internal, "{} {}", label_of(process), problems.front());
+}
+
+Result<void> check_restartable(const LocalProcess& process) {
+  if (process.pid == 0) return {};
+  const std::string groups = read_small_file(fmt::format("/proc/{}/cgroup", process.pid)).value_or("");
+  for (const char* unit : {"/hanse@", "/hanse-rpc@", "/hanse-gateway@", "/hanse-executor@"})
+    if (const std::size_t at = groups.find(unit); at != groups.npos)
+      return fail(Code::refused, "systemd runs {} as {}: stop and start it with systemctl", label_of(process),
+                  groups.substr(at + 1, groups.find('\n', at) - at - 1));
+  struct stat owner{};
+  if (::stat(fmt::format("/proc/{}", process.pid).c_str(), &owner) == 0 && owner.st_uid != ::geteuid())
+    return fail(Code::refused, "{} runs as another user: sudo -u '#{}' hanse …", label_of(process), owner.st_uid);
+  return {};
+}
+
+Result<void> check_program(const std::string& program) {
+  const TemporaryFolder folder("program");
+  const std::string output = (folder.path() / "output").string();
+  const auto pid = spawn({program, "rpc", "run", "--help"}, output);
+  if (!pid) return pass(pid);
+  if (!holds_within(kStopWithin, [&] { return ::waitpid(*pid, nullptr, WNOHANG) != 0; })) end_child(*pid);
+  if (read_small_file(output).value_or("").contains("hanse rpc run")) return {};
+  return fail(Code::not_supported, "{} is not a hanse program that can run a site{}", program, last_lines(output));
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,282 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/site/site_change.hpp"
+
+#include <fcntl.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <csignal>
+#include <filesystem>
+
+#include "base/text_encoding.hpp"
+#include "management/admin/pki/change_journal.hpp"
+#include "management/admin/process/node_process.hpp"
+#include "management/admin/site/pair_checks.hpp"
+#include "management/admin/process/process_control.hpp"
+#include "management/admin/site/site_health.hpp"
+#include "management/admin/site/site_journal.hpp"
+#include "management/admin/process/stop_warning.hpp"
+#include "node/folder/promotion.hpp"
+#include "os/files.hpp"
+
+namespace hanse::admin {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr unsigned kReadyAfterResumeS = 10;
+
+Result<void> check_possible(const SiteChange& change) {
+  std::error_code ignored;
+  for (const std::string& folder : change.new_folders)
+    if (fs::exists(fs::symlink_status(folder, ignored)))
+      return fail(Code::io, "{} exists already: move it away", folder);
+  for (const Processes* list : {&change.stops, &change.restarts})
+    for (const LocalProcess& process : *list)
+      if (auto good = check_restartable(process); !good) return good;
+  return {};
+}
+
+void retire_folder(const fs::path& folder, CertificateReport& report) {
+  std::error_code failed;
+  if (!fs::exists(folder, failed)) return;
+  const fs::path first = folder.parent_path() / "removed" / folder.filename();
+  fs::path target = first;
+  for (int count = 2; fs::exists(target, failed); ++count) target = fmt::format("{}.{}", first.string(), count);
+  fs::create_directories(target.parent_path(), failed);
+  fs::rename(folder, target, failed);
+  if (failed)
+    report.next.push_back(fmt::format("delete {}, which cannot be moved: {}", folder.string(), failed.message()));
+  else report.done.push_back(fmt::format("{} is out of use and may be deleted", target.string()));
+}
+
+// A process in `restarts` that neither ran when the change was planned nor runs now stays stopped.
+Result<void> start_processes(const SiteJournal& steps) {
+  const StartOptions options{.program = steps.program};
+  for (LocalProcess process : steps.restarts) {
+    const pid_t pid = running_process(process.folder).value_or(0);
+    const bool is_untouched = pid == process.pid;
+    if (is_untouched && (pid == 0 || !steps.is_committed)) continue;
+    if (auto started = restart_process(process, options); !started) return started;
+  }
+  Processes starts;
+  for (const LocalProcess& process : steps.starts) starts.push_back(process_at(process.folder, process.role));
+  return start_all(starts, options);
+}
+
+CertificateReport reload_and_retire(const SiteJournal& steps) {
+  CertificateReport report{.done = steps.done, .next = steps.next};
+  for (const Processes* list : {&steps.restarts, &steps.starts})
+    for (const LocalProcess& process : *list)
+      if (const auto pid = running_process(process.folder))
+        report.done.push_back(fmt::format("{} runs as process {}", process.name, *pid));
+  for (const LocalProcess& process : steps.reloads) reload_process(process, report);
+  for (const std::string& folder : steps.retired_folders) retire_folder(folder, report);
+  return report;
+}
+
+SiteJournal steps_to_complete(const SiteChange& change, const std::string& command) {
+  return {.command = command,
+          .is_committed = true,
+          .removes_standby = change.removes_standby,
+          .stops = change.stops,
+          .restarts = change.restarts,
+          .starts = change.starts,
+          .reloads = change.reloads,
+          .retired_folders = change.retired_folders,
+          .done = change.report.done,
+          .next = change.report.next};
+}
+
+SiteJournal steps_to_undo(const SiteChange& change, const std::string& command) {
+  SiteJournal steps{.command = command,
+                    .removes_standby = change.removes_standby,
+                    .restarts = change.restarts,
+                    .starts = change.stops,
+                    .retired_folders = change.new_folders};
+  std::erase_if(steps.starts, [](const LocalProcess& process) { return process.pid == 0; });
+  // A process that has received SIGTERM may still respond, so it is stopped before it is started.
+  steps.stops = steps.starts;
+  return steps;
+}
+
+Result<void> allow_standby_to_start(const std::string& site, SiteJournal& undo) {
+  if (!undo.removes_standby) return {};
+  undo.removes_standby = false;
+  return write_site_journal(site, undo);
+}
+
+// Restores the directories and processes of a change whose files are as they were before.
+Result<void> undo_change(const std::string& site, SiteJournal undo) {
+  std::error_code ignored;
+  for (const std::string& folder : undo.retired_folders) fs::remove_all(folder, ignored);
+  if (auto allowed = allow_standby_to_start(site, undo); !allowed) return allowed;
+  if (auto started = start_processes(undo); !started) return started;
+  return remove_site_journal(site);
+}
+
+std::unexpected<Error> describe_failed_change(const Error& cause, const Result<void>& undone) {
+  return fail(cause.code, "{}\n{}", trimmed(cause.text),
+              undone ? "Everything is as it was before." : "Going back failed too: " + undone.error().text);
+}
+
+Result<void> stop_for_change(const SiteChange& change, const std::string& site) {
+  if (const auto stopped = stop_all(change.stops); !stopped) return pass(stopped);
+  if (!change.removes_standby) return {};
+  // The standby could have taken over since the change was planned. Now that both are stopped, it no longer can.
+  const auto home = load_node(site);
+  return home ? check_may_remove_standby(*home) : pass(home);
+}
+
+// Processes may have been started since the command was interrupted, also by systemd.
+Result<void> stop_for_resuming(SiteJournal& steps) {
+  for (const Processes* list : {&steps.stops, &steps.restarts})
+    for (const LocalProcess& process : *list)
+      if (auto ours = check_restartable(process_at(process.folder, process.role)); !ours) return ours;
+  for (const LocalProcess& process : steps.stops)
+    if (running_process(process.folder) && std::ranges::count(steps.retired_folders, process.folder) == 0 &&
+        std::ranges::count(steps.starts, process.folder, &LocalProcess::folder) == 0 &&
+        std::ranges::count(steps.restarts, process.folder, &LocalProcess::folder) == 0)
+      steps.starts.push_back(process);
+  const auto stopped = stop_all(steps.stops);
+  return stopped ? Result<void>() : pass(stopped);
+}
+
+// Restarting a node for a second time would make its standby take over. Such a node is only waited for.
+void skip_restarted_nodes(SiteJournal& steps) {
+  for (LocalProcess& process : std::exchange(steps.restarts, {})) {
+    const auto pid = running_process(process.folder);
+    const bool has_restarted = is_node(process.role) && pid && *pid != process.pid;
+    (has_restarted ? steps.starts : steps.restarts).push_back(std::move(process));
+  }
+}
+
+// The journal is removed even if a process does not start: it must not block the command that would fix the cause.
+Result<Answer> conclude_change(const std::string& site, const SiteJournal& steps, const Result<void>& started) {
+  const CertificateReport report = reload_and_retire(steps);
+  if (const auto removed = remove_site_journal(site); !removed) return pass(removed);
+  if (started) return report.answer();
+  return fail(started.error().code,
+              "{}\n`hanse {}` has changed all its files. Fix the cause, then stop and start the site",
+              trimmed(started.error().text), steps.command);
+}
+
+// Brings back the processes of a command that had not committed. The journal keeps the command's name.
+Result<void> restore_processes(const std::string& site, SiteJournal steps) {
+  if (auto allowed = allow_standby_to_start(site, steps); !allowed) return allowed;
+  auto started = start_processes(steps);
+  reload_and_retire(steps);
+  if (started) started = wait_until_ready(steps.starts, kReadyAfterResumeS);
+  if (!started) fmt::print(stderr, "warning: {}\n", started.error().text);
+  return write_site_journal(site, {.command = steps.command, .old_primary = steps.old_primary});
+}
+
+// Returns an answer if the journal's steps have completed `command`.
+Result<std::optional<Answer>> resume_site_journal(const std::string& site, const std::string& command) {
+  if (const auto finished = recover_journaled_files(site); !finished) return pass(finished);
+  auto steps = read_site_journal(site);
+  if (!steps) return pass(steps);
+  if (steps->command.empty()) return std::nullopt;
+  if (const auto stopped = stop_for_resuming(*steps); !stopped)
+    return fail(stopped.error().code, "the interrupted `hanse {}` cannot be finished: {}", steps->command,
+                stopped.error().text);
+  if (!steps->is_committed) {
+    if (const auto restored = restore_processes(site, *steps); !restored) return pass(restored);
+    if (steps->command != command)
+      fmt::print(stderr, "warning: `hanse {}` was interrupted in {}: run it again\n", steps->command, site);
+    return std::nullopt;
+  }
+  skip_restarted_nodes(*steps);
+  auto answer = conclude_change(site, *steps, start_processes(*steps));
+  if (!answer) return pass(answer);
+  if (steps->command == command) return std::move(*answer);
+  fmt::print(stderr, "finished the interrupted `hanse {}`:\n{}", steps->command, answer->text);
+  return std::nullopt;
+}
+
+// The command itself says best what is wrong with a folder that cannot be opened.
+Result<Answer> with_site_locked(const std::string& site, const std::function<Result<Answer>()>& action) {
+  const int descriptor = ::open(site.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+  if (descriptor < 0) return action();
+  const bool is_held = ::flock(descriptor, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK;
+  Result<Answer> answer =
+      is_held ? fail(Code::in_use, "another `hanse site` command, or `hanse group`, is changing {}: wait for it", site)
+              : action();
+  ::close(descriptor);
+  return answer;
+}
+
+}  // namespace
+
+Result<void> SiteChange::edit(const LocalProcess& process, const std::vector<ConfigEdit>& edits) {
+  std::error_code failed;
+  const std::string file = fs::weakly_canonical(process.folder + "/config.ini", failed).string();
+  const auto saved = read_small_file(file);
+  if (!saved) return pass(saved);
+  auto text = edit_config(*saved, file, edits);
+  if (!text) return pass(text);
+  if (is_node(process.role)) {
+    if (const auto read = node::parse_node_config(*text, process.folder); !read) return pass(read);
+  } else if (const auto read = node::parse_service_config(*text, process.folder); !read) {
+    return pass(read);
+  }
+  files.write(file, std::move(*text), static_cast<unsigned>(fs::status(file, failed).permissions() & fs::perms::all));
+  return {};
+}
+
+void reload_process(const LocalProcess& process, CertificateReport& report) {
+  const auto pid = running_process(process.folder);
+  if (pid && ::kill(*pid, SIGHUP) == 0) report.told.push_back(process.name);
+  else if (pid) report.next.push_back(fmt::format("{} runs as another user: sudo kill -HUP {}", process.name, *pid));
+}
+
+Result<Answer> apply_site_change(Result<SiteChange> change, const std::string& site, const std::string& command) {
+  if (!change) return pass(change);
+  if (const auto possible = check_possible(*change); !possible) return pass(possible);
+  const SiteJournal undo = steps_to_undo(*change, command), steps = steps_to_complete(*change, command);
+  auto old_files = change->files.inverse();
+  if (!old_files) return pass(old_files);
+  if (change->adds_standby) old_files->write(node::promotion_file(site), "0\n", kPublicMode);
+
+  Processes interrupted = change->stops;
+  std::ranges::copy(change->restarts, std::back_inserter(interrupted));
+  warn_of_lost_quorums(interrupted, "while the node restarts");
+  if (const auto begun = write_site_journal(site, undo); !begun) return pass(begun);
+  auto committed = stop_for_change(*change, site);
+  if (committed) committed = write_site_journal(site, steps, change->files.files());
+  if (!committed && read_site_journal(site).value_or(steps).is_committed)
+    return fail(committed.error().code, "{}\nThe change is half done: fix the cause and run the command again",
+                committed.error().text);
+  if (!committed) return describe_failed_change(committed.error(), undo_change(site, undo));
+
+  const auto started = start_processes(steps);
+  if (started || change->removes_standby) return conclude_change(site, steps, started);
+  auto undone = write_site_journal(site, undo, old_files->files());
+  if (undone) undone = undo_change(site, undo);
+  return describe_failed_change(started.error(), undone);
+}
+
+Result<Answer> apply_site_change(Result<SiteChange> change) {
+  if (!change) return pass(change);
+  if (const auto possible = check_possible(*change); !possible) return pass(possible);
+  if (const auto written = change->files.apply({}); !written) return pass(written);
+  return reload_and_retire(steps_to_complete(*change, "")).answer();
+}
+
+Result<Answer> run_site_command(const std::set<std::string>& sites, const std::string& command,
+                                const std::function<Result<Answer>()>& action) {
+  std::function<Result<Answer>()> run = [&]() -> Result<Answer> {
+    for (const std::string& site : sites) {
+      const auto resumed = resume_site_journal(site, command);
+      if (!resumed) return pass(resumed);
+      if (const std::optional<Answer>& answer = *resumed) return *answer;
+    }
+    return action();
+  };
+  for (const std::string& site : sites) run = [site, inner = std::move(run)] { return with_site_locked(site, inner); };
+  return run();
+}
+
+}  // namespace hanse::admin

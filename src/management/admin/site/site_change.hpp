@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// A change to a site, planned in full before anything is touched, and then made whole or not at all. The
+// site's journal (site_journal.hpp) lets the next command finish a change that was interrupted.
+#pragma once
+
+#include <set>
+
+#include "management/admin/pki/certificate_files.hpp"
+#include "management/admin/chain/config_text.hpp"
+#include "management/admin/site/site_folder.hpp"
+
+namespace hanse::admin {
+
+// The members stand in the order in which they are carried out.
+struct SiteChange {
+  std::vector<std::string> new_folders;  // which must not exist yet
+  Processes stops;
+  CertificateChange files;
+  Processes restarts;  // one at a time, and only those that run
+  Processes starts;
+  Processes reloads;                         // by SIGHUP
+  std::vector<std::string> retired_folders;  // are moved into removed/ beside them
+  CertificateReport report;
+  // A node marks its databases when it joins or leaves a pair, so putting its files back does not undo either.
+  bool adds_standby = false, removes_standby = false;
+
+  // Plans edits of a process's config.ini. Errors: io, and what the process would say of the result.
+  Result<void> edit(const LocalProcess& process, const std::vector<ConfigEdit>& edits);
+};
+
+// Sends SIGHUP to the process if it runs, or notes in `report` that the operator has to.
+void reload_process(const LocalProcess& process, CertificateReport& report);
+
+// Carries out the change as `command`, such as "site add rpc DIR", under the journal of the directory `site`. If a
+// process does not start, the files are put back and the processes that ran before run again.
+Result<Answer> apply_site_change(Result<SiteChange> change, const std::string& site, const std::string& command);
+// Carries out a change that stops and starts no process, without a journal: while a site is being created.
+Result<Answer> apply_site_change(Result<SiteChange> change);
+
+// Locks the sites against other commands, carries out the steps that their journals have left, and runs `action`. If
+// those steps have completed `command` itself, it returns their report instead. Errors: in_use, and those of the steps.
+Result<Answer> run_site_command(const std::set<std::string>& sites, const std::string& command,
+                                const std::function<Result<Answer>()>& action);
+
+}  // namespace hanse::admin

@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/site/site_health.hpp"
+
+#include <algorithm>
+#include <ctime>
+#include <future>
+#include <thread>
+
+#include "crypto/x509/x509.hpp"
+#include "keys/certificate_files.hpp"
+#include "management/admin/pki/certificate_files.hpp"
+#include "management/admin/name_list.hpp"
+#include "management/admin/process/node_process.hpp"
+#include "management/admin/site/site_journal.hpp"
+#include "management/admin/site/site_standby.hpp"
+
+namespace hanse::admin {
+namespace {
+
+constexpr std::int64_t kExpiryWarningS = std::int64_t{30} * 86'400;
+
+bool prevents_readiness(const NodeProblem& problem) {
+  return problem.severity == "not_ready" || problem.severity == "stopped";
+}
+
+void add_expiry(const std::string& file, const std::string& fix, std::vector<NodeProblem>& problems) {
+  const auto certificate = x509::load_certificate(file);
+  if (!certificate) return problems.push_back({"", "certificate", "error", certificate.error().text, fix});
+  const std::int64_t left_s = certificate->valid_until_s - std::time(nullptr);
+  if (left_s > kExpiryWarningS) return;
+  problems.push_back({"", "certificate", left_s > 0 ? "warning" : "error",
+                      fmt::format("the site certificate {} {} on {}", file, left_s > 0 ? "expires" : "expired",
+                                  date_of(certificate->valid_until_s)),
+                      fix});
+}
+
+// A node's metrics remember services that were removed, and do not know those that never came.
+void complete_links_of_node(ProcessHealth& health) {
+  std::erase_if(health.links, [](const auto& link) { return !link.second; });
+  if (health.leads == false) return;  // services link with the primary
+  const std::string home = site_of(health.process.folder);
+  const Processes here = services_in(home);
+  for (const std::string& name : certified_names(home)) {
+    if (!service_role_in(name)) continue;
+    const bool is_down = health.links.try_emplace(name, false).second;
+    if (is_down && !health.build.empty() && std::ranges::count(here, name, &LocalProcess::name) == 0)
+      health.problems.push_back({"", "site_link", "warning", name + ", whose folder is elsewhere, is not linked",
+                                 fmt::format("start it there, or: hanse site remove {} {}", home, name)});
+  }
+}
+
+void ask_process(ProcessHealth& health) {
+  const rpc::RpcConfig& console = health.config.rpc;
+  const auto page = ask_metrics(console);
+  const auto problems = page ? ask_problems(console) : pass(page);
+  if (!problems && !has_console(console))
+    return health.problems.push_back(
+        {"", "health", "warning", problems.error().text, "set it in config.ini and start the process again"});
+  if (!problems)
+    return health.problems.push_back({"", "health", "stopped", "runs but does not answer: " + problems.error().text,
+                                      fmt::format("look at its log: hanse site log {}", health.process.folder)});
+  health.is_ready = std::ranges::none_of(*problems, prevents_readiness);
+  std::ranges::copy(*problems, std::back_inserter(health.problems));
+  if (const auto builds = samples_in(*page, "hanse_build_info"); !builds.empty()) health.build = builds.begin()->first;
+  for (const auto& [to, count] : samples_in(*page, "hanse_link_up")) health.links[to] = count > 0;
+  if (const auto primary = samples_in(*page, "hanse_failover_primary"); !primary.empty())
+    health.leads = primary.begin()->second > 0;
+  health.is_in_step = samples_in(*page, "hanse_standby_in_step")[""] > 0;
+  if (const auto blocks = samples_in(*page, "hanse_block_number"); !blocks.empty())
+    health.block_number = blocks.begin()->second;
+  const auto peers = samples_in(*page, is_node(health.process.role) ? "hanse_peers" : "hanse_gateway_sessions");
+  if (!peers.empty()) health.peer_count = static_cast<std::uint64_t>(peers.begin()->second);
+}
+
+// Finds what an edit of config.ini, or an interrupted removal by an older version, leaves behind.
+void add_pair_mismatch(const LocalProcess& standby, std::vector<NodeProblem>& problems) {
+  const auto home = other_member(standby.folder);
+  if (!home || role_of_folder(standby.folder) != Role::standby) return;
+  const std::vector<std::string> certified = certified_names(home->folder);
+  const bool is_revoked = !certified.empty() && std::ranges::count(certified, standby.name) == 0;
+  if (home->config.failover.port && !is_revoked) return;
+  problems.push_back({"", "failover", "error",
+                      is_revoked ? "the standby is half removed: its certificate is revoked"
+                                 : "the standby is half removed: the node's config.ini has no [failover]",
+                      fmt::format("hanse site remove {} {}", home->folder, standby.name)});
+}
+
+ProcessHealth health_of_one(const LocalProcess& process) {
+  ProcessHealth health{.process = process};
+  if (process.pid == 0)
+    health.problems.push_back(
+        {"", "not_running", "stopped", "does not run",
+         fmt::format("hanse chain start {}", process.role == Role::node ? process.folder : site_of(process.folder))});
+  if (const auto unfinished = find_unfinished_command(process.folder)) health.problems.push_back(*unfinished);
+  if (process.role == Role::standby) add_pair_mismatch(process, health.problems);
+  const auto config = load_process_config(process);
+  if (!config) {
+    health.problems.push_back({"", "config", "error", config.error().text, "put config.ini right"});
+    return health;
+  }
+  health.config = *config;
+  if (process.pid != 0) ask_process(health);
+  if (health.build.empty())
+    for (const std::string& address : config->nodes) health.links[address] = false;
+  const auto& link = config->link;
+  if (!link) return health;
+  if (is_node(process.role)) complete_links_of_node(health);
+  const std::string home = site_of(process.folder);
+  if (const auto stale = process.role == Role::standby ? stale_files(process) : std::vector<std::string>();
+      !stale.empty())
+    health.problems.push_back(
+        {"", "failover", "warning", "its files differ from the node's: " + some_of(stale), "hanse site sync " + home});
+  add_expiry(link->cert_file,
+             role_of_folder(home) == Role::node
+                 ? "hanse site renew " + home
+                 : "replace this service: `hanse site add`, then `hanse site remove`, at the site's folder",
+             health.problems);
+  add_expiry(link->ca_file, "put the site's ca.crt back; `hanse site merge` and `split` make a new authority",
+             health.problems);
+  return health;
+}
+
+void add_port_collisions(ProcessHealth& health, const ProcessHealth& other) {
+  for (const ListenPort& own : health.config.ports)
+    for (const ListenPort& theirs : other.config.ports)
+      if (&own != &theirs && ports_collide(own, theirs))
+        health.problems.push_back(
+            {"", "port", "error",
+             fmt::format("port {} ({}) is also {} of {}", own.number, own.key, theirs.key, label_of(other.process)),
+             "give one of the two another port in its config.ini"});
+}
+
+}  // namespace
+
+std::vector<ProcessHealth> health_of(const Processes& processes) {
+  std::vector<std::future<ProcessHealth>> asked;
+  asked.reserve(processes.size());
+  for (const LocalProcess& one : processes) asked.push_back(std::async(std::launch::async, health_of_one, one));
+  std::vector<ProcessHealth> all;
+  all.reserve(asked.size());
+  for (auto& one : asked) all.push_back(one.get());
+  for (ProcessHealth& one : all)
+    for (const ProcessHealth& other : all) add_port_collisions(one, other);
+  return all;
+}
+
+Result<void> check_ready(const LocalProcess& process) {
+  if (!is_serving(process.folder)) return fail(Code::unreachable, "it does not run");
+  const auto config = load_process_config(process);
+  if (!config) return pass(config);
+  if (!has_console(config->rpc)) return {};
+  const auto problems = ask_problems(config->rpc);
+  if (!problems) return pass(problems);
+  const auto found = std::ranges::find_if(*problems, prevents_readiness);
+  if (found == problems->end()) return {};
+  return fail(Code::unreachable, "{}", found->text);
+}
+
+Result<void> wait_until_ready(const Processes& processes, unsigned within_s) {
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(within_s);
+  for (const LocalProcess& process : processes)
+    for (auto ready = check_ready(process); !ready; ready = check_ready(process)) {
+      if (std::chrono::steady_clock::now() > deadline)
+        return fail(Code::timeout, "{} is not ready after {} s: {}", label_of(process), within_s, ready.error().text);
+      std::this_thread::sleep_for(std::chrono::milliseconds(50));
+    }
+  return {};
+}
+
+// By /problems: the metric is up a moment before a gateway listens and an RPC service knows its groups.
+Result<void> check_linked(const LocalProcess& service) {
+  const auto config = node::load_service_config(service.folder);
+  if (!config || !has_console(config->rpc)) return {};
+  const auto problems = ask_problems(config->rpc);
+  if (!problems) return pass(problems);
+  for (const LocalProcess& process : nodes_of_site(site_of(service.folder))) {
+    const auto of_node = node::load_node_config(process.folder);
+    const auto place = of_node && is_serving(process.folder) ? place_in_service(*config, *of_node) : std::nullopt;
+    if (!place) continue;
+    const std::string address = config->nodes[*place] + ':';
+    for (const NodeProblem& one : *problems)
+      if (one.name == "site_link" && one.text.contains(address)) return fail(Code::unreachable, "{}", one.text);
+  }
+  return {};
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/site/site_log.hpp"
+
+#include <algorithm>
+#include <deque>
+#include <filesystem>
+#include <fstream>
+
+#include "base/text_encoding.hpp"
+#include "codec/json_writer.hpp"
+#include "management/admin/site/site_addresses.hpp"
+
+namespace hanse::admin {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::size_t kTimestampBytes = std::string_view("2030-01-31T23:59:59.999Z").size();
+
+struct MergedLine {
+  std::string time, process, text;
+};
+
+// Newest first: node.log, node.1.log, …
+std::vector<fs::path> log_files_of(const LocalProcess& process) {
+  const auto config = load_process_config(process);
+  const fs::path file = config ? config->log.file : process.folder + "/log/node.log";
+  if (file.empty()) return {fs::path(process.folder) / "log/node.out"};
+  std::vector<fs::path> files{file};
+  for (std::size_t age = 1; age <= LogConfig().file_count_max; ++age)
+    files.push_back(file.parent_path() / fmt::format("{}.{}{}", file.stem().string(), age, file.extension().string()));
+  return files;
+}
+
+// A line without a time has that of the line before it.
+std::deque<MergedLine> read_log_tail(std::istream& in, const std::string& label, const std::string& wanted,
+                                     std::size_t count_max) {
+  std::deque<MergedLine> lines;
+  std::string time;
+  for (std::string line; std::getline(in, line);) {
+    const bool has_time = line.size() > kTimestampBytes && line[kTimestampBytes - 1] == 'Z' && line[4] == '-';
+    if (has_time) time.assign(line, 0, kTimestampBytes);
+    if (!line.contains(wanted)) continue;
+    lines.push_back({time, label, line.substr(has_time ? kTimestampBytes + 1 : 0)});
+    if (lines.size() > count_max) lines.pop_front();
+  }
+  return lines;
+}
+
+Result<std::deque<MergedLine>> log_tail_of(const LocalProcess& process, const std::string& wanted,
+                                           std::size_t count_max) {
+  std::deque<MergedLine> lines;
+  for (const fs::path& file : log_files_of(process)) {
+    std::error_code failed;
+    if (lines.size() == count_max || (!fs::is_regular_file(file, failed) && failed != std::errc::permission_denied))
+      continue;
+    std::ifstream in(file);
+    if (!in) return fail(Code::io, "{} cannot be opened; does it belong to another user?", file.string());
+    const auto older = read_log_tail(in, label_of(process), wanted, count_max - lines.size());
+    std::copy(older.rbegin(), older.rend(), std::front_inserter(lines));
+  }
+  return lines;
+}
+
+}  // namespace
+
+Result<Answer> site_log(const std::string& folder, const std::string& call_id, std::size_t line_count_max) {
+  const auto processes = sites_in(folder);
+  if (!processes) return pass(processes);
+  const std::string wanted = call_id.empty() ? "" : fmt::format(" call={} ", call_id);
+  std::vector<MergedLine> lines;
+  bool is_cut = false;
+  for (const LocalProcess& process : *processes) {
+    auto tail = log_tail_of(process, wanted, line_count_max + 1);
+    if (!tail) return pass(tail);
+    std::ranges::move(*tail, std::back_inserter(lines));
+    std::ranges::stable_sort(lines, {}, &MergedLine::time);
+    if (lines.size() <= line_count_max) continue;
+    lines.erase(lines.begin(), lines.end() - static_cast<std::ptrdiff_t>(line_count_max));
+    is_cut = true;
+  }
+  Answer answer;
+  if (is_cut) answer.text = "(--lines shows earlier lines)\n";
+  if (lines.empty() && !call_id.empty())
+    answer.text =
+        "no line has this id; a call is logged when it is slow, fails, or has the HTTP header Hanse-Call with up to 40 "
+        "letters, digits and dashes";
+  JsonWriter json;
+  json.begin_object().key("truncated").boolean(is_cut).key("lines").begin_array();
+  for (const MergedLine& line : lines) {
+    answer.text += printable(fmt::format("{} {:<15} {}", line.time, line.process, line.text)) + '\n';
+    json.begin_object().key("time").text(line.time).key("process").text(line.process);
+    json.key("text").text(line.text).end_object();
+  }
+  answer.json = json.end_array().end_object().take();
+  return answer;
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The logs of a site's processes on this machine, with their rotated files, merged by time.
+#pragma once
+
+#include "management/cli/command.hpp"
+
+namespace hanse::admin {
+
+// The last `line_count_max` lines; with a `call_id` only those of that request. Errors: io.
+Result<Answer> site_log(const std::string& folder, const std::string& call_id, std::size_t line_count_max);
+
+}  // namespace hanse::admin

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/site/site_plans.hpp"
+
+#include "management/admin/name_list.hpp"
+#include "management/admin/site/site_authority.hpp"
+#include "management/admin/site/site_standby.hpp"
+
+namespace hanse::admin {
+
+Result<std::vector<LocalNode>> load_site_nodes(const std::string& folder) {
+  const auto named = load_single_node(folder);
+  if (!named) return pass(named);
+  if (!named->config.site.has_services())
+    return fail(Code::bad_config, "{0} is an Air node and has no services; `hanse site split {0}` makes it a site",
+                folder);
+  std::vector<LocalNode> nodes;
+  for (const LocalProcess& process : nodes_of_site(site_of(folder))) {
+    auto config = node::load_node_config(process.folder);
+    if (!config) return pass(config);
+    nodes.push_back({process, std::move(*config)});
+  }
+  if (nodes.empty()) return fail(Code::bad_config, "{}{} does not lead to a site's folder", folder, kHomeFile);
+  return nodes;
+}
+
+Result<void> make_site(const std::string& node_folder, const SitePlan& plan, PortAllocator::Busy busy) {
+  auto made = apply_site_change(plan_split(node_folder, plan, busy));
+  if (made && !plan.tikv.empty()) {
+    SiteChange change;
+    const auto edited = change.edit(
+        process_at(node_folder, Role::node),
+        {{"storage", "engine", "tikv"}, {"tikv", "endpoints", fmt::format("{}", fmt::join(plan.tikv, ", "))}});
+    made = edited ? apply_site_change(std::move(change)) : pass(edited);
+  }
+  for (std::size_t count = plan.count_of(Role::executor); made && count > 0; --count)
+    made = apply_site_change(plan_add_service(node_folder, Role::executor, plan.first_port, busy));
+  if (made && !plan.etcd.empty()) made = apply_site_change(plan_add_standby(node_folder, plan, busy));
+  return made ? Result<void>() : pass(made);
+}
+
+void note_remote_processes(const std::string& site_folder, const std::string& what, SiteChange& change) {
+  std::vector<std::string> names = certified_names(site_folder);
+  for (const LocalProcess& process : processes_of_site(site_folder)) std::erase(names, certified_name(process));
+  if (!names.empty()) change.report.next.push_back(fmt::format("on other machines ({}): {}", some_of(names), what));
+}
+
+Result<SiteChange> plan_renew(const std::string& folder, std::int64_t days) {
+  const auto nodes = load_site_nodes(folder);
+  if (!nodes) return pass(nodes);
+  const std::string& home = nodes->front().folder;
+  const auto authority = SiteAuthority::open(home);
+  if (!authority) return pass(authority);
+  SiteChange change;
+  for (const LocalProcess& process : processes_of_site(home))
+    if (const auto renewed = authority->renew(process, days, change); !renewed) return pass(renewed);
+  note_remote_processes(home, "nothing was renewed; replace each with `hanse site add` and `hanse site remove`",
+                        change);
+  return change;
+}
+
+}  // namespace hanse::admin

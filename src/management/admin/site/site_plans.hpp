@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What each command that changes a site would do. These functions read folders and change nothing; site_change.hpp
+// carries their plans out. A `first_port` of 0 stands for default_site_port().
+#pragma once
+
+#include "management/admin/chain/chain_files.hpp"
+#include "management/admin/chain/local_node.hpp"
+#include "management/admin/site/site_addresses.hpp"
+#include "management/admin/site/site_change.hpp"
+
+namespace hanse::admin {
+
+// site_grow.cpp
+Result<SiteChange> plan_split(const std::string& node_folder, const SitePlan& plan,
+                              PortAllocator::Busy busy = PortAllocator::Busy::skip);
+Result<SiteChange> plan_add_service(const std::string& folder, Role role, std::uint16_t first_port,
+                                    PortAllocator::Busy busy = PortAllocator::Busy::skip);
+Result<SiteChange> plan_add_node(const std::string& folder, const std::string& node_folder, std::uint16_t first_port);
+
+// site_shrink.cpp
+Result<SiteChange> plan_merge(const std::string& node_folder);
+Result<SiteChange> plan_remove(const std::string& folder, const std::string& name);  // a service, or a further node
+
+Result<SiteChange> plan_renew(const std::string& folder, std::int64_t days);
+
+// Plans and makes all that `plan` asks of an Air node that has never run.
+Result<void> make_site(const std::string& node_folder, const SitePlan& plan, PortAllocator::Busy busy);
+
+// The nodes of the site that a node's folder belongs to, its own node first. Errors: bad_config (an Air node), io.
+Result<std::vector<LocalNode>> load_site_nodes(const std::string& folder);
+// Tells the operator what is left to do for processes whose folders are on other machines.
+void note_remote_processes(const std::string& site_folder, const std::string& what, SiteChange& change);
+
+}  // namespace hanse::admin

@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include <algorithm>
+#include <filesystem>
+
+#include "base/config_file.hpp"
+#include "management/admin/name_list.hpp"
+#include "management/admin/site/site_authority.hpp"
+#include "management/admin/site/site_standby.hpp"
+
+namespace hanse::admin {
+namespace {
+
+void note_lost_address(const net::HostPort& listener, SiteChange& change) {
+  change.report.next.push_back(
+      fmt::format("members that have {} in [p2p] peers may take it out", net::to_text(listener)));
+}
+
+// The node takes its first gateway's address, and its settings for clients from `[rpc]` in `rpc_file`, if there is one.
+Result<void> return_to_air(const LocalNode& pro, const std::string& rpc_file, SiteChange& change) {
+  if (pro.config.failover.port || !standbys_in(pro.folder).empty())
+    return fail(Code::refused, "{0} has a standby: first `hanse site remove {0} {1}`", pro.folder, kStandbyName);
+  const std::vector<net::HostPort> listeners = p2p_listeners(pro.config);
+  std::vector<ConfigEdit> edits{{"p2p", "listen_host", listeners.front().host},
+                                {"p2p", "listen_port", std::to_string(listeners.front().port)}};
+  for (std::size_t i = 1; i < listeners.size(); ++i) note_lost_address(listeners[i], change);
+  if (rpc_file.empty()) {
+    change.report.next.emplace_back("no RPC service's folder is here: set the node's [rpc] native_port and web3_port");
+  } else {
+    auto file = ConfigFile::load(rpc_file);
+    if (!file) return pass(file);
+    for (const char* key :
+         {"listen_host", "native_port", "web3_port", "plain", "body_bytes_max", "allowed_origins", "allowed_hosts"})
+      if (auto value = file->find("rpc", key)) edits.push_back({"rpc", key, std::move(value)});
+    if (file->find("rpc", "ca"))
+      return fail(
+          Code::refused,
+          "{} has its own [rpc] ca, certificate and key: move them to the node first, or it would admit other clients",
+          rpc_file);
+  }
+  for (const char* key :
+       {"listen_host", "rpc_port", "gateway_port", "executor_port", "ca", "certificate", "key", "silence_ms"})
+    edits.push_back({"site", key, std::nullopt});
+  change.stops.insert(change.stops.begin(), pro);
+  if (pro.pid != 0) change.starts.push_back(pro);
+  change.retired_folders.push_back(pro.folder + "/site");
+  change.report.done.push_back(pro.folder + " is an Air node, with the same keys and data");
+  return change.edit(pro, edits);
+}
+
+std::vector<ConfigEdit> edits_without(site::ServiceConfig service, std::size_t place, const LocalNode& leaving,
+                                      const std::vector<LocalNode>& nodes) {
+  service.nodes.erase(service.nodes.begin() + static_cast<std::ptrdiff_t>(place));
+  std::vector<ConfigEdit> edits{{"site", "nodes", fmt::format("{}", fmt::join(service.nodes, ", "))}};
+  if (service.role == Role::gateway) {
+    service.p2p_ports.erase(service.p2p_ports.begin() + static_cast<std::ptrdiff_t>(place));
+    edits.push_back({"p2p", "listen_port", fmt::format("{}", fmt::join(service.p2p_ports, ", "))});
+  }
+  if (service.role != Role::rpc) return edits;
+  for (const node::GroupFolder& group : leaving.config.groups) {
+    const auto hosts_it = [&](const LocalNode& one) {
+      return std::ranges::count(one.config.groups, group.id, &node::GroupFolder::id) > 0;
+    };
+    if (std::ranges::count_if(nodes, hosts_it) == 1) edits.push_back({"groups", group.id, std::nullopt});
+  }
+  return edits;
+}
+
+Result<void> take_out_node(const std::vector<LocalNode>& nodes, const LocalNode& leaving, SiteChange& change) {
+  const std::string& home = nodes.front().folder;
+  for (const LocalProcess& process : services_in(home)) {
+    const auto service = node::load_service_config(process.folder);
+    if (!service) return pass(service);
+    const auto place = place_in_service(*service, leaving.config);
+    if (!place) continue;
+    if (auto edited = change.edit(process, edits_without(*service, *place, leaving, nodes)); !edited) return edited;
+    change.restarts.push_back(process);
+  }
+  change.files.remove(fmt::format("{}/site/nodes/{}", home, leaving.name));
+  note_remote_processes(home, "take the node out of each service's config.ini, and restart it", change);
+  return return_to_air(leaving, leaving.folder + kHomeFile, change);
+}
+
+Result<void> take_out_service(const std::string& home, const std::string& name, SiteChange& change) {
+  const Role role = service_role_in(name).value_or(Role::gateway);
+  const auto has_role = [&](const std::string& one) { return one != name && number_in_name(one, role).has_value(); };
+  if (role != Role::executor && std::ranges::none_of(certified_names(home), has_role))
+    return fail(Code::refused,
+                "{0} is the site's last {1} service: first `hanse site add {1} {2}`, or `hanse site merge {2}`", name,
+                site::name_of(role), home);
+  const std::string folder = fmt::format("{}/{}", home, name);
+  change.stops.push_back(process_at(folder, role));
+  change.retired_folders.push_back(folder);
+  if (const auto service = node::load_service_config(folder))
+    for (const std::uint16_t port : service->p2p_ports) note_lost_address({service->p2p_host, port}, change);
+  return {};
+}
+
+}  // namespace
+
+Result<SiteChange> plan_remove(const std::string& folder, const std::string& name) {
+  const auto nodes = load_site_nodes(folder);
+  if (!nodes) return pass(nodes);
+  const std::string& home = nodes->front().folder;
+  const std::string own = certified_name(nodes->front());
+  if (name == nodes->front().name || name == own)
+    return fail(Code::refused, "{} holds the site; `hanse site merge {}` makes it an Air node", name, home);
+  const std::vector<std::string> names = certified_names(home);
+  const bool is_certified = std::ranges::count(names, name) > 0;
+  // An interrupted removal by an older version leaves a process whose certificate is already revoked.
+  const bool is_present = std::ranges::count(processes_of_site(home), name, &LocalProcess::name) > 0 ||
+                          (name == kStandbyName && nodes->front().config.failover.port);
+  if (!is_certified && !is_present)
+    return fail(Code::not_found, "the site has no process \"{}\", but {}", name, some_of(names));
+  const auto authority = SiteAuthority::open(home);
+  if (!authority) return pass(authority);
+  SiteChange change;
+  auto planned = is_certified ? authority->revoke(name, change) : Result<void>();
+  if (!planned) return pass(planned);
+  const auto leaving = std::ranges::find(*nodes, name, &LocalNode::name);
+  if (leaving != nodes->end()) planned = take_out_node(*nodes, *leaving, change);
+  else if (name == kStandbyName) planned = take_out_standby(nodes->front(), change);
+  else if (!number_in_name(name, Role::node)) planned = take_out_service(home, name, change);
+  else
+    change.report.next.push_back(name +
+                                 " is not on this machine: take it out of each service's config.ini, and restart it");
+  if (!planned) return pass(planned);
+  if (name != kStandbyName && has_remote_member(nodes->front().config))
+    change.report.next.push_back(fmt::format(
+        "the standby on another machine still accepts {}: copy {}/site/crl.pem to its site/, and send it SIGHUP", name,
+        home));
+  for (const std::string& other : names)
+    if (number_in_name(other, Role::node) && other != own && other != name &&
+        std::ranges::count(*nodes, other, &LocalNode::name) == 0)
+      change.report.next.push_back(fmt::format("copy {}/site/crl.pem to site/ of {}, and send it SIGHUP", home, other));
+  return change;
+}
+
+Result<SiteChange> plan_merge(const std::string& node_folder) {
+  const auto nodes = load_site_nodes(node_folder);
+  if (!nodes) return pass(nodes);
+  const LocalNode& home = nodes->front();
+  std::error_code ignored;
+  for (const LocalNode& further : std::span(*nodes).subspan(1))
+    if (std::filesystem::equivalent(further.folder, node_folder, ignored))
+      return plan_remove(home.folder, further.name);
+  if (nodes->size() > 1)
+    return fail(Code::refused, "{} stands behind these services too: first `hanse site remove {} {}`",
+                nodes->back().folder, home.folder, nodes->back().name);
+  SiteChange change;
+  change.stops = services_in(home.folder);
+  std::string rpc_file;
+  for (const LocalProcess& service : change.stops) {
+    if (const auto config = node::load_service_config(service.folder); !config) return pass(config);
+    change.retired_folders.push_back(service.folder);
+    if (service.role == Role::rpc && rpc_file.empty()) rpc_file = service.folder + "/config.ini";
+  }
+  if (const auto planned = return_to_air(home, rpc_file, change); !planned) return pass(planned);
+  note_remote_processes(home.folder, "stop them", change);
+  return change;
+}
+
+}  // namespace hanse::admin

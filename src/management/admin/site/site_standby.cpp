@@ -1,0 +1,250 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/site/site_standby.hpp"
+
+#include <filesystem>
+#include <random>
+#include <ranges>
+
+#include "access/net/tls/tls.hpp"
+#include "base/hex.hpp"
+#include "keys/key_file.hpp"
+#include "management/admin/site/pair_checks.hpp"
+#include "management/admin/site/site_authority.hpp"
+#include "management/admin/site/site_health.hpp"
+#include "node/folder/encrypted_node.hpp"
+#include "node/folder/group_status.hpp"
+#include "node/folder/promotion.hpp"
+#include "node/process/channels.hpp"
+#include "os/files.hpp"
+
+namespace hanse::admin {
+namespace {
+
+namespace fs = std::filesystem;
+
+struct StandbyFile {
+  std::string path, text;  // empty: there is none
+  unsigned mode = kPublicMode;
+};
+
+// All that the standby has of its node. It keeps what belongs to its own machine: addresses, the site's files, the log.
+Result<std::vector<StandbyFile>> files_for(const node::NodeConfig& home, const node::NodeConfig& own) {
+  node::NodeConfig config = home;
+  config.folder = own.folder, config.name = own.name;
+  config.site = own.site, config.failover = own.failover, config.log = own.log;
+  config.rpc.listen_host = own.rpc.listen_host;
+  config.rpc.native_port = own.rpc.native_port, config.rpc.web3_port = own.rpc.web3_port;
+  config.rpc.console_port = own.rpc.console_port;
+
+  std::vector<std::pair<std::string, std::string>> copies;  // from, to
+  // A file outside the node's folder is the operator's to provide on both machines.
+  const auto copy = [&](std::string& path) {
+    const fs::path inside = fs::path(path).lexically_relative(home.folder);
+    if (path.empty() || inside.empty() || *inside.begin() == "..") return;
+    const std::string from = std::exchange(path, (own.folder / inside).string());
+    copies.emplace_back(from, path);
+  };
+  for (std::string list : {net::revocation_file(home.gateway.ca_file), net::revocation_file(served_rpc(home).ca_file)})
+    copy(list);
+  for (std::string* path :
+       {&config.gateway.ca_file, &config.gateway.cert_file, &config.gateway.key_file, &config.rpc.ca_file,
+        &config.rpc.cert_file, &config.rpc.key_file, &config.tikv.ca_file, &config.tikv.cert_file,
+        &config.tikv.key_file, &config.console.cert_file, &config.console.key_file})
+    copy(*path);
+  if (node::is_encrypted(home)) copies.emplace_back(node::keys_file_in(home.folder), node::keys_file_in(own.folder));
+  for (node::GroupFolder& group : config.groups) {
+    const std::string from = folder_of(group), to = fmt::format("{}/groups/{}", own.folder, group.id);
+    for (const char* name : {"/genesis", "/node.key", "/status"}) copies.emplace_back(from + name, to + name);
+    group = node::group_in(group.id, to);
+  }
+
+  std::vector<StandbyFile> files;
+  for (const auto& [from, to] : std::map(copies.begin(), copies.end())) {
+    std::error_code none;
+    const fs::file_status status = fs::status(from, none);
+    const auto text = fs::exists(status) ? read_small_file(from) : Result<std::string>("");
+    if (!text) return pass(text);
+    files.push_back({to, *text, static_cast<unsigned>(status.permissions() & fs::perms::all)});
+  }
+  files.push_back({own.folder + "/config.ini", to_text(std::move(config))});
+  return files;
+}
+
+Result<void> write_files_for(const node::NodeConfig& home, const node::NodeConfig& own, SiteChange& change) {
+  auto files = files_for(home, own);
+  if (!files) return pass(files);
+  for (StandbyFile& file : *files) change.files.write_as_is(file.path, std::move(file.text), file.mode);
+  return {};
+}
+
+// Somebody may have edited the standby's config.ini instead of the node's.
+void note_replaced_lines(const node::NodeConfig& own, const std::string& next, CertificateReport& report) {
+  const std::string present = to_text(own);
+  for (const auto line : std::views::split(present, '\n'))
+    if (const std::string_view text(line.begin(), line.end()); !next.contains(fmt::format("{}\n", text)))
+      report.done.push_back(fmt::format("its config.ini no longer says `{}`: the node's counts", text));
+}
+
+Result<node::NodeConfig> standby_beside(const node::NodeConfig& home, PortAllocator& ports) {
+  node::NodeConfig own{.folder = home.folder + "/" + kStandbyName, .name = home.name + "-standby", .site = home.site};
+  const std::string& host = home.site.listen_host;
+  for (auto* port : {&own.site.rpc_port, &own.site.gateway_port, &own.site.executor_port})
+    if (*port) *port = ports.take(host);
+  own.site.link = {own.folder + "/site/ca.crt", own.folder + "/site/tls.crt", own.folder + "/site/tls.key",
+                   home.site.link.silence_ms};
+  own.failover = home.failover;
+  own.failover.port = ports.take(host);
+  own.failover.peer = dial_address({host, home.failover.port.value_or(0)});
+  own.failover.begins_as_standby = true;
+  own.rpc.listen_host = home.rpc.listen_host;
+  own.rpc.native_port = own.rpc.web3_port = std::nullopt;
+  own.rpc.console_port = ports.take(own.rpc.listen_host);
+  own.log = home.log;
+  own.log.file = own.folder + "/log/node.log";
+  if (const auto enough = ports.check(); !enough) return pass(enough);
+  return own;
+}
+
+// Fails if either member has left the pair: a standby that continues alone must keep its own files.
+Result<node::NodeConfig> load_paired_standby(const node::NodeConfig& home) {
+  auto own = node::load_node_config(home.folder + "/" + kStandbyName);
+  if (!own || (own->failover.port && home.failover.port)) return own;
+  return fail(Code::refused, "{}/config.ini has no [failover], so the two processes are no longer a pair",
+              home.failover.port ? own->folder : home.folder);
+}
+
+// Comments and the order of keys in config.ini do not count.
+bool is_stale_copy(const StandbyFile& file, const node::NodeConfig& own) {
+  const bool is_config = file.path == own.folder + "/config.ini";
+  return file.text != (is_config ? to_text(own) : read_small_file(file.path).value_or(""));
+}
+
+// Services restart one at a time, after the node. Without a standby they forget it.
+Result<void> tell_services(const std::string& home, const node::NodeConfig* standby, SiteChange& change) {
+  for (const LocalProcess& service : services_in(home)) {
+    const auto address = standby ? std::optional(site_address(*standby, service.role)) : std::nullopt;
+    if (auto edited = change.edit(service, {{"site", "standbys", address}}); !edited) return edited;
+    change.restarts.push_back(service);
+  }
+  note_remote_processes(home,
+                        standby ? "set each service's [site] standbys, and restart it"
+                                : "take [site] standbys out of each service's config.ini",
+                        change);
+  return {};
+}
+
+}  // namespace
+
+Result<SiteChange> plan_add_standby(const std::string& folder, const SitePlan& plan, PortAllocator::Busy busy) {
+  auto nodes = load_site_nodes(folder);
+  if (!nodes) return pass(nodes);
+  LocalNode& home = nodes->front();
+  node::FailoverSettings& failover = home.config.failover;
+  if (failover.port) return fail(Code::bad_config, "{} has a standby already", home.folder);
+  if (plan.etcd.empty()) return fail(Code::bad_request, "a standby needs etcd to say who leads: --etcd HOST:PORT");
+  const auto authority = SiteAuthority::open(home.folder);
+  const auto key = authority ? load_key_file(home.config.groups.front().key_file) : pass(authority);
+  if (!key) return pass(key);
+
+  PortAllocator ports(plan.first_port != 0 ? plan.first_port : default_site_port(home.config),
+                      ports_beside(home.folder), busy);
+  failover = {.port = ports.take(home.config.site.listen_host),
+              .etcd = plan.etcd,
+              .key = fmt::format("/hanse/{}/{:.16}/{:08x}", home.config.chain_id, to_hex(key->public_key),
+                                 std::random_device()())};
+  if (const auto alone = node::check_channels_have_no_standby(home.config); !alone) return pass(alone);
+  if (const auto life = home.pid != 0 ? node::life_in_etcd(failover) : 0; !life) return pass(life);
+  const auto own = standby_beside(home.config, ports);
+  if (!own) return pass(own);
+  const LocalProcess standby = process_at(own->folder, Role::standby);
+  SiteChange change{.adds_standby = true};
+  change.restarts.push_back(home);
+  auto planned = write_files_for(home.config, *own, change);  // first, so that its own key is encrypted like them
+  if (planned) planned = authority->certify(standby, change);
+  if (planned) planned = tell_services(home.folder, &*own, change);
+  if (planned)
+    planned =
+        change.edit(home, {{"failover", "port", std::to_string(failover.port.value_or(0))},
+                           {"failover", "peer", dial_address({own->site.listen_host, own->failover.port.value_or(0)})},
+                           {"failover", "etcd", fmt::format("{}", fmt::join(failover.etcd, ", "))},
+                           {"failover", "key", failover.key}});
+  if (!planned) return pass(planned);
+  if (home.pid != 0) change.starts.push_back(standby);
+  change.report.done.push_back(fmt::format("{} stands by for {}, with the metrics port {}", standby.name, home.name,
+                                           own->rpc.console_port.value_or(0)));
+  return change;
+}
+
+Result<SiteChange> plan_sync(const std::string& folder) {
+  const auto nodes = load_site_nodes(folder);
+  if (!nodes) return pass(nodes);
+  const LocalNode& home = nodes->front();
+  const Processes standbys = standbys_in(home.folder);
+  if (has_remote_member(home.config))
+    return fail(
+        Code::not_found,
+        "the standby of {} is on another machine: bring its directory to {}/{} without its databases, or copy the "
+        "changed files there and send it SIGHUP",
+        home.name, home.folder, kStandbyName);
+  if (standbys.empty()) return fail(Code::not_found, "{} has no folder {}", home.folder, kStandbyName);
+  const auto own = load_paired_standby(home.config);
+  if (!own) return pass(own);
+  SiteChange change;
+  if (const auto written = write_files_for(home.config, *own, change); !written) return pass(written);
+  change.reloads = standbys;
+  change.report.done.push_back(fmt::format("{} has the files of {}", own->folder, home.name));
+  if (const auto files = files_for(home.config, *own)) note_replaced_lines(*own, files->back().text, change.report);
+  change.report.next.push_back("for more than certificates and lists: hanse site upgrade " + home.folder);
+  return change;
+}
+
+Result<void> copy_files_to_standby(const node::NodeConfig& home, CertificateReport& report) {
+  const auto own = load_paired_standby(home);
+  const auto files = own ? files_for(home, *own) : pass(own);
+  if (!files) return pass(files);
+  CertificateChange change;
+  for (const StandbyFile& file : *files)
+    if (is_stale_copy(file, *own)) change.write_as_is(file.path, file.text, file.mode);
+  if (auto written = change.apply({}); !written) return written;
+  report.done.push_back(fmt::format("{} has the files of {}", own->folder, home.name));
+  note_replaced_lines(*own, files->back().text, report);
+  reload_process({own->name, own->folder}, report);
+  return {};
+}
+
+// Only the primary's stores have all votes, so the process that stays must be the primary.
+Result<void> take_out_standby(const LocalNode& home, SiteChange& change) {
+  const ProcessHealth health = health_of({home}).front();
+  if (home.pid == 0 && has_remote_member(home.config))
+    return fail(Code::refused, "{} must run and be the primary, to see that its standby on another machine is stopped",
+                home.name);
+  if (auto could = check_could_start(home); !could) return could;
+  if (auto current = check_may_remove_standby(home); !current) return current;
+  change.stops = standbys_in(home.folder);
+  const bool runs_here = !change.stops.empty() && change.stops.front().pid != 0;
+  if (!runs_here && (health.is_in_step || health.links.contains(kStandbyName)))
+    return fail(Code::refused, "the standby runs on another machine, and would take over: stop it there first");
+  change.files.write(node::promotion_file(home.folder), "0\n", kPublicMode);
+  change.removes_standby = true;
+  change.stops.push_back(home);
+  change.restarts.push_back(home);
+  change.retired_folders.push_back(home.folder + "/" + kStandbyName);
+  if (auto told = tell_services(home.folder, nullptr, change); !told) return told;
+  std::vector<ConfigEdit> edits;
+  for (const char* key : {"port", "peer", "etcd", "key", "begins_as"}) edits.push_back({"failover", key, std::nullopt});
+  return change.edit(home, edits);
+}
+
+std::vector<std::string> stale_files(const LocalProcess& standby) {
+  const std::string beside = site_of(standby.folder);
+  const auto home = node::load_node_config(beside), own = node::load_node_config(standby.folder);
+  if (!home || !own || role_of_folder(beside) != Role::node) return {};
+  std::vector<std::string> stale;
+  for (const StandbyFile& file : files_for(*home, *own).value_or(std::vector<StandbyFile>())) {
+    if (is_stale_copy(file, *own)) stale.push_back(fs::path(file.path).lexically_relative(own->folder).string());
+  }
+  return stale;
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// A site's standby: a second folder for its first node, with the same keys and its own ports and stores (docs/MAX.md).
+#pragma once
+
+#include "management/admin/site/node_pair.hpp"
+#include "management/admin/process/process_control.hpp"
+#include "management/admin/site/site_plans.hpp"
+
+namespace hanse::admin {
+
+// site_standby.cpp
+Result<SiteChange> plan_add_standby(const std::string& folder, const SitePlan& plan,
+                                    PortAllocator::Busy busy = PortAllocator::Busy::skip);
+Result<SiteChange> plan_sync(const std::string& folder);  // gives the standby the node's present files
+// Writes the files of the local standby that differ from the node's, and sends the standby SIGHUP.
+Result<void> copy_files_to_standby(const node::NodeConfig& home, CertificateReport& report);
+Result<void> take_out_standby(const LocalNode& home, SiteChange& change);
+std::vector<std::string> stale_files(const LocalProcess& standby);  // that differ from those of a node beside it
+
+// site_switch.cpp
+constexpr const char* kSwitchCommand = "site switch DIR";  // as the site's journal names it
+// Of one of a pair: etcd and TiKV answer, and have their data.
+Result<void> check_could_start(const LocalProcess& process);
+Result<void> check_is_synced(const LocalProcess& process);  // a standby has no stale files
+Result<Answer> site_switch(const std::string& folder, const StartOptions& options);
+Result<Answer> site_promote(const std::string& folder, bool has_votes);
+
+}  // namespace hanse::admin

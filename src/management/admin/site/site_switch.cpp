@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Changing which process of a pair leads: in order, or by force.
+#include <filesystem>
+#include <thread>
+
+#include "management/admin/name_list.hpp"
+#include "management/admin/process/node_process.hpp"
+#include "management/admin/site/site_health.hpp"
+#include "management/admin/site/site_journal.hpp"
+#include "management/admin/site/site_standby.hpp"
+#include "node/folder/promotion.hpp"
+
+namespace hanse::admin {
+namespace {
+
+// The old primary stays away so long, or it could name itself in etcd again before its standby does.
+constexpr auto kTakeoverWithin = std::chrono::seconds(5);
+
+Result<void> withdraw_others(const std::string& promoted) {
+  for (const LocalProcess& process : pair_members(promoted))
+    if (std::error_code ignored; !std::filesystem::equivalent(process.folder, promoted, ignored))
+      if (auto removed = node::remove_promotion(process.folder); !removed) return removed;
+  return {};
+}
+
+Result<void> hand_over(LocalProcess& old, const Processes& both, const StartOptions& options) {
+  if (const auto stopped = stop_all(std::span(&old, 1)); !stopped) return pass(stopped);
+  const auto until = std::chrono::steady_clock::now() + kTakeoverWithin;
+  while (std::ranges::none_of(both, leads) && std::chrono::steady_clock::now() < until)
+    std::this_thread::sleep_for(std::chrono::milliseconds(20));
+  if (auto started = restart_process(old, options); !started) return started;
+  if (!leads(old)) return {};
+  return fail(Code::timeout, "the standby did not take over, and {} leads again: see its log", old.name);
+}
+
+// Waits until the member reports that the pair's standby is in sync, so that the roles are settled.
+void await_standby(const LocalProcess& member, unsigned within_s) {
+  const auto until = std::chrono::steady_clock::now() + std::chrono::seconds(within_s);
+  while (member.pid != 0 && !health_of({member}).front().is_in_step && std::chrono::steady_clock::now() < until)
+    std::this_thread::sleep_for(std::chrono::milliseconds(50));
+}
+
+Result<Answer> finish_switch(const std::string& home, const LocalProcess& old, const Result<void>& handed_over) {
+  if (const auto removed = remove_site_journal(home); !removed) return pass(removed);
+  if (!handed_over) return pass(handed_over);
+  CertificateReport report;
+  report.done.push_back(fmt::format("{} has handed over, and stands by as process {}", old.name, old.pid));
+  return report.answer();
+}
+
+}  // namespace
+
+Result<void> check_could_start(const LocalProcess& process) {
+  const auto config = is_node(process.role) ? node::load_node_config(process.folder) : node::NodeConfig();
+  if (!config || !config->failover.port) return {};
+  const auto life = node::life_in_etcd(config->failover);
+  if (!life) return pass(life);
+  if (auto answers = node::check_tikv_answers(*config); !answers) return answers;
+  const ProcessHealth health = health_of({process}).front();
+  if (*life == 0 && health.leads == true)
+    return fail(Code::refused, "nothing was changed, as etcd has lost its data: docs/MAX.md, \"When neither leads\"");
+  for (const NodeProblem& one : health.problems)
+    if (one.text.starts_with("etcd has lost") || (one.name == "disk_failing" && one.text.contains("TiKV")))
+      return fail(Code::refused, "nothing was changed, as {} has a problem: {}", process.name, one.text);
+  return {};
+}
+
+Result<void> check_is_synced(const LocalProcess& process) {
+  const auto stale = process.role == Role::standby ? stale_files(process) : std::vector<std::string>();
+  if (stale.empty()) return {};
+  return fail(Code::refused,
+              "nothing was changed, as the standby's files differ from the node's ({}): hanse site sync {}",
+              some_of(stale), site_of(process.folder));
+}
+
+Result<Answer> site_switch(const std::string& folder, const StartOptions& options) {
+  const std::string home = site_of(folder);
+  const Processes both = pair_members(home);
+  // Repeating an interrupted switch must not switch back.
+  const std::string old_primary = read_site_journal(home).value_or(SiteJournal()).old_primary;
+  if (const auto old = std::ranges::find(both, old_primary, &LocalProcess::name); old != both.end()) {
+    await_standby(*old, options.within_s);
+    if (stands_by(*old)) return finish_switch(home, *old, {});
+  }
+  const std::vector<ProcessHealth> health = health_of(both);
+  const auto primary = std::ranges::find(health, std::optional(true), &ProcessHealth::leads);
+  if (primary == health.end())
+    return fail(Code::not_found,
+                "{} is no site in which the primary of a pair runs; `hanse site status` says what does", home);
+  if (const auto could = check_could_start(primary->process); !could) return pass(could);
+  if (const auto synced = check_is_synced(both.back()); !synced) return pass(synced);
+  if (!primary->is_in_step)
+    return fail(Code::refused, "the standby of {} is not in step; `hanse site status {}` says why",
+                primary->process.name, home);
+  LocalProcess old = primary->process;
+  if (const auto ours = check_restartable(old); !ours) return pass(ours);
+  const SiteJournal journal{.command = kSwitchCommand, .old_primary = old.name, .stops = {old}, .starts = {old}};
+  if (const auto written = write_site_journal(home, journal); !written) return pass(written);
+  const auto handed_over = hand_over(old, both, options);
+  return finish_switch(home, old, handed_over);
+}
+
+Result<Answer> site_promote(const std::string& folder, bool has_votes) {
+  const auto config = node::load_node_config(folder);
+  if (!config) return pass(config);
+  for (const LocalProcess& process : pair_members(folder))
+    if (process.pid != 0)
+      return fail(Code::in_use, "{} runs: stop both processes of the pair first", label_of(process));
+  const auto lock = lock_pair(folder);
+  if (!lock) return pass(lock);
+  if (const auto later = later_leader(folder))
+    return fail(
+        Code::refused,
+        "{0} has led later than any store of this process, and what only it has would be lost: promote that one "
+        "with --votes, unless it runs alone. If its stores are of no use, move them away first",
+        later->folder);
+  if (const auto promoted = node::promote(*config, has_votes); !promoted) return pass(promoted);
+  if (const auto alone = withdraw_others(folder); !alone) return pass(alone);
+  CertificateReport report;
+  report.done.push_back(fmt::format("{} leads from its next start on{}", config->name,
+                                    has_votes ? "" : ", and votes again once the others have decided more blocks"));
+  if (!check_is_synced(process_at(folder, role_of_folder(folder))))
+    report.next.push_back("its files differ from the node's: hanse site sync " + site_of(folder));
+  report.next.emplace_back(config->failover.port ? "start it before the other process, whose stores it will overwrite"
+                                                 : "make sure that the other process never starts again");
+  return report.answer();
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/site/site_upgrade.hpp"
+
+#include <filesystem>
+
+#include "base/text_encoding.hpp"
+#include "management/admin/name_list.hpp"
+#include "management/admin/site/site_health.hpp"
+#include "management/admin/site/site_journal.hpp"
+#include "management/admin/site/site_standby.hpp"
+#include "management/admin/process/stop_warning.hpp"
+
+namespace hanse::admin {
+namespace {
+
+constexpr const char* kUpgradeCommand = "site upgrade DIR";
+
+std::string labels_of(std::span<const LocalProcess> processes) {
+  std::vector<std::string> labels(processes.size());
+  std::ranges::transform(processes, labels.begin(), label_of);
+  return labels.empty() ? "none" : some_of(labels);
+}
+
+Result<Processes> choose_for_upgrade(const Processes& all, const std::vector<std::string>& names) {
+  Processes chosen;
+  std::vector<std::string> unknown = names;
+  for (const LocalProcess& process : all) {
+    const auto is_its = [&](const std::string& name) { return name == process.name || name == label_of(process); };
+    if (names.empty() ? process.pid == 0 : std::ranges::none_of(names, is_its)) continue;
+    std::erase_if(unknown, is_its);
+    if (const auto ours = check_restartable(process); !ours) return pass(ours);
+    if (const auto config = load_process_config(process); !config) return pass(config);
+    if (const auto could = check_could_start(process); !could) return pass(could);
+    if (const auto synced = check_is_synced(process); !synced) return pass(synced);
+    chosen.push_back(process);
+  }
+  if (!unknown.empty())
+    return fail(Code::not_found, "there is no process \"{}\", but {}", unknown.front(), labels_of(all));
+  if (chosen.empty()) return fail(Code::not_found, "no process runs; `hanse chain start` starts them");
+  // A primary restarts after the process that will take over from it.
+  for (auto standby = chosen.begin(); standby != chosen.end(); ++standby)
+    if (standby->role == Role::standby)
+      if (const auto home = std::ranges::find(chosen.begin(), standby, site_of(standby->folder), &LocalProcess::folder);
+          home != standby && leads(*home))
+        std::iter_swap(home, standby);
+  return chosen;
+}
+
+// The journal keeps a process that is down when the command is killed from being forgotten.
+Result<void> upgrade_process(LocalProcess& process, const StartOptions& options) {
+  std::error_code ignored;
+  const SiteJournal journal{
+      .command = kUpgradeCommand,
+      .program = options.program.empty() ? "" : std::filesystem::absolute(options.program, ignored).string(),
+      .stops = {process},
+      .starts = {process}};
+  if (auto written = write_site_journal(site_of(process.folder), journal); !written) return written;
+  warn_of_lost_quorums({process}, fmt::format("while {} restarts", label_of(process)));
+  return restart_process(process, options);
+}
+
+Result<Answer> upgrade_processes(const std::string& folder, const std::vector<std::string>& names,
+                                 const StartOptions& options) {
+  const auto all = sites_in(folder);
+  if (!all) return pass(all);
+  auto chosen = choose_for_upgrade(*all, names);
+  if (!chosen) return pass(chosen);
+  if (!options.program.empty())
+    if (const auto fit = check_program(options.program); !fit)
+      return fail(fit.error().code, "nothing was restarted: {}", fit.error().text);
+  Processes ready = *all;
+  std::erase_if(ready, [](const LocalProcess& process) { return !check_ready(process); });
+  for (std::size_t i = 0; i < chosen->size(); ++i) {
+    LocalProcess& process = (*chosen)[i];
+    auto done = upgrade_process(process, options);
+    if (done) done = wait_until_ready(ready, options.within_s);
+    if (done) continue;
+    return fail(done.error().code,
+                "{}\nThe upgrade stopped at {}, which {}. Upgraded before it: {}. Not touched: {}.\n"
+                "To go back: hanse site upgrade {} {} --program OLD_PROGRAM",
+                trimmed(done.error().text), label_of(process), process.pid == 0 ? "does not run" : "runs",
+                labels_of(std::span(*chosen).first(i)), labels_of(std::span(*chosen).subspan(i + 1)), folder,
+                label_of(process));
+  }
+  Answer answer;
+  JsonWriter json;
+  json.begin_object().key("processes").begin_array();
+  for (const ProcessHealth& one : health_of(*chosen)) {
+    write_health(json, one);
+    answer.text += health_line(one);
+  }
+  answer.json = json.end_array().end_object().take();
+  return answer;
+}
+
+}  // namespace
+
+Result<Answer> site_upgrade(const std::string& folder, const std::vector<std::string>& names,
+                            const StartOptions& options) {
+  std::set<std::string> sites;
+  for (const LocalProcess& process : sites_in(folder).value_or(Processes())) sites.insert(site_of(process.folder));
+  return run_site_command(sites, kUpgradeCommand, [&]() -> Result<Answer> {
+    auto answer = upgrade_processes(folder, names, options);
+    for (const std::string& site : sites)
+      if (read_site_journal(site).value_or(SiteJournal()).command == kUpgradeCommand)
+        if (const auto removed = remove_site_journal(site); !removed) return pass(removed);
+    return answer;
+  });
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include <CLI/CLI.hpp>
+
+#include "keys/encryption/encrypted_pem.hpp"
+#include "management/admin/chain/chain_config.hpp"
+#include "management/admin/chain/chain_files.hpp"
+#include "management/admin/storage/encryption.hpp"
+#include "node/folder/encrypted_node.hpp"
+#include "os/files.hpp"
+
+namespace hanse::admin {
+namespace {
+
+encryption::Cipher cipher_of_chain(const ChainPlan& plan) {
+  const bool has_sm = std::ranges::count(plan.groups, Suite::sm, &GroupPlan::suite) > 0;
+  return plan.encryption->cipher.value_or(has_sm ? encryption::Cipher::sm4 : encryption::Cipher::aes);
+}
+
+Result<void> write_new_keys_file(FolderWriter& writer, const std::string& folder, const encryption::KeyService& service,
+                                 encryption::Cipher cipher) {
+  const auto keys = wrap_keys(service, {encryption::Key::generate(cipher)});
+  if (!keys) return pass(keys);
+  writer.file(node::keys_file_in(folder), to_text(*keys), kSecretMode);
+  return {};
+}
+
+}  // namespace
+
+void add_encryption_options(CLI::App& app, const std::string& prefix, std::optional<encryption::EncryptionPlan>& plan) {
+  using encryption::KeyService;
+  const auto add = [&](const std::string& name, std::string KeyService::* member, const char* text) {
+    const auto set = [&plan, member](const std::string& value) {
+      const bool is_path = member != &KeyService::vault_url && member != &KeyService::pkcs11;
+      std::error_code ignored;
+      if (!plan) plan.emplace();
+      plan->service.*member =
+          is_path && !value.empty() ? std::filesystem::absolute(value, ignored).lexically_normal().string() : value;
+    };
+    app.add_option_function<std::string>(name, set, text);
+  };
+  add("--" + prefix + "password-file", &KeyService::password_file,
+      "encrypt the disk under the password in this file, which lies on another disk");
+  add("--" + prefix + "vault", &KeyService::vault_url,
+      "or under this key of Vault or OpenBao: https://HOST:8200/v1/transit/keys/NAME");
+  add("--vault-token-file", &KeyService::vault_token_file, "a file with the token for that key");
+  add("--vault-ca", &KeyService::vault_ca, "the authority of that server, in PEM; else the system's");
+  add("--" + prefix + "pkcs11", &KeyService::pkcs11,
+      "or under this AES key of a token: a PKCS#11 URI with module-path and pin-source");
+  app.add_option_function<std::string>(
+         "--cipher",
+         [&plan](const std::string& name) {
+           if (!plan) plan.emplace();
+           plan->cipher = encryption::cipher_named(name);
+         },
+         "of the disk; at first sm4-gcm where a group has the suite sm, else aes-256-gcm")
+      ->transform(CLI::IsMember({"aes-256-gcm", "sm4-gcm"}, CLI::ignore_case));
+}
+
+Result<void> write_keys_files(FolderWriter& writer, const ChainPlan& plan) {
+  for (std::size_t i = 0; plan.encryption && i < plan.node_count; ++i)
+    if (auto written = write_new_keys_file(writer, node_name(i), plan.encryption->service, cipher_of_chain(plan));
+        !written)
+      return written;
+  return {};
+}
+
+Result<void> write_keys_file_like(FolderWriter& writer, const std::string& node_folder) {
+  if (!node::is_encrypted({.folder = node_folder})) return {};
+  const auto like = encryption::load_wrapped_keys(node::keys_file_in(node_folder));
+  return like ? write_new_keys_file(writer, "", like->service, like->cipher) : pass(like);
+}
+
+std::string encryption_in_words(const ChainPlan& plan) {
+  if (!plan.encryption) return {};
+  std::string text =
+      fmt::format("  the nodes' disks are encrypted with {}, under {}: keep a copy of each encryption.ini\n",
+                  name_of(cipher_of_chain(plan)), describe(plan.encryption->service));
+  text += "  not encrypted: ca/ca.key and sdk/, which no node needs";
+  if (plan.site.has_services()) text += "; the keys of the services";
+  if (!plan.site.tikv.empty()) text += "; the ledger in TiKV, which needs the cluster's own encryption at rest";
+  return text + "\n";
+}
+
+Result<void> save_node_key_file(const std::string& path, std::string_view pem) {
+  const auto stored = encryption::as_stored(path, pem);
+  return stored ? write_small_file(path, *stored, kSecretMode) : pass(stored);
+}
+
+}  // namespace hanse::admin

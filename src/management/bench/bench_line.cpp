@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/bench/bench_line.hpp"
+
+#include <charconv>
+#include <condition_variable>
+#include <deque>
+#include <map>
+#include <mutex>
+#include <thread>
+#include <vector>
+
+#include "access/net/websocket/web_socket_client.hpp"
+#include "access/rpc/fisco/wire_message.hpp"
+
+namespace hanse::bench {
+namespace {
+
+constexpr std::size_t kUnansweredMax = 256;  // of a WebSocket; a node takes no end of them either
+constexpr std::chrono::milliseconds kAnswerPause{1};
+constexpr std::string_view kId = "\"id\":";
+
+class HttpLine : public Line {
+ public:
+  HttpLine(net::IoPool& io, const net::HttpClientConfig& config) : client_(io, config) {}
+  void post(std::string text, Callback callback) override {
+    client_.post("/", text, [callback = std::move(callback)](Result<net::HttpResponse> response) mutable {
+      if (response) callback(std::move(response->body));
+      else callback(std::unexpected(response.error()));
+    });
+  }
+
+ private:
+  net::HttpClient client_;
+};
+
+// One WebSocket and its thread, which sends what there is and then looks for answers.
+class SocketLine {
+ public:
+  SocketLine(net::WebSocketClient socket, bool wraps)
+      : socket_(std::move(socket)), wraps_(wraps), thread_([this](const std::stop_token& stop) { run(stop); }) {}
+
+  void post(std::string text, Line::Callback callback) {
+    const std::lock_guard lock(mutex_);
+    waiting_.push_back({std::move(text), std::move(callback)});
+    arrived_.notify_one();
+  }
+
+ private:
+  struct Request {
+    std::string text;
+    Line::Callback callback;
+  };
+
+  void run(const std::stop_token& stop) {
+    while (!stop.stop_requested()) {
+      Result<void> good;
+      for (Request& request : take(stop)) {
+        unanswered_.emplace(++last_, std::move(request.callback));
+        if (good) good = socket_.send(named(request.text, last_), std::chrono::seconds(30), wraps_);
+      }
+      if (good && !unanswered_.empty()) good = take_answers();
+      if (good) continue;
+      for (auto& [number, callback] : std::exchange(unanswered_, {})) callback(std::unexpected(good.error()));
+      return;
+    }
+  }
+
+  std::deque<Request> take(const std::stop_token& stop) {
+    std::unique_lock lock(mutex_);
+    if (unanswered_.empty()) arrived_.wait(lock, stop, [this] { return !waiting_.empty(); });
+    std::deque<Request> some;
+    while (!waiting_.empty() && unanswered_.size() + some.size() < kUnansweredMax) {
+      some.push_back(std::move(waiting_.front()));
+      waiting_.pop_front();
+    }
+    return some;
+  }
+
+  // Answers may overtake one another: each repeats the number of its request.
+  std::string named(std::string& text, std::uint64_t number) const {
+    if (wraps_)
+      return rpc::fisco::encode(
+          {.type = rpc::fisco::WireType::rpc_request, .sequence = std::to_string(number), .payload = text});
+    return text.replace(text.find(kId) + kId.size(), 1, std::to_string(number));
+  }
+
+  Result<void> take_answers() {
+    for (auto pause = kAnswerPause;; pause = {}) {
+      auto message = socket_.receive(pause);
+      if (!message) return pass(message);
+      if (!*message) return {};
+      const std::string_view text = **message;
+      if (wraps_) {
+        const auto wire = rpc::fisco::decode_wire(text);
+        if (!wire) return pass(wire);
+        answer(number_in(wire->sequence), wire->payload);
+      } else if (const auto at = text.find(kId); at != text.npos) {
+        answer(number_in(text.substr(at + kId.size())), text);
+      }
+    }
+  }
+  static std::uint64_t number_in(std::string_view text) {
+    std::uint64_t number = 0;
+    std::from_chars(text.data(), text.data() + text.size(), number);
+    return number;
+  }
+  void answer(std::uint64_t number, std::string_view text) {
+    if (auto asked = unanswered_.extract(number)) asked.mapped()(std::string(text));
+  }
+
+  net::WebSocketClient socket_;
+  const bool wraps_;
+  std::uint64_t last_ = 0;
+  std::map<std::uint64_t, Line::Callback> unanswered_;  // of the thread
+  std::mutex mutex_;
+  std::condition_variable_any arrived_;
+  std::deque<Request> waiting_;
+  std::jthread thread_;  // the last: it uses the others
+};
+
+class SocketLines : public Line {
+ public:
+  explicit SocketLines(std::vector<std::unique_ptr<SocketLine>> lines) : lines_(std::move(lines)) {}
+  void post(std::string text, Callback callback) override {
+    lines_[next_++ % lines_.size()]->post(std::move(text), std::move(callback));
+  }
+
+ private:
+  std::vector<std::unique_ptr<SocketLine>> lines_;
+  std::atomic<std::size_t> next_ = 0;
+};
+
+}  // namespace
+
+Result<std::unique_ptr<Line>> connect_line(net::IoPool& io, Way way, const net::HttpClientConfig& config) {
+  if (way == Way::http) return std::make_unique<HttpLine>(io, config);
+  std::vector<std::unique_ptr<SocketLine>> lines;
+  for (std::size_t i = 0; i < config.connection_count; ++i) {
+    auto socket = net::WebSocketClient::connect({.host = config.host, .port = config.port},
+                                                std::chrono::milliseconds(config.timeout_ms));
+    if (!socket) return pass(socket);
+    lines.push_back(std::make_unique<SocketLine>(std::move(*socket), way == Way::wire_messages));
+  }
+  return std::make_unique<SocketLines>(std::move(lines));
+}
+
+}  // namespace hanse::bench

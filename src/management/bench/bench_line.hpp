@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// How the requests of a load reach a node: by HTTP, pipelined on a few connections, or as messages of WebSockets, plain
+// as Ethereum's clients send them or wrapped as FISCO BCOS's do.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <string>
+
+#include "access/net/http/http_client.hpp"
+
+namespace hanse::bench {
+
+enum class Way : std::uint8_t { http, web_socket, wire_messages };
+
+class Line {
+ public:
+  using Callback = std::move_only_function<void(Result<std::string> answer)>;
+
+  virtual ~Line() = default;  // calls nobody back any more
+  // `text`: JSON-RPC with the id 1, or an array of such. Any thread; the callback comes on another and must not block.
+  virtual void post(std::string text, Callback callback) = 0;
+};
+
+// Errors: those of WebSocketClient::connect.
+Result<std::unique_ptr<Line>> connect_line(net::IoPool& io, Way way, const net::HttpClientConfig& config);
+
+}  // namespace hanse::bench

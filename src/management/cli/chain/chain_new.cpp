@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include <CLI/CLI.hpp>
+
+#include "codec/json_writer.hpp"
+#include "management/cli/chain/chain_options.hpp"
+#include "management/cli/command.hpp"
+#include "management/admin/storage/encryption.hpp"
+
+namespace hanse::cli {
+namespace {
+
+struct Options {
+  std::string folder;
+  GroupOptions groups;
+  bool open = false;
+  ChainPlan plan;
+};
+
+std::string_view rules_of(const ChainPlan& plan) { return plan.native_rules ? "native" : "ethereum"; }
+
+std::string as_json(const Options& options, const ChainPlan& plan) {
+  JsonWriter json;
+  json.begin_object().key("folder").text(options.folder).key("chain").text(plan.chain_id);
+  json.key("form").text(kFormNames.at(std::to_underlying(plan.site.form.value_or(Form::air))));
+  json.key("governed").boolean(plan.governed).key("groups").begin_array();
+  for (const GroupPlan& group : plan.groups) {
+    json.begin_object().key("id").text(group.id);
+    json.key("suite").text(group.suite == Suite::sm ? "sm" : "standard");
+    json.key("consensus").text(name_of(plan.consensus.kind));
+    json.key("rules").text(rules_of(plan)).end_object();
+  }
+  json.end_array().key("nodes").begin_array();
+  for (std::size_t i = 0; i < plan.node_count; ++i) {
+    json.begin_object().key("index").number(std::uint64_t{i}).key("p2p").number(std::uint64_t{plan.p2p_port + i});
+    json.key("rpc").number(std::uint64_t{plan.rpc_port + i});
+    if (has_web3(plan)) json.key("web3").number(std::uint64_t{plan.web3_port + i});
+    json.key("console").number(std::uint64_t{plan.console_port + i}).end_object();
+  }
+  return json.end_array().end_object().take();
+}
+
+std::string as_text(const Options& options, const ChainPlan& plan) {
+  std::string text = fmt::format("{}: chain {} with {} nodes\n", options.folder, plan.chain_id, plan.node_count);
+  for (const GroupPlan& group : plan.groups)
+    text += fmt::format("  group {}, suite {}, {} rules, consensus {}\n", group.id,
+                        group.suite == Suite::sm ? "sm" : "standard", rules_of(plan), name_of(plan.consensus.kind));
+  text += "  ports of node i: ";
+  if (has_web3(plan)) text += fmt::format("Web3 {}+i, ", plan.web3_port);
+  text +=
+      fmt::format("FISCO BCOS {}+i, metrics {}+i, other nodes {}+i\n", plan.rpc_port, plan.console_port, plan.p2p_port);
+  if (plan.site.has_services())
+    text += fmt::format(
+        "  each node stands behind {} RPC and {} gateway service(s); all ports: hanse site status {} -o json\n",
+        plan.site.count_of(site::Role::rpc), plan.site.count_of(site::Role::gateway), options.folder);
+  if (plan.site.form == Form::max)
+    text += fmt::format("  and has {} executor(s), and its ledger {}\n", plan.site.count_of(site::Role::executor),
+                        plan.site.tikv.empty() ? "on its own disk (--tikv)" : "in TiKV");
+  if (!plan.site.etcd.empty())
+    text += fmt::format("  each node has a standby, and needs etcd at {}\n", fmt::join(plan.site.etcd, ", "));
+  text +=
+      plan.governed
+          ? fmt::format(
+                "  a committee governs it, in which each node's owner has one vote: {}/node*/groups/*/governor.pem\n",
+                options.folder)
+          : "  it is open: whoever can send transactions may change its members and settings\n";
+  text += encryption_in_words(plan);
+  if (plan.console.enabled) text += fmt::format("  console of node0: http://127.0.0.1:{}\n", plan.console_port);
+  if (plan.fund_test_accounts) text += "  the ten test accounts have 10,000 each: their keys are public, use them for development only\n";
+  return text + fmt::format("next: hanse chain start {}", options.folder);
+}
+
+Result<Answer> chain_new(const Options& options) {
+  ChainPlan plan = options.plan;
+  plan.governed = !options.open && !plan.fund_test_accounts;
+  auto groups = options.groups.parse();
+  if (!groups) return pass(groups);
+  plan.groups = std::move(*groups);
+  if (options.groups.sm) plan.certificates = Suite::sm;
+  if (auto written = write_chain(plan, options.folder); !written) return pass(written);
+  return Answer{as_text(options, plan), as_json(options, plan)};
+}
+
+}  // namespace
+
+void add_chain_new(Commands& commands, CLI::App& chain) {
+  auto options = std::make_shared<Options>();
+  CLI::App& app =
+      commands.add(chain, "new", "make the files of a chain: authority, certificates, keys, genesis, configuration",
+                   "hanse chain new /tmp/chain --nodes 4 --fund-test-accounts\n"
+                   "  hanse chain new /tmp/sites --form pro --rpcs 2 --gateways 2\n"
+                   "  hanse chain new /tmp/max --form max --executors 2 --etcd 127.0.0.1:2379\n"
+                   "  hanse chain new /tmp/two --group group0 --group group1:sm",
+                   [options](Format) { return chain_new(*options); });
+  ChainPlan& plan = options->plan;
+  app.add_option("DIR", options->folder, "a folder that is absent or empty")->required();
+  app.add_option("--nodes", plan.node_count, "how many nodes")->check(CLI::Range(std::size_t{1}, kNodeCountMax))->capture_default_str();
+  add_group_options(app, options->groups, plan);
+  add_genesis_options(app, plan, options->open);
+  add_port_options(app, plan);
+  add_encryption_options(app, "encrypt-", plan.encryption);
+  add_form_options(app, plan.site, "air");
+  app.add_option_function<std::string>(
+         "--console",
+         [&plan](const std::string& role) {
+           plan.console = {.enabled = true,
+                           .local_role = node::console_role(role).value_or(node::ConsoleRole::none),
+                           .index = node::IndexDepth::transactions};
+         },
+         "the nodes serve the console and keep its index; users of this machine have this role without a login")
+      ->transform(CLI::IsMember({"none", "viewer", "developer", "admin"}, CLI::ignore_case));
+}
+
+}  // namespace hanse::cli

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include <strings.h>
+
+#include <CLI/CLI.hpp>
+#include <nlohmann/json.hpp>
+
+#include "base/hex.hpp"
+#include "management/admin/client/abi_text.hpp"
+#include "management/cli/command.hpp"
+#include "management/admin/client/group_client.hpp"
+
+namespace hanse::cli {
+namespace {
+
+using Read = Result<std::string> (*)(const std::string& typed);
+using Ask = Result<std::string> (GroupClient::*)(const std::string&);
+
+struct Options {
+  Endpoint endpoint;
+  std::string name;
+};
+
+// What a person calls a block or a transaction, in the one form that every node takes.
+Result<std::string> read_hash(const std::string& typed) {
+  const auto hash = fixed_from_hex<Hash::kSize>(typed);
+  if (!hash) return fail(Code::bad_request, "\"{}\" is not the hash of a transaction: {}", typed, hash.error().text);
+  return to_hex0x(*hash);
+}
+Result<std::string> read_block(const std::string& typed) {
+  if (::strcasecmp(typed.c_str(), "latest") == 0) return "latest";
+  if (::strcasecmp(typed.c_str(), "earliest") == 0) return "0";
+  if (const auto hash = fixed_from_hex<Hash::kSize>(typed)) return to_hex0x(*hash);
+  const auto number = parse_number(typed);
+  if (!number) return fail(Code::bad_request, "\"{}\" is neither a block number, a hash, latest nor earliest", typed);
+  return number->to_decimal();
+}
+
+// The node's own answer: in one line for programs, indented for people.
+Answer answer_of(std::string json) {
+  const auto document = nlohmann::json::parse(json, nullptr, false);
+  std::string text = document.is_discarded() ? json : document.dump(2);
+  return {std::move(text), std::move(json)};
+}
+
+Result<Answer> show(const Options& options, Read read, Ask ask) {
+  const auto name = read(options.name);
+  if (!name) return pass(name);
+  const auto group = connect(options.endpoint);
+  if (!group) return pass(group);
+  auto json = ((**group).*ask)(*name);
+  if (!json) return pass(json);
+  return answer_of(std::move(*json));
+}
+
+void add_show(Commands& commands, const char* noun, const char* description, const char* argument, const char* example,
+              std::string otherwise, Read read, Ask ask) {
+  auto options = std::make_shared<Options>();
+  options->name = std::move(otherwise);
+  CLI::App& app = commands.add(commands.noun(noun, description), "show", description, example,
+                               [=](Format) { return show(*options, read, ask); });
+  CLI::Option* name = app.add_option(argument, options->name);
+  options->name.empty() ? name->required() : name->capture_default_str();
+  app.add_option("--rpc", options->endpoint.url, "a node's address; without it http://127.0.0.1:8545, with --group :20200");
+  app.add_option("--group", options->endpoint.group, "use the FISCO BCOS port and this group");
+}
+
+}  // namespace
+
+void add_query(Commands& commands) {
+  add_show(commands, "block", "a block, by number (also 0x11), hash, latest or earliest", "BLOCK",
+           "hanse block latest -o json", "latest", read_block, &GroupClient::block);
+  add_show(commands, "tx", "a transaction, by hash", "HASH", "hanse tx show 0x88df…", "", read_hash,
+           &GroupClient::transaction);
+  add_show(commands, "receipt", "the receipt of a transaction, by its hash", "HASH", "hanse receipt show 0x88df…", "",
+           read_hash, &GroupClient::receipt);
+}
+
+}  // namespace hanse::cli

@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/cli/parser/command_errors.hpp"
+
+#include <fmt/format.h>
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <cctype>
+
+#include "management/cli/parser/command_table.hpp"
+#include "management/cli/parser/nearest_word.hpp"
+
+namespace hanse::cli {
+namespace {
+
+using Words = std::vector<std::string>;
+
+std::string in_quotes(std::string_view word) { return fmt::format("\"{}\"", word); }
+
+// "a", "a or b", "a, b or c".
+std::string any_of(const Words& words) {
+  if (words.size() < 2) return words.empty() ? "" : words.front();
+  const Words first(words.begin(), words.end() - 1);
+  return fmt::format("{} or {}", fmt::join(first, ", "), words.back());
+}
+
+bool is_option(const std::string& word) {
+  return word.size() > 1 && word[0] == '-' && !std::isdigit(static_cast<unsigned char>(word[1]));
+}
+
+// The command as far as the parser found it, and what it takes.
+struct Line {
+  explicit Line(const CLI::App& root) : path(root.get_name()), all(command_table(root)) {
+    const CLI::App* app = &root;
+    for (auto next = app->get_subcommands(); !next.empty(); next = app->get_subcommands()) {
+      app = next.front();
+      path += " " + app->get_name();
+    }
+    command = command_table(*app).front();
+    for (const CLI::Option* option : app->get_options())
+      if (option->count() > 0) given.emplace_back(option->get_name(), option->results());
+    for (const std::string& word : root.remaining(true))
+      if (word != "--") unknown.push_back(word);
+  }
+  Words options() const {
+    Words names{"--help"};
+    for (const OptionEntry& option : command.options)
+      if (!option.is_argument()) std::ranges::copy(option.names, std::back_inserter(names));
+    return names;
+  }
+  bool is_given(const OptionEntry& option) const {
+    return std::ranges::any_of(given, [&](const auto& one) { return one.first == option.names.back(); });
+  }
+
+  std::string path;
+  std::vector<CommandEntry> all;                     // of the whole program
+  CommandEntry command;                              // with no path
+  std::vector<std::pair<std::string, Words>> given;  // values by the option's name
+  Words unknown;
+};
+
+std::string unknown_command(const Line& line, const std::string& word) {
+  const std::string text = fmt::format("there is no command {}", in_quotes(word));
+  Words known = line.command.next;
+  std::ranges::copy(line.options(), std::back_inserter(known));
+  if (const auto near = nearest_word(word, known)) return fmt::format("{}; did you mean {}?", text, in_quotes(*near));
+  Words elsewhere;  // `hanse status` for `hanse chain status`
+  for (const CommandEntry& one : line.all)
+    if (one.path.ends_with(" " + word)) elsewhere.push_back(in_quotes(one.path));
+  if (!elsewhere.empty()) return fmt::format("{}; did you mean {}?", text, any_of(elsewhere));
+  return fmt::format("{}, but {}", text, fmt::join(line.command.next, ", "));
+}
+
+std::string unknown_option(const Line& line, const std::string& word) {
+  const std::string name = word.substr(0, word.find('='));
+  const Words known = line.options();
+  if (std::ranges::find(known, name) != known.end())
+    return fmt::format("{} has its place after {}", name, in_quotes(line.path));
+  const std::string text = fmt::format("there is no option {}", in_quotes(name));
+  if (const auto near = nearest_word(name, known)) return fmt::format("{}; did you mean {}?", text, in_quotes(*near));
+  return fmt::format("{}; `{} --help` lists those that there are", text, line.path);
+}
+
+std::string one_too_many(const Line& line, const std::string& word) {
+  Words arguments;
+  for (const OptionEntry& option : line.command.options) {
+    if (option.is_argument()) arguments.push_back(option.names.back());
+    else if (option.required && !line.is_given(option))
+      return fmt::format("{} has no place here; did you mean \"{} {}\"?", in_quotes(word), option.names.back(), word);
+  }
+  const std::string text = fmt::format("{} is a word too many", in_quotes(word));
+  if (const auto near = nearest_word(word, line.options()))
+    return fmt::format("{}; did you mean {}?", text, in_quotes(*near));
+  return arguments.empty() ? text + ": the command takes only options"
+                           : fmt::format("{}: the command takes {}", text, fmt::join(arguments, " "));
+}
+
+std::string missing(const Line& line, const CLI::ParseError& problem) {
+  if (!line.command.next.empty())
+    return fmt::format("which command: {}? `{} --help` describes them", any_of(line.command.next), line.path);
+  for (const OptionEntry& option : line.command.options)
+    if (option.required && !line.is_given(option))
+      return fmt::format("{} is missing{}{}. For example: {}", option.names.back(),
+                         option.description.empty() ? "" : ": ", option.description,
+                         line.command.example.substr(0, line.command.example.find('\n')));
+  return problem.what();
+}
+
+// Empty: any text.
+std::string expected(const OptionEntry& option) {
+  if (!option.choices.empty()) return any_of(option.choices);
+  const bool is_whole = option.value == "INT" || option.value == "UINT";
+  if (!is_whole && option.value != "FLOAT") return "";
+  return fmt::format("a{} number{}{}", is_whole ? " whole" : "", option.range.empty() ? "" : " from ", option.range);
+}
+
+// Of an option that was given no value, or more than it takes.
+std::string wrong_count(const OptionEntry& option, std::size_t given) {
+  const std::string& name = option.names.back();
+  if (given > 1) return fmt::format("{} is given {} times, and once is right", name, given);
+  return fmt::format("{} needs a value: {}", name, option.description);
+}
+
+std::string wrong_value(const OptionEntry& option, const std::string& value) {
+  std::string text = fmt::format("{} takes {}, not {}", option.names.back(), expected(option), in_quotes(value));
+  const bool has_unit = !value.empty() && std::isdigit(static_cast<unsigned char>(value.front())) &&
+                        std::isalpha(static_cast<unsigned char>(value.back()));
+  if (const auto near = nearest_word(value, option.choices))
+    text += fmt::format("; did you mean {}?", in_quotes(*near));
+  else if (option.choices.empty())
+    text += fmt::format("{} ({})", has_unit ? "; leave the unit out" : "", option.description);
+  return text;
+}
+
+// Of an option that has a wrong value. Empty: the parser's words say enough, or are those of command_values.cpp.
+std::string value_problem(const Line& line, const CLI::ParseError& problem) {
+  const std::string_view words = problem.what();
+  for (const OptionEntry& option : line.command.options) {
+    const std::string& name = option.names.back();
+    if (!words.starts_with(name + ": ") && words.find(" " + name + " = ") == words.npos) continue;
+    const auto found = std::ranges::find(line.given, name, &std::pair<std::string, Words>::first);
+    const Words given = found == line.given.end() ? Words() : found->second;
+    if (dynamic_cast<const CLI::ArgumentMismatch*>(&problem)) return wrong_count(option, given.size());
+    if (expected(option).empty() || given.empty()) return "";
+    const auto wrong = std::ranges::find_if(given, [&](const auto& one) { return words.find(one) != words.npos; });
+    return wrong_value(option, wrong == given.end() ? given.back() : *wrong);
+  }
+  return "";
+}
+
+}  // namespace
+
+UsageError usage_error(const CLI::App& root, const CLI::ParseError& problem) {
+  const Line line(root);
+  const auto text = [&]() -> std::string {
+    const auto option = std::ranges::find_if(line.unknown, is_option);
+    if (!line.command.next.empty() && !line.unknown.empty() && option != line.unknown.begin())
+      return unknown_command(line, line.unknown.front());
+    if (option != line.unknown.end()) return unknown_option(line, *option);
+    if (std::string wrong = value_problem(line, problem); !wrong.empty()) return wrong;
+    if (!line.unknown.empty()) return one_too_many(line, line.unknown.front());
+    if (dynamic_cast<const CLI::RequiredError*>(&problem)) return missing(line, problem);
+    if (dynamic_cast<const CLI::ExcludesError*>(&problem))
+      return fmt::format("{}: leave one of them out", problem.what());
+    return problem.what();
+  };
+  return {line.path, text()};
+}
+
+}  // namespace hanse::cli

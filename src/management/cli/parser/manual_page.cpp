@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include <fmt/format.h>
+
+#include "management/cli/parser/command_table.hpp"
+
+namespace hanse::cli {
+namespace {
+
+// Text as roff reads it: a hyphen that can be copied, and no line that begins a request.
+std::string roff(std::string_view text) {
+  std::string out;
+  for (const char c : text) {
+    if ((c == '.' || c == '\'') && (out.empty() || out.back() == '\n')) out += "\\&";
+    if (c == '\\') out += "\\e";
+    else if (c == '-') out += "\\-";
+    else out += c;
+  }
+  return out;
+}
+
+std::string names_of(const OptionEntry& option) {
+  std::string text;
+  for (const std::string& name : option.names)
+    text += fmt::format("{}\\f{}{}\\fR", text.empty() ? "" : ", ", option.is_argument() ? 'I' : 'B', roff(name));
+  if (!option.value.empty() && !option.is_argument()) text += fmt::format(" \\fI{}\\fR", roff(option.value));
+  return text;
+}
+
+std::string synopsis_of(const CommandEntry& command) {
+  std::string text = fmt::format("\\fBhanse {}\\fR", roff(command.path));
+  for (const OptionEntry& option : command.options) {
+    if (!option.is_argument() && !option.required) continue;
+    text += option.required ? " " + names_of(option) : " [" + names_of(option) + "]";
+    if (option.repeated) text += " ...";
+  }
+  return text + " [\\fIoptions\\fR]";
+}
+
+std::string section_of(const CommandEntry& command) {
+  std::string text = fmt::format(".SS {}\n{}\n", synopsis_of(command), roff(command.description));
+  for (const OptionEntry& option : command.options) {
+    text += fmt::format(".TP\n{}\n{}", names_of(option), roff(option.description));
+    if (!option.otherwise.empty()) text += fmt::format(" (default: {})", roff(option.otherwise));
+    text += "\n";
+  }
+  if (!command.example.empty())
+    text += fmt::format(".PP\nExample:\n.PP\n.nf\n.RS 4\n{}.RE\n.fi\n", roff(command.example));
+  return text;
+}
+
+}  // namespace
+
+std::string manual_page(const std::vector<CommandEntry>& commands, const std::string& version) {
+  const CommandEntry& program = commands.front();
+  std::string text = fmt::format(
+      ".TH HANSE 1 \"\" \"hanse {}\" \"User Commands\"\n"
+      ".SH NAME\nhanse \\- {}\n"
+      ".SH SYNOPSIS\n\\fBhanse\\fR \\fIcommand\\fR [\\fIoptions\\fR]\n"
+      ".SH DESCRIPTION\n"
+      "The nodes of a ledger that organisations keep together, and the tools for them. Ethereum and FISCO BCOS clients "
+      "use it.\n"
+      "Each command has \\fB\\-\\-help\\fR, and \\fB\\-o json\\fR for programs.\n"
+      ".SH COMMANDS\n",
+      roff(version), roff(program.description));
+  for (const CommandEntry& command : commands)
+    if (command.next.empty()) text += section_of(command);
+  return text +
+         ".SH EXIT STATUS\n"
+         ".TP\n0\ndone\n.TP\n1\nfailed: the text names the cause and the fix\n.TP\n2\nused wrongly\n"
+         ".SH FILES\n"
+         ".TP\n\\fI/var/lib/hanse/NAME\\fR\nthe folder of the node that the service \\fBhanse@NAME\\fR runs\n"
+         ".TP\n\\fI~/.hanse/accounts\\fR\nkeys that sign transactions\n";
+}
+
+}  // namespace hanse::cli
