@@ -142,10 +142,6 @@ Result<void> check_in(const Peer& peer, const std::string& channel_id, const std
                               config->msps->identify(invocation.proposal->signer.creator).value_or(nullptr));
 }
 
-bool is_system_chaincode(std::string_view name) {
-  return name == kLifecycle || name == "qscc" || name == "cscc" || name == "_proofs";
-}
-
 void invoke_system_chaincode(Peer& peer, const Invocation& invocation, Completed completed) {
   const bool is_lifecycle = invocation.chaincode == kLifecycle;
   auto respond = [is_lifecycle, completed = std::move(completed)](Result<std::string> result) mutable {

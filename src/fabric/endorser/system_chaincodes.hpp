@@ -7,7 +7,6 @@
 
 namespace hanse::fabric {
 
-bool is_system_chaincode(std::string_view name);
 void invoke_system_chaincode(Peer& peer, const Invocation& invocation, Completed completed);
 
 // For the sources of this module. An error is a response with the status 500, or 404 for not_found of `_lifecycle`.

@@ -1,16 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Endorse and Evaluate. One peer runs the proposal first, this one if it can; what the transaction touches there
-// decides who else is asked. A peer that fails gives way to any that can stand in for it.
-#include <fmt/ranges.h>
-
+// Endorse and Evaluate: the host that carries out the effects of a Planner.
 #include <algorithm>
 
 #include "base/text_encoding.hpp"
-#include "fabric/endorser/system_chaincodes.hpp"
 #include "fabric/gateway/error_status.hpp"
 #include "fabric/gateway/gateway.hpp"
-#include "fabric/gateway/plan.hpp"
+#include "fabric/planner/planner.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -20,31 +16,28 @@ std::chrono::milliseconds endorsement_timeout(const Chaincodes& chaincodes) {
   return std::chrono::milliseconds(std::max<TimeMs>(chaincodes.timeout_ms(), 30'000) + 5'000);
 }
 
-struct Candidate {
-  enum class State : std::uint8_t { endorsed, asked, unasked, failed };  // the earlier, the more preferred
-  Neighbour peer;                                                        // this one has no client
-  State state = State::unasked;
-  Endorsement endorsement;
-
-  const std::string& msp_id() const { return peer.identity->msp_id; }
-  bool runs(const std::string& chaincode) const {
-    return is_system_chaincode(chaincode) || std::ranges::count(peer.standing.chaincodes, chaincode) > 0;
+Result<Requirement> requirement_of(const ChaincodeInterest& interest, const Definitions& definitions) {
+  Requirement needs;
+  for (const ChaincodeCall& call : interest.calls) {
+    const Definition* definition = definitions.find(call.name);
+    if (!definition) return fail(Code::not_found, "No metadata was found for chaincode {:.200}", printable(call.name));
+    if (call.name != kLifecycle) needs.chaincodes.insert(call.name);
+    for (const std::string& name : call.collections) {
+      const Collection* collection = definitions.find(Scope{call.name, name});
+      if (!collection)
+        return fail(Code::not_found, "collection {:.200} doesn't exist in collection config for chaincode {}",
+                    printable(name), call.name);
+      needs.policies.push_back(collection->endorsement.value_or(definition->endorsement));
+      (call.no_private_reads ? needs.blind_write_memberships : needs.memberships).push_back(collection->members);
+    }
+    if (call.collections.empty() && !call.disregard_namespace_policy) needs.policies.push_back(definition->endorsement);
+    for (auto one = call.key_policies.begin(); one != call.key_policies.end(); ++one) {
+      if (one != call.key_policies.begin() && *one == *std::prev(one)) continue;
+      auto policy = Policy::from(*one);
+      needs.policies.push_back(policy ? std::make_shared<const Policy>(std::move(*policy)) : nullptr);
+    }
   }
-};
-
-struct Refusal {
-  GrpcCode code;
-  std::string message;
-  bool is_final;  // another peer would say the same
-};
-
-using Answer = std::expected<ProposalResponse, Refusal>;
-
-Answer judged(ProposalResponse response) {
-  const auto& [status, message, payload] = response.response;
-  if (status >= kOk && status < kRefused) return response;
-  if (status == kFailed && response.payload.empty()) return std::unexpected(Refusal{GrpcCode::aborted, message, false});
-  return std::unexpected(Refusal{GrpcCode::unknown, fmt::format("chaincode response {}, {}", status, message), true});
+  return needs;
 }
 
 Result<void> check_names(const OpenedProposal& proposal) {
@@ -57,245 +50,101 @@ Result<void> check_names(const OpenedProposal& proposal) {
   return {};
 }
 
-// One call. Those whom it waits for share it.
-class Endorsing : public std::enable_shared_from_this<Endorsing> {
+using PeerResponse = std::expected<ProposalResponse, Planner::PeerError>;
+
+PeerResponse from_local_peer(Result<ProposalResponse> response) {
+  if (response) return std::move(*response);
+  const Error& error = response.error();
+  const bool may_be_own_fault = error.code == Code::timeout || error.code == Code::rate_limited;
+  return std::unexpected(Planner::PeerError{may_be_own_fault ? GrpcCode::unavailable : GrpcCode::failed_precondition,
+                                            error.text, !may_be_own_fault});
+}
+
+PeerResponse from_remote_peer(const net::GrpcAnswer& answer) {
+  if (!answer) {
+    const char* prefix = answer.error().code == GrpcCode::unknown ? "rpc error: code = Unknown desc = " : "";
+    return std::unexpected(Planner::PeerError{GrpcCode::unavailable, prefix + answer.error().message});
+  }
+  auto response = decode<ProposalResponse>(*answer);
+  if (!response) return std::unexpected(Planner::PeerError{GrpcCode::unavailable, response.error().text});
+  return std::move(*response);
+}
+
+// One call. The callbacks of its pending requests share ownership of it.
+class PlannerHost : public std::enable_shared_from_this<PlannerHost> {
  public:
-  Endorsing(const PeerParts& parts, Endorser& endorser, PeerChannel& channel, GrpcStreamPtr stream,
-            ProposalPtr proposal, std::vector<std::string> organisations, std::size_t turn)
+  PlannerHost(const PeerParts& parts, Endorser& endorser, PeerChannel& channel, GrpcStreamPtr stream,
+              ProposalPtr proposal, Planner::Request request, std::size_t rotation)
       : parts_(parts),
         endorser_(endorser),
         channel_(channel),
         stream_(std::move(stream)),
         proposal_(std::move(proposal)),
-        chaincode_(proposal_->spec.value_or(ChaincodeSpec()).id.value_or(ChaincodeId()).name),
-        organisations_(std::move(organisations)),
-        turn_(turn) {
-    look_around();
-  }
+        rotation_(rotation),
+        planner_(std::move(request)) {}
 
-  void evaluate() {
-    const bool is_protected = proposal_->has_transient && organisations_.empty();
-    if (Candidate* next = first_unasked(is_protected ? std::vector{parts_.msp_id()} : organisations_))
-      return ask(*next, [this](const Answer& answer) { on_evaluated(answer); });
-    if (!details_.empty())
-      return fail_with(last_code_, "failed to evaluate transaction, see attached details for more info");
-    if (looks_again(&Endorsing::evaluate)) return;
-    const std::string nobody =
-        fmt::format("no peers available to evaluate chaincode {} in channel {}", chaincode_, channel_.config()->id);
-    fail_with(GrpcCode::failed_precondition, is_protected
-                                                 ? "no endorsers found in the gateway's organization; retry specifying "
-                                                   "target organization(s) to protect transient data: " +
-                                                       nobody
-                                                 : nobody);
-  }
-
-  void endorse() {
-    if (!organisations_.empty()) return endorse_by_named();
-    Candidate* first = first_unasked({parts_.msp_id()});
-    if (!first && details_.empty() && !proposal_->has_transient) first = first_unasked({});
-    if (first) return ask(*first, [this, first](Answer answer) { on_first(*first, std::move(answer)); });
-    if (!details_.empty())
-      return fail_with(GrpcCode::aborted, "failed to endorse transaction, see attached details for more info");
-    if (looks_again(&Endorsing::endorse)) return;
-    if (proposal_->has_transient)
-      return fail_with(GrpcCode::failed_precondition,
-                       "no endorsers found in the gateway's organization; retry specifying endorsing organization(s) "
-                       "to protect transient data");
-    fail_with(GrpcCode::failed_precondition, why_no_plan(requirement_of({{{chaincode_}}}, *definitions_, false)));
+  // Gives the planner the local peer, then the peers that are in sync, then the others.
+  void report_peers() {
+    std::vector<Neighbour> all = channel_.neighbours().alive();
+    if (!all.empty()) std::ranges::rotate(all, all.begin() + static_cast<std::ptrdiff_t>(rotation_ % all.size()));
+    std::ranges::stable_partition(
+        all, [&](const Neighbour& one) { return one.standing.height >= channel_.earlier_height(); });
+    if (const auto own = channel_.config()->msps->identify(parts_.signer.identity().serialized))
+      all.insert(all.begin(), {*own, channel_.standing()});
+    Planner::PeersFound found;
+    for (auto& [identity, status, client] : all) {
+      clients_[status.address] = std::move(client);
+      found.peers.push_back({std::move(status.address), std::move(identity), std::move(status.chaincodes)});
+    }
+    step(std::move(found));
   }
 
  private:
-  using State = Candidate::State;
-
-  // Adds the peers that are there, and takes what is new of those that it knows.
-  void look_around() {
-    const ChannelState& state = channel_.state();
-    definitions_ = state.definitions;
-    std::vector<Neighbour> all = channel_.neighbours().alive();
-    if (!all.empty()) std::ranges::rotate(all, all.begin() + static_cast<std::ptrdiff_t>(turn_ % all.size()));
-    std::ranges::stable_partition(
-        all, [&](const Neighbour& one) { return one.standing.height >= channel_.earlier_height(); });
-    if (const auto own = state.config->msps->identify(parts_.signer.identity().serialized))
-      all.insert(all.begin(), {*own, channel_.standing()});
-    for (Neighbour& one : all) {
-      const auto known = std::ranges::find_if(
-          candidates_, [&](const Candidate& other) { return other.peer.standing.address == one.standing.address; });
-      if (known == candidates_.end()) candidates_.push_back({std::move(one)});
-      else known->peer = std::move(one);
-    }
+  void step(Planner::Event event) {
+    if (!stream_->is_open()) return;
+    if (auto effect = planner_.step(std::move(event))) std::visit([this](auto& one) { perform(one); }, *effect);
   }
 
-  // What is known of other peers may be a second old: before a call fails for lack of them, they are asked once.
-  bool looks_again(void (Endorsing::*then)()) {
-    if (std::exchange(has_looked_again_, true)) return false;
-    channel_.neighbours().meet_all([self = shared_from_this(), then] { self->look_around(), ((*self).*then)(); });
-    return true;
+  void perform(const Planner::RefreshPeers&) {
+    channel_.neighbours().meet_all([self = shared_from_this()] { self->report_peers(); });
   }
 
-  Candidate* first_unasked(const std::vector<std::string>& of) {
-    const auto fits = [&](const Candidate& one) {
-      return one.state == State::unasked && one.runs(chaincode_) &&
-             (of.empty() || std::ranges::count(of, one.msp_id()) > 0);
-    };
-    auto found = std::ranges::find_if(
-        candidates_, [&](const Candidate& one) { return fits(one) && one.msp_id() == parts_.msp_id(); });
-    if (found == candidates_.end()) found = std::ranges::find_if(candidates_, fits);
-    return found == candidates_.end() ? nullptr : &*found;
-  }
-
-  void ask(Candidate& candidate, std::function<void(Answer)> then) {
-    candidate.state = State::asked;
-    const auto end = [self = shared_from_this(), &candidate, then = std::move(then)](Answer answer) {
-      if (!answer) self->note_failure(candidate, answer.error());
-      if (self->stream_->is_open()) then(std::move(answer));
-    };
-    if (!candidate.peer.client)
-      return endorser_.process(proposal_, 0, [end](Result<ProposalResponse> response) {
-        if (response) return end(judged(std::move(*response)));
-        const Code code = response.error().code;
-        const bool may_be_own_fault = code == Code::timeout || code == Code::rate_limited;
-        end(std::unexpected(Refusal{may_be_own_fault ? GrpcCode::unavailable : GrpcCode::failed_precondition,
-                                    response.error().text, !may_be_own_fault}));
+  void perform(const Planner::SendProposal& send) {
+    if (const ClientPtr client = clients_.at(send.address)) {
+      client->call(kEndorseAtHeight, encode(ProposalAtHeight{proposal_->signed_proposal, channel_.height()}),
+                   endorsement_timeout(parts_.chaincodes),
+                   [self = shared_from_this(), peer = send.peer](const net::GrpcAnswer& answer) {
+                     self->step(Planner::Responded{peer, from_remote_peer(answer)});
+                   });
+    } else {
+      endorser_.process(proposal_, 0, [self = shared_from_this(), peer = send.peer](Result<ProposalResponse> response) {
+        self->step(Planner::Responded{peer, from_local_peer(std::move(response))});
       });
-    candidate.peer.client->call(
-        kEndorseAtHeight, encode(ProposalAtHeight{proposal_->signed_proposal, channel_.height()}),
-        endorsement_timeout(parts_.chaincodes), [end](const net::GrpcAnswer& answer) {
-          auto response =
-              answer ? decode<ProposalResponse>(*answer)
-                     : fail(Code::unreachable, "{}{}",
-                            answer.error().code == GrpcCode::unknown ? "rpc error: code = Unknown desc = " : "",
-                            answer.error().message);
-          end(response ? judged(std::move(*response))
-                       : std::unexpected(Refusal{GrpcCode::unavailable, response.error().text, false}));
-        });
-  }
-
-  void note_failure(Candidate& candidate, const Refusal& refusal) {
-    candidate.state = State::failed, last_code_ = refusal.code;
-    details_.push_back({candidate.peer.standing.address, candidate.msp_id(), refusal.message});
-  }
-
-  void fail_with(GrpcCode code, const std::string& message) {
-    stream_->finish(error_status(code, message, details_, stream_->status_bytes_max()));
-  }
-
-  void on_evaluated(const Answer& answer) {
-    if (answer) net::answer(*stream_, encode(EvaluateResponse{answer->response}));
-    else if (answer.error().is_final)
-      fail_with(answer.error().code, "evaluate call to endorser returned error: " + answer.error().message);
-    else evaluate();
-  }
-
-  void endorse_by_named() {
-    std::vector<std::string> missing;
-    for (const std::string& name : organisations_)
-      if (!first_unasked({name})) missing.push_back(name);
-    if (!missing.empty() && looks_again(&Endorsing::endorse_by_named)) return;
-    if (!missing.empty())
-      return fail_with(GrpcCode::unavailable,
-                       fmt::format("failed to find any endorsing peers for org(s): {}", fmt::join(missing, ", ")));
-    needs_.chaincodes = {chaincode_};
-    for (const std::string& name : organisations_)
-      needs_.policies.push_back(
-          std::make_shared<const Policy>(*Policy::from(n_out_of(1, {principal_of(name, Role::member)}))));
-    collect();
-  }
-
-  void on_first(Candidate& first, Answer answer) {
-    if (!answer) return endorse();
-    interest_ = answer->interest.value_or(ChaincodeInterest());
-    if (interest_.calls.empty()) interest_.calls.push_back({chaincode_});
-    take(first, std::move(*answer), &Endorsing::plan);
-  }
-
-  void plan() {
-    if (payload_.empty()) return endorse();
-    definitions_ = channel_.state().definitions;
-    const auto needs = requirement_of(interest_, *definitions_, proposal_->has_transient);
-    if (needs && choose(*needs)) return needs_ = *needs, collect();
-    if (looks_again(&Endorsing::plan)) return;
-    std::vector<std::string> collections;
-    for (const ChaincodeCall& call : interest_.calls)
-      if (call.no_private_reads)
-        collections.insert(collections.end(), call.collections.begin(), call.collections.end());
-    if (const auto unprotected = requirement_of(interest_, *definitions_, false); unprotected && choose(*unprotected))
-      return fail_with(
-          GrpcCode::failed_precondition,
-          fmt::format(
-              "requires endorsement from organisation(s) that are not in the distribution policy of the private data "
-              "collection(s): [{}]; retry specifying trusted endorsing organizations to protect transient data",
-              fmt::join(collections, " ")));
-    fail_with(GrpcCode::failed_precondition, why_no_plan(needs));
-  }
-
-  std::string why_no_plan(const Result<Requirement>& needs) const {
-    const std::string begin = "no combination of peers can be derived which satisfy the endorsement policy: ";
-    if (!needs) return fmt::format("{}{} in channel {}", begin, needs.error().text, channel_.config()->id);
-    std::set<std::string> policies, able;
-    for (const PolicyPtr& policy : needs->policies)
-      policies.insert(policy ? policy->text() : "a policy that cannot be read");
-    for (const Candidate& one : candidates_)
-      if (is_able(one, *needs)) able.insert(one.msp_id());
-    return fmt::format("{}it needs {}, and the organisations with a connected peer that runs the chaincode{} are [{}]",
-                       begin, fmt::join(policies, " and "),
-                       needs->collections.empty() ? "" : " and holds the collections", fmt::join(able, ", "));
-  }
-
-  static bool is_able(const Candidate& one, const Requirement& needs) {
-    return one.state != State::failed &&
-           std::ranges::all_of(needs.chaincodes, [&](const std::string& name) { return one.runs(name); }) &&
-           std::ranges::all_of(needs.collections,
-                               [&](const Collection* collection) { return collection->admits(one.peer.identity); });
-  }
-
-  std::optional<std::vector<Candidate*>> choose(const Requirement& needs) {
-    std::vector<Candidate*> able, chosen;
-    for (Candidate& one : candidates_)
-      if (is_able(one, needs)) able.push_back(&one);
-    std::ranges::stable_sort(able, {}, &Candidate::state);
-    std::vector<IdentityPtr> identities;
-    identities.reserve(able.size());
-    for (const Candidate* one : able) identities.push_back(one->peer.identity);
-    const auto places = choose_endorsers(identities, needs.policies);
-    if (!places) return std::nullopt;
-    for (const std::size_t place : *places) chosen.push_back(able[place]);
-    return chosen;
-  }
-
-  void collect() {
-    const auto chosen = choose(needs_);
-    if (!chosen) {
-      if (std::ranges::count(candidates_, State::asked, &Candidate::state) > 0) return;
-      return fail_with(GrpcCode::aborted,
-                       "failed to collect enough transaction endorsements, see attached details for more info");
     }
-    if (std::ranges::all_of(*chosen, [](const Candidate* one) { return one->state == State::endorsed; })) {
-      EndorsedAction action{std::move(payload_)};
-      for (Candidate* one : *chosen) action.endorsements.push_back(std::move(one->endorsement));
-      return net::answer(*stream_, encode(EndorseResponse{{transaction_payload(*proposal_, std::move(action))}}));
-    }
-    for (Candidate* one : *chosen)
-      if (one->state == State::unasked)
-        ask(*one,
-            [this, one](Answer answer) { answer ? take(*one, std::move(*answer), &Endorsing::collect) : collect(); });
+    step(Planner::ProposalSent{});
   }
 
-  // The signature is checked here, which validation at this peer then need not do again.
-  void take(Candidate& candidate, ProposalResponse response, void (Endorsing::*then)()) {
-    candidate.endorsement = response.endorsement.value_or(Endorsement());
-    const auto& [endorser, signature] = candidate.endorsement;
-    const auto payload = std::make_shared<std::string>(std::move(response.payload));
-    parts_.around.signatures.check(
-        *channel_.config()->msps, endorser, {*payload, endorser}, signature,
-        [self = shared_from_this(), &candidate, payload, then](const IdentityPtr& signer) {
-          if (!self->stream_->is_open()) return;
-          if (!signer || signer->fingerprint != candidate.peer.identity->fingerprint)
-            self->note_failure(candidate, {GrpcCode::aborted, "its endorsement is not signed by it", false});
-          else if (!self->payload_.empty() && self->payload_ != *payload)
-            self->note_failure(candidate, {GrpcCode::aborted, "ProposalResponsePayloads do not match", false});
-          else self->payload_ = std::move(*payload), candidate.state = State::endorsed;
-          ((*self).*then)();
-        });
+  // This also caches the signature, so validation at this peer need not verify it again.
+  void perform(const Planner::Verify& verify) {
+    const auto& [endorser, signature] = verify.endorsement;
+    parts_.around.signatures.check(*channel_.config()->msps, endorser, {verify.payload, endorser}, signature,
+                                   [self = shared_from_this(), peer = verify.peer](IdentityPtr signer) {
+                                     self->step(Planner::Verified{peer, std::move(signer)});
+                                   });
+  }
+
+  void perform(const Planner::FindPolicies& find) {
+    step(Planner::PoliciesFound{requirement_of(find.interest, *channel_.state().definitions)});
+  }
+
+  void perform(const EvaluateResponse& response) { net::answer(*stream_, encode(response)); }
+
+  void perform(EndorsedAction& action) {
+    net::answer(*stream_, encode(EndorseResponse{{transaction_payload(*proposal_, std::move(action))}}));
+  }
+
+  void perform(const Planner::Failure& failure) {
+    stream_->finish(error_status(failure.code, failure.message, failure.details, stream_->status_bytes_max()));
   }
 
   const PeerParts& parts_;
@@ -303,17 +152,9 @@ class Endorsing : public std::enable_shared_from_this<Endorsing> {
   PeerChannel& channel_;
   const GrpcStreamPtr stream_;
   const ProposalPtr proposal_;
-  const std::string chaincode_;
-  const std::vector<std::string> organisations_;
-  const std::size_t turn_;
-  std::shared_ptr<const Definitions> definitions_;
-  std::deque<Candidate> candidates_;
-  ChaincodeInterest interest_;
-  Requirement needs_;
-  std::string payload_;  // that all must endorse
-  std::vector<ErrorDetail> details_;
-  GrpcCode last_code_ = GrpcCode::unknown;
-  bool has_looked_again_ = false;
+  const std::size_t rotation_;
+  Planner planner_;
+  std::map<std::string, ClientPtr> clients_;  // By address. The local peer's entry is null.
 };
 
 }  // namespace
@@ -336,11 +177,15 @@ void Gateway::endorse(const GrpcStreamPtr& stream, ProposalRequest request, bool
         {only_evaluates || !request.organisations.empty() ? GrpcCode::unavailable : GrpcCode::failed_precondition,
          fmt::format("failed to get config for channel [{:.300}]: this peer has not joined it",
                      printable(opened->channel.channel_id))});
-  const auto call = std::make_shared<Endorsing>(peer_.parts(), endorser_, *channel, stream,
-                                                std::make_shared<const OpenedProposal>(std::move(*opened)),
-                                                std::move(request.organisations), turn_++);
-  if (only_evaluates) call->evaluate();
-  else call->endorse();
+  Planner::Request call{.channel_id = channel->config()->id,
+                        .chaincode = opened->spec && opened->spec->id ? opened->spec->id->name : "",
+                        .own_msp_id = peer_.parts().msp_id(),
+                        .organisations = std::move(request.organisations),
+                        .has_transient = opened->has_transient,
+                        .only_evaluates = only_evaluates};
+  std::make_shared<PlannerHost>(peer_.parts(), endorser_, *channel, stream,
+                                std::make_shared<const OpenedProposal>(std::move(*opened)), std::move(call), turn_++)
+      ->report_peers();
 }
 
 }  // namespace hanse::fabric

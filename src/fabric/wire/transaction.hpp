@@ -32,6 +32,11 @@ enum class ValidationCode : std::uint8_t {
 // Of a Response. From kRefused on it is not endorsed.
 inline constexpr std::int32_t kOk = 200, kRefused = 400, kFailed = 500;
 
+// Returns true for the chaincodes that are built into every peer.
+inline bool is_system_chaincode(std::string_view name) {
+  return name == "_lifecycle" || name == "qscc" || name == "cscc" || name == "_proofs";
+}
+
 struct ChaincodeId {
   std::string path, name, version;
   static void fields(auto& self, auto&& field) { field(1, self.path), field(2, self.name), field(3, self.version); }

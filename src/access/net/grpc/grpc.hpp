@@ -10,26 +10,11 @@
 #include <string>
 
 #include "access/net/address.hpp"
+#include "access/net/grpc/grpc_code.hpp"
 #include "access/net/io.hpp"
 #include "access/net/tls/tls.hpp"
 
 namespace hanse::net {
-
-enum class GrpcCode : std::uint8_t {
-  ok = 0,
-  cancelled = 1,
-  unknown = 2,
-  invalid_argument = 3,
-  deadline_exceeded = 4,
-  not_found = 5,
-  permission_denied = 7,
-  resource_exhausted = 8,
-  failed_precondition = 9,
-  aborted = 10,
-  unimplemented = 12,
-  internal = 13,
-  unavailable = 14,
-};
 
 struct GrpcStatus {
   GrpcCode code = GrpcCode::ok;

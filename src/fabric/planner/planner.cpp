@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/planner/planner.hpp"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+namespace hanse::fabric {
+
+using net::GrpcCode;
+
+bool Planner::Candidate::runs(const std::string& chaincode) const {
+  return is_system_chaincode(chaincode) || std::ranges::count(peer.chaincodes, chaincode) > 0;
+}
+
+bool Planner::Candidate::is_eligible(const Requirement& requirement) const {
+  const auto is_member = [&](const PolicyPtr& members) { return members && members->holds(Signers(peer.identity)); };
+  return state != State::failed &&
+         std::ranges::all_of(requirement.chaincodes, [&](const std::string& name) { return runs(name); }) &&
+         std::ranges::all_of(requirement.memberships, is_member) &&
+         std::ranges::all_of(requirement.blind_write_memberships, is_member);
+}
+
+std::optional<Planner::Effect> Planner::step(Event event) {
+  return std::visit([this](auto& one) { return handle(one); }, event);
+}
+
+std::optional<Planner::Effect> Planner::handle(PeersFound& event) {
+  for (PeerInfo& peer : event.peers) {
+    const auto known =
+        std::ranges::find_if(candidates_, [&](const Candidate& one) { return one.peer.address == peer.address; });
+    if (known == candidates_.end()) candidates_.push_back({std::move(peer)});
+    else known->peer = std::move(peer);
+  }
+  return advance();
+}
+
+std::optional<Planner::Effect> Planner::handle(ProposalSent&) { return send_next(); }
+
+std::optional<Planner::Effect> Planner::handle(Responded& event) {
+  if (!event.response) return handle_error(event.peer, event.response.error());
+  ProposalResponse& response = *event.response;
+  const auto& [status, message, result] = response.response;
+  if (status == kFailed && response.payload.empty()) return handle_error(event.peer, {GrpcCode::aborted, message});
+  if (status < kOk || status >= kRefused)
+    return handle_error(event.peer,
+                        {GrpcCode::unknown, fmt::format("chaincode response {}, {}", status, message), true});
+  if (request_.only_evaluates) return EvaluateResponse{std::move(response.response)};
+  if (phase_ == Phase::starting) {
+    interest_ = std::move(response.interest).value_or(ChaincodeInterest());
+    if (interest_.calls.empty()) interest_.calls.push_back({request_.chaincode});
+  }
+  Candidate& candidate = candidates_[event.peer];
+  candidate.payload = std::move(response.payload);
+  candidate.endorsement = std::move(response.endorsement).value_or(Endorsement());
+  return Verify{event.peer, candidate.payload, candidate.endorsement};
+}
+
+std::optional<Planner::Effect> Planner::handle(Verified& event) {
+  Candidate& candidate = candidates_[event.peer];
+  std::string payload = std::move(candidate.payload);
+  if (!event.signer || event.signer->fingerprint != candidate.peer.identity->fingerprint)
+    return handle_error(event.peer, {GrpcCode::aborted, "its endorsement is not signed by it"});
+  if (!payload_.empty() && payload_ != payload)
+    return handle_error(event.peer, {GrpcCode::aborted, "ProposalResponsePayloads do not match"});
+  payload_ = std::move(payload);
+  candidate.state = State::endorsed;
+  if (phase_ == Phase::starting && !payload_.empty()) phase_ = Phase::planning;
+  return advance();
+}
+
+std::optional<Planner::Effect> Planner::handle(PoliciesFound& event) {
+  Result<Requirement>& requirement = event.requirement;
+  if (phase_ == Phase::reporting_no_peer) return no_plan_failure(requirement);
+  if (requirement && !request_.has_transient) requirement->blind_write_memberships.clear();
+  if (requirement && choose(*requirement)) {
+    requirement_ = std::move(*requirement);
+    return collect();
+  }
+  if (!has_refreshed_) return refresh_peers();
+  if (!requirement || !choose({requirement->policies, requirement->chaincodes, requirement->memberships}))
+    return no_plan_failure(requirement);
+  std::vector<std::string> collections;
+  for (const ChaincodeCall& call : interest_.calls)
+    if (call.no_private_reads) collections.insert(collections.end(), call.collections.begin(), call.collections.end());
+  return failure(
+      GrpcCode::failed_precondition,
+      fmt::format("requires endorsement from organisation(s) that are not in the distribution policy of the private "
+                  "data collection(s): [{}]; retry specifying trusted endorsing organizations to protect transient data",
+                  fmt::join(collections, " ")));
+}
+
+std::optional<Planner::Effect> Planner::handle_error(std::size_t peer, const PeerError& error) {
+  Candidate& candidate = candidates_[peer];
+  candidate.state = State::failed;
+  last_code_ = error.code;
+  details_.push_back({candidate.peer.address, candidate.peer.identity->msp_id, error.message});
+  if (request_.only_evaluates && error.is_final)
+    return failure(error.code, "evaluate call to endorser returned error: " + error.message);
+  return advance();
+}
+
+std::optional<Planner::Effect> Planner::advance() {
+  if (request_.only_evaluates) return evaluate();
+  if (phase_ == Phase::collecting) return collect();
+  if (phase_ == Phase::planning) return FindPolicies{interest_};
+  if (!request_.organisations.empty()) return endorse_by_organisations();
+  return endorse_first();
+}
+
+Planner::Effect Planner::evaluate() {
+  const bool is_protected = request_.has_transient && request_.organisations.empty();
+  if (const auto next = find_unused(is_protected ? std::vector{request_.own_msp_id} : request_.organisations))
+    return send_to(*next);
+  if (!details_.empty())
+    return failure(last_code_, "failed to evaluate transaction, see attached details for more info");
+  if (!has_refreshed_) return refresh_peers();
+  const char* advice =
+      "no endorsers found in the gateway's organization; retry specifying target organization(s) to protect "
+      "transient data: ";
+  return failure(GrpcCode::failed_precondition,
+                 fmt::format("{}no peers available to evaluate chaincode {} in channel {}", is_protected ? advice : "",
+                             request_.chaincode, request_.channel_id));
+}
+
+Planner::Effect Planner::endorse_first() {
+  auto first = find_unused({request_.own_msp_id});
+  if (!first && details_.empty() && !request_.has_transient) first = find_unused({});
+  if (first) return send_to(*first);
+  if (!details_.empty())
+    return failure(GrpcCode::aborted, "failed to endorse transaction, see attached details for more info");
+  if (!has_refreshed_) return refresh_peers();
+  if (request_.has_transient)
+    return failure(GrpcCode::failed_precondition,
+                   "no endorsers found in the gateway's organization; retry specifying endorsing organization(s) "
+                   "to protect transient data");
+  phase_ = Phase::reporting_no_peer;
+  return FindPolicies{{{ChaincodeCall{request_.chaincode}}}};
+}
+
+std::optional<Planner::Effect> Planner::endorse_by_organisations() {
+  std::vector<std::string> missing;
+  for (const std::string& name : request_.organisations)
+    if (!find_unused({name})) missing.push_back(name);
+  if (!missing.empty() && !has_refreshed_) return refresh_peers();
+  if (!missing.empty())
+    return failure(GrpcCode::unavailable,
+                   fmt::format("failed to find any endorsing peers for org(s): {}", fmt::join(missing, ", ")));
+  requirement_.chaincodes = {request_.chaincode};
+  for (const std::string& name : request_.organisations)
+    requirement_.policies.push_back(
+        std::make_shared<const Policy>(*Policy::from(n_out_of(1, {principal_of(name, Role::member)}))));
+  return collect();
+}
+
+std::optional<Planner::Effect> Planner::collect() {
+  phase_ = Phase::collecting;
+  chosen_ = choose(requirement_).value_or(std::vector<std::size_t>());
+  if (chosen_.empty()) {
+    if (std::ranges::count(candidates_, State::pending, &Candidate::state) > 0) return std::nullopt;
+    return failure(GrpcCode::aborted,
+                   "failed to collect enough transaction endorsements, see attached details for more info");
+  }
+  if (std::ranges::any_of(chosen_, [&](std::size_t peer) { return candidates_[peer].state != State::endorsed; }))
+    return send_next();
+  EndorsedAction action{std::move(payload_)};
+  for (const std::size_t peer : chosen_) action.endorsements.push_back(std::move(candidates_[peer].endorsement));
+  return action;
+}
+
+// Sends one proposal per step, so that an immediate rejection by the local peer changes the plan before the next.
+std::optional<Planner::Effect> Planner::send_next() {
+  for (const std::size_t peer : chosen_)
+    if (candidates_[peer].state == State::unused) return send_to(peer);
+  return std::nullopt;
+}
+
+Planner::Effect Planner::send_to(std::size_t peer) {
+  candidates_[peer].state = State::pending;
+  return SendProposal{peer, candidates_[peer].peer.address};
+}
+
+// The peer list may be a second old, so it is refreshed once before a call fails for lack of peers.
+Planner::Effect Planner::refresh_peers() {
+  has_refreshed_ = true;
+  return RefreshPeers{};
+}
+
+// An empty list allows any organisation. The gateway's own is preferred.
+std::optional<std::size_t> Planner::find_unused(const std::vector<std::string>& organisations) const {
+  std::optional<std::size_t> found;
+  for (std::size_t i = 0; i < candidates_.size(); ++i) {
+    const std::string& msp_id = candidates_[i].peer.identity->msp_id;
+    if (candidates_[i].state != State::unused || !candidates_[i].runs(request_.chaincode)) continue;
+    if (!organisations.empty() && std::ranges::count(organisations, msp_id) == 0) continue;
+    if (msp_id == request_.own_msp_id) return i;
+    if (!found) found = i;
+  }
+  return found;
+}
+
+std::optional<std::vector<std::size_t>> Planner::choose(const Requirement& requirement) const {
+  std::vector<std::size_t> eligible;
+  for (std::size_t i = 0; i < candidates_.size(); ++i)
+    if (candidates_[i].is_eligible(requirement)) eligible.push_back(i);
+  std::ranges::stable_sort(eligible, {}, [&](std::size_t peer) { return candidates_[peer].state; });
+  std::vector<IdentityPtr> identities;
+  identities.reserve(eligible.size());
+  for (const std::size_t peer : eligible) identities.push_back(candidates_[peer].peer.identity);
+  auto chosen = choose_endorsers(identities, requirement.policies);
+  if (chosen)
+    for (std::size_t& index : *chosen) index = eligible[index];
+  return chosen;
+}
+
+Planner::Failure Planner::no_plan_failure(const Result<Requirement>& requirement) const {
+  const char* prefix = "no combination of peers can be derived which satisfy the endorsement policy: ";
+  if (!requirement)
+    return failure(GrpcCode::failed_precondition,
+                   fmt::format("{}{} in channel {}", prefix, requirement.error().text, request_.channel_id));
+  std::set<std::string> policies, eligible;
+  for (const PolicyPtr& policy : requirement->policies)
+    policies.insert(policy ? policy->text() : "a policy that cannot be read");
+  for (const Candidate& one : candidates_)
+    if (one.is_eligible(*requirement)) eligible.insert(one.peer.identity->msp_id);
+  const bool is_public = requirement->memberships.empty() && requirement->blind_write_memberships.empty();
+  return failure(
+      GrpcCode::failed_precondition,
+      fmt::format("{}it needs {}, and the organisations with a connected peer that runs the chaincode{} are [{}]",
+                  prefix, fmt::join(policies, " and "), is_public ? "" : " and holds the collections",
+                  fmt::join(eligible, ", ")));
+}
+
+}  // namespace hanse::fabric
