@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "fabric/commands/channel_setup.hpp"
+#include "management/channels/channel_setup.hpp"
 
 #include <filesystem>
 #include <thread>
 
 #include "base/hex.hpp"
-#include "crypto/pem_file.hpp"
 #include "fabric/config/update_admission.hpp"
 #include "fabric/consenter/consenter.hpp"
 #include "fabric/lifecycle/collections_file.hpp"
@@ -17,7 +16,8 @@
 #include "fabric/service/credentials.hpp"
 #include "fabric/service/unfinished_setup.hpp"
 #include "fabric/wire/envelopes.hpp"
-#include "management/cli/node_process.hpp"
+#include "management/admin/process/node_process.hpp"
+#include "os/files.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -203,7 +203,7 @@ Result<std::vector<std::string>> join_nodes(const LocalNetwork& network, const s
   std::vector<std::string> outcomes;
   Result<void> all_joined;
   for (const LocalNode& node : network.nodes()) {
-    const bool runs = cli::is_serving(node.folder);
+    const bool runs = admin::is_serving(node.folder);
     const auto joined = runs ? wait_for_joining(node.settings.files.join_folder() + name, node.folder) : Result<void>();
     if (all_joined) all_joined = joined;
     outcomes.emplace_back(runs ? "joined" : "joins at its next start");

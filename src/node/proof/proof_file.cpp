@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "management/proof/proof_file.hpp"
+#include "node/proof/proof_file.hpp"
 
 #include <nlohmann/json.hpp>
 #include <set>

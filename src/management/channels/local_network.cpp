@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "fabric/commands/local_network.hpp"
+#include "management/channels/local_network.hpp"
 
 #include <openssl/x509v3.h>
 
@@ -15,8 +15,8 @@
 #include "fabric/transport/deliver.hpp"
 #include "fabric/transport/stores.hpp"
 #include "fabric/wire/envelopes.hpp"
-#include "management/cli/chain_files.hpp"
-#include "management/cli/node_process.hpp"
+#include "management/admin/chain/chain_files.hpp"
+#include "management/admin/process/node_process.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -112,7 +112,7 @@ Result<std::string> read_whole_file(const std::string& path) {
 }
 
 Result<std::unique_ptr<LocalNetwork>> LocalNetwork::open(const std::string& folder) {
-  const auto folders = cli::node_folders(folder);
+  const auto folders = admin::node_folders(folder);
   if (!folders) return pass(folders);
   auto network = std::make_unique<LocalNetwork>();
   network->folder_ = folder;
@@ -151,7 +151,7 @@ Result<const LocalNode*> LocalNetwork::peer_of(const std::string& msp_id, const 
   std::vector<const LocalNode*> candidates = joined_peers(msp_id, channel_id);
   if (candidates.empty())
     return fail(Code::not_found, "the folder has no peer{}", msp_id.empty() ? "" : " of " + msp_id);
-  std::ranges::stable_partition(candidates, cli::is_serving, &LocalNode::folder);
+  std::ranges::stable_partition(candidates, admin::is_serving, &LocalNode::folder);
   for (const LocalNode* peer : candidates)
     if (candidates.size() == 1 || config(*peer, channel_id)) return peer;
   return candidates.front();
@@ -159,7 +159,7 @@ Result<const LocalNode*> LocalNetwork::peer_of(const std::string& msp_id, const 
 
 Result<ChannelPeers> LocalNetwork::channel_peers(const std::string& channel_id) {
   ChannelPeers found{.members = joined_peers("", channel_id)};
-  std::ranges::stable_partition(found.members, cli::is_serving, &LocalNode::folder);
+  std::ranges::stable_partition(found.members, admin::is_serving, &LocalNode::folder);
   Error error{Code::not_found, "the folder has no peer"};
   for (const LocalNode* peer : found.members) {
     const auto known = config(*peer, channel_id);
@@ -206,10 +206,10 @@ Result<std::string> LocalNetwork::call(const LocalNode& from, const Target& to, 
   if (!if_slow.empty() && future.wait_for(kSlowAfter) == std::future_status::timeout)
     fmt::print(stderr, "{}\n", if_slow);
   auto answer = future.get();
-  if (answer || answer.error().code != Code::unreachable || !to.address.empty() || cli::running_process(from.folder))
+  if (answer || answer.error().code != Code::unreachable || !to.address.empty() || admin::running_process(from.folder))
     return answer;
   return fail(Code::unreachable, "{}; {} does not run here: hanse chain start {}", answer.error().text,
-              cli::folder_name(from.folder), folder_);
+              admin::folder_name(from.folder), folder_);
 }
 
 Result<std::string> LocalNetwork::ask_at(const LocalNode& from, const std::string& address,
@@ -253,7 +253,7 @@ Result<Committed> LocalNetwork::submit(const LocalNode& peer, const Call& what,
   if (!answer) return pass(answer);
   const std::string sent = fmt::format("the transaction {} was sent, and may be committed", id);
   answer = call(peer, {}, kCommitStatus, encode(SignedRequest{question, admin->sign({question})}),
-                fmt::format("{}; {} does not have it yet", sent, cli::folder_name(peer.folder)));
+                fmt::format("{}; {} does not have it yet", sent, admin::folder_name(peer.folder)));
   const auto status = answer ? decode<CommitStatusResponse>(*answer) : pass(answer);
   if (!status) return within(sent, status.error());
   if (status->code != ValidationCode::valid)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "management/proof/proof_file.hpp"
+#include "node/proof/proof_file.hpp"
 
 #include <gtest/gtest.h>
 
@@ -9,7 +9,7 @@
 
 #include "base/prng.hpp"
 #include "base/source_dir.hpp"
-#include "management/proof/proof_words.hpp"
+#include "node/proof/proof_words.hpp"
 
 namespace hanse::proof {
 namespace {

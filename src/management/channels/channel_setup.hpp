@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // What makes a channel of the nodes in a folder, and puts a chaincode on it. For the sources of this module.
 #pragma once
-#include "fabric/commands/local_network.hpp"
+#include "management/channels/local_network.hpp"
 #include "fabric/config/genesis.hpp"
 #include "management/cli/command.hpp"
 
@@ -42,7 +42,7 @@ struct ChaincodePlan {
 // Steps that are already done are skipped.
 Result<DefinitionArgs> define_chaincode(LocalNetwork& network, const ChaincodePlan& plan);
 
-void add_channel_update(cli::Commands& commands, CLI::App& channel);
-void add_channel_prove(cli::Commands& commands, CLI::App& channel);
+void add_channel_update(cli::Commands& commands, cli::Command& channel);
+void add_channel_prove(cli::Commands& commands, cli::Command& channel);
 
 }  // namespace hanse::fabric

@@ -1,23 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // hanse chaincode run, deploy, invoke, query; hanse dev --fabric
-#include <CLI/CLI.hpp>
 #include <filesystem>
 
 #include "base/hex.hpp"
 #include "base/temporary_folder.hpp"
 #include "base/text_encoding.hpp"
-#include "crypto/pem_file.hpp"
 #include "fabric/chaincode/program.hpp"
 #include "fabric/chaincode/sample.hpp"
-#include "fabric/commands/channel_setup.hpp"
-#include "fabric/commands/commands.hpp"
-#include "fabric/commands/organisations.hpp"
+#include "management/channels/channel_setup.hpp"
+#include "management/cli/fabric/commands.hpp"
+#include "management/channels/organisations.hpp"
 #include "fabric/lifecycle/package.hpp"
 #include "fabric/query/collation.hpp"
-#include "management/cli/chain_files.hpp"
-#include "management/cli/node_process.hpp"
-#include "management/cli/word_list.hpp"
+#include "management/admin/chain/chain_files.hpp"
+#include "management/admin/process/node_process.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -96,7 +93,7 @@ Result<cli::Answer> chaincode_run(ChaincodeOptions options) {
   options.plan.package_id = options.plan.name + ":development";
   if (const auto defined = build_and_define(program, options); !defined) return pass(defined);
   // No thread may be older than this: a signal would end the program there, and leave the chaincode running.
-  const cli::StopSignals stop(true);
+  const admin::StopSignals stop(true);
   const auto network = LocalNetwork::open(options.folder);
   const auto peers = network ? (*network)->channel_peers(options.plan.channel_id) : pass(network);
   if (!peers) return pass(peers);
@@ -151,7 +148,7 @@ Result<cli::Answer> chaincode_call(const ChaincodeOptions& options, bool submits
 }
 
 Result<void> prepare_development(const std::string& home, const NetworkPlan& plan) {
-  const auto nodes = cli::chain_nodes(home);
+  const auto nodes = admin::chain_nodes(home);
   if (!nodes) return pass(nodes);
   const auto written = needs_organisations(home, *nodes) ? write_organisations(home, *nodes, plan) : Result<void>();
   const auto network = written ? LocalNetwork::open(home) : pass(written);
@@ -190,14 +187,14 @@ Result<cli::Answer> finish_development(const std::string& home) {
 }  // namespace
 
 void add_chaincode(cli::Commands& commands) {
-  CLI::App& chaincode = commands.noun("chaincode", "a chaincode on a channel of Hyperledger Fabric");
+  cli::Command& chaincode = commands.noun("chaincode", "a chaincode on a channel of Hyperledger Fabric");
   const auto options = std::make_shared<ChaincodeOptions>();
-  CLI::App& run = commands.add(chaincode, "run",
+  cli::Command& run = commands.add(chaincode, "run",
                                "build a chaincode in Go, JavaScript or Java, define it, and run it for the peers of "
                                "`hanse dev --fabric` until Ctrl-C",
                                "hanse chaincode run ./chaincode-go --name assets --dir /tmp/dev",
                                [options](cli::Format) { return chaincode_run(*options); });
-  CLI::App& deployment = commands.add(
+  cli::Command& deployment = commands.add(
       chaincode, "deploy", "install a package, approve it for each organisation of the folder, and commit it",
       "hanse chaincode deploy basic.tar.gz --name basic --dir /tmp/chain",
       [options](cli::Format) { return chaincode_deploy(*options); });
@@ -206,7 +203,7 @@ void add_chaincode(cli::Commands& commands) {
       .add_option("PACKAGE", options->source,
                   "a file of `peer lifecycle chaincode package`, or `sample` for the one in this program")
       ->required();
-  for (CLI::App* app : {&run, &deployment}) {
+  for (cli::Command* app : {&run, &deployment}) {
     app->add_option("--name", options->plan.name, "on the channel")->required();
     app->add_option("--policy", options->plan.policy,
                     "who endorses: OR('Org1MSP.peer', 'Org2MSP.peer'); without it a majority");
@@ -223,23 +220,23 @@ void add_chaincode(cli::Commands& commands) {
       });
   deployment.add_flag("--init-required", options->plan.init_required,
                       "nothing runs before `hanse chaincode invoke --init` has, once for each version");
-  CLI::App& invoke = commands.add(chaincode, "invoke", "send a transaction, and wait until it is committed",
+  cli::Command& invoke = commands.add(chaincode, "invoke", "send a transaction, and wait until it is committed",
                                   "hanse chaincode invoke basic TransferAsset asset1 Riga --dir /tmp/chain",
                                   [options](cli::Format) { return chaincode_call(*options, true); });
-  CLI::App& query = commands.add(chaincode, "query", "run a function at one peer, and change nothing",
+  cli::Command& query = commands.add(chaincode, "query", "run a function at one peer, and change nothing",
                                  "hanse chaincode query basic GetAllAssets --dir /tmp/chain",
                                  [options](cli::Format) { return chaincode_call(*options, false); });
   invoke.add_flag_callback(
       "--init", [options, &invoke] { options->is_init = true, invoke.get_option(cli::kVerbatim)->required(false); },
       "call it as Init, for a chaincode that was deployed with --init-required; it needs no function");
-  for (CLI::App* app : {&invoke, &query}) {
+  for (cli::Command* app : {&invoke, &query}) {
     app->add_option("NAME", options->plan.name, "of the chaincode")->required();
-    cli::add_word_list(*app, cli::kVerbatim, options->args,
+    app->add_word_list(cli::kVerbatim, options->args,
                        "the function, and its arguments; those that begin with - go after --");
     app->get_option(cli::kVerbatim)->required();
     app->add_option("--org", options->organisation, "the MSP whose administrator calls; without it the first");
   }
-  for (CLI::App* app : {&run, &deployment, &invoke, &query}) {
+  for (cli::Command* app : {&run, &deployment, &invoke, &query}) {
     app->add_option("--dir", options->folder, "a chain's folder, or a node's")->required();
     app->add_option("--channel", options->plan.channel_id, "its name")->capture_default_str();
   }
@@ -251,14 +248,14 @@ cli::DevExtension dev_extension() {
     NetworkPlan plan{.is_development = true};
   };
   const auto wanted = std::make_shared<Wanted>();  // the parser and each step hold it
-  return {[wanted](CLI::App& app) {
-            CLI::Option* flag = app.add_flag("--fabric", wanted->is_wanted,
+  return {[wanted](cli::Command& app) {
+            cli::Option* flag = app.add_flag("--fabric", wanted->is_wanted,
                                              "also a channel of Hyperledger Fabric with a sample chaincode, and an "
                                              "organisation for each of two nodes or more");
             app.add_option(
                    "--fabric-port", wanted->plan.first_port,
                    "of node0's orderer; then its peer, chaincodes and osnadmin, and each further node 2000 above")
-                ->check(CLI::Range(1, 65'532))
+                ->check(cli::Range(1, 65'532))
                 ->capture_default_str()
                 ->needs(flag);
           },

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // hanse channel update: fetch, change, compute the difference, sign and send, in one command.
-#include <CLI/CLI.hpp>
 #include <thread>
 
-#include "crypto/pem_file.hpp"
+#include "keys/pem_file.hpp"
 #include "crypto/x509/x509_text.hpp"
-#include "fabric/commands/channel_setup.hpp"
-#include "fabric/commands/update_safety.hpp"
+#include "management/channels/channel_setup.hpp"
+#include "management/channels/update_safety.hpp"
 #include "fabric/config/config_update.hpp"
 #include "fabric/config/update_admission.hpp"
 #include "fabric/msp/msp_folder.hpp"
 #include "fabric/query/collation.hpp"
 #include "fabric/wire/envelopes.hpp"
-#include "management/cli/node_process.hpp"
+#include "management/admin/process/node_process.hpp"
+#include "os/files.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -246,7 +246,7 @@ std::size_t add_signatures(ConfigUpdateEnvelope& update, const std::vector<Signe
 const LocalNode& peer_to_watch(const ChannelPeers& peers, const ChannelConfig& next) {
   if (next.organisation(peers.current->settings.peer->msp_id)) return *peers.current;
   for (const LocalNode* peer : peers.members)
-    if (next.organisation(peer->settings.peer->msp_id) && cli::is_serving(peer->folder)) return *peer;
+    if (next.organisation(peer->settings.peer->msp_id) && admin::is_serving(peer->folder)) return *peer;
   return *peers.current;
 }
 
@@ -319,9 +319,9 @@ Result<cli::Answer> channel_update(const UpdateOptions& options) {
 
 }  // namespace
 
-void add_channel_update(cli::Commands& commands, CLI::App& channel) {
+void add_channel_update(cli::Commands& commands, cli::Command& channel) {
   const auto options = std::make_shared<UpdateOptions>();
-  CLI::App& app = commands.add(
+  cli::Command& app = commands.add(
       channel, "update", "change a channel's configuration, signed by the administrators of the folder's nodes",
       "hanse channel update mychannel --dir /tmp/chain --add-org Org5MSP=org5/msp --anchor "
       "Org5MSP=peer0.org5.example.com:7051\n"
@@ -329,7 +329,7 @@ void add_channel_update(cli::Commands& commands, CLI::App& channel) {
       [options](cli::Format) { return channel_update(*options); });
   app.add_option("NAME", options->channel_id, "of the channel")->required();
   app.add_option("--dir", options->folder, "a chain's folder, or a node's")->required();
-  CLI::Option* from = app.add_option("--from", options->from_file,
+  cli::Option* from = app.add_option("--from", options->from_file,
                                      "an update that others have begun to sign, also with `peer channel signconfigtx`");
   const auto several = [&](const char* name, std::vector<std::string>& into, const char* help) {
     return app.add_option(name, into, help)->allow_extra_args(false);
@@ -341,7 +341,7 @@ void add_channel_update(cli::Commands& commands, CLI::App& channel) {
   app.add_option("--add-consenter", options->added_consenter, "the folder of a node with an orderer")->excludes(from);
   app.add_option("--remove-consenter", options->removed_consenter, "HOST:PORT")->excludes(from);
   app.add_option("--block-size", options->block_size, "the most transactions in a block")
-      ->check(CLI::Range(1, 100'000))
+      ->check(cli::Range(1, 100'000))
       ->excludes(from);
   several("--sign", options->signers, "MSPID=FOLDER: a further administrator, by its MSP folder");
   app.add_option("--out", options->out_file, "write it to this file instead of sending it");

@@ -1,25 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // hanse channel new, join, list
-#include <CLI/CLI.hpp>
 #include <filesystem>
 
-#include "crypto/pem_file.hpp"
-#include "fabric/commands/channel_setup.hpp"
-#include "fabric/commands/commands.hpp"
-#include "fabric/commands/organisations.hpp"
+#include "management/channels/channel_setup.hpp"
+#include "management/cli/fabric/commands.hpp"
+#include "management/channels/organisations.hpp"
 #include "fabric/query/collation.hpp"
 #include "fabric/transport/stores.hpp"
 #include "fabric/wire/envelopes.hpp"
-#include "management/cli/chain_options.hpp"
-#include "management/cli/node_process.hpp"
+#include "management/cli/chain/chain_options.hpp"
+#include "management/admin/process/node_process.hpp"
+#include "os/files.hpp"
 
 namespace hanse::fabric {
 namespace {
 
 struct NewOptions {
   std::string folder, consensus;
-  cli::ChainPlan chain{.groups = {{"group0"}}, .governed = true};
+  admin::ChainPlan chain{.groups = {{"group0"}}, .governed = true};
   NetworkPlan network;
   ChannelPlan channel;
   bool does_not_join = false;
@@ -28,7 +27,7 @@ struct NewOptions {
 cli::Answer join_answer(const LocalNetwork& network, const std::vector<std::string>& outcomes, std::string text,
                         Json json) {
   for (std::size_t i = 0; i < outcomes.size(); ++i) {
-    const std::string name = cli::folder_name(network.nodes()[i].folder);
+    const std::string name = admin::folder_name(network.nodes()[i].folder);
     text += fmt::format("  {} {}\n", name, outcomes[i]);
     json["nodes"][name] = outcomes[i];
   }
@@ -36,14 +35,14 @@ cli::Answer join_answer(const LocalNetwork& network, const std::vector<std::stri
 }
 
 Result<void> make_nodes(const NewOptions& options) {
-  if (!cli::node_folders(options.folder))
-    if (auto written = cli::write_chain(options.chain, options.folder); !written) return written;
-  const auto nodes = cli::node_folders(options.folder);
+  if (!admin::node_folders(options.folder))
+    if (auto written = admin::write_chain(options.chain, options.folder); !written) return written;
+  const auto nodes = admin::node_folders(options.folder);
   if (!nodes || !needs_organisations(options.folder, *nodes)) return nodes ? Result<void>() : pass(nodes);
-  if (!cli::chain_nodes(options.folder))
+  if (!admin::chain_nodes(options.folder))
     return fail(Code::bad_config, "{} is one node: name the folder of its chain, or write its fabric.ini",
                 options.folder);
-  if (std::ranges::any_of(*nodes, cli::is_serving))
+  if (std::ranges::any_of(*nodes, admin::is_serving))
     return fail(Code::in_use, "nodes read fabric.ini when they start: run `hanse chain stop {}` first", options.folder);
   return write_organisations(options.folder, *nodes, options.network);
 }
@@ -72,7 +71,7 @@ Result<cli::Answer> channel_new(NewOptions options) {
                                   {"admin", fmt::format("localhost:{}", settings.admin_port)}});
   }
   cli::Answer answer = join_answer(**network, created->outcomes, text, json);
-  if (!std::ranges::all_of((*network)->nodes(), cli::is_serving, &LocalNode::folder))
+  if (!std::ranges::all_of((*network)->nodes(), admin::is_serving, &LocalNode::folder))
     answer.text += "next: hanse chain start " + options.folder;
   return answer;
 }
@@ -97,7 +96,7 @@ Result<cli::Answer> channel_join(const std::string& file, const std::string& fol
 // Those of its peer; of a node that is none, those of its orderer.
 void list_channels(LocalNetwork& network, const LocalNode& node, cli::Answer& answer, Json& all) {
   const Settings& settings = node.settings;
-  const std::string name = cli::folder_name(node.folder);
+  const std::string name = admin::folder_name(node.folder);
   const std::string& organisation = settings.peer ? settings.peer->msp_id : settings.orderer->msp_id;
   const std::string_view role = settings.peer ? node::kPeerRole : node::kOrdererRole;
   std::set<std::string> served;
@@ -138,9 +137,9 @@ Result<cli::Answer> channel_list(const std::string& folder) {
   return answer;
 }
 
-void add_channel_new(cli::Commands& commands, CLI::App& channel) {
+void add_channel_new(cli::Commands& commands, cli::Command& channel) {
   const auto options = std::make_shared<NewOptions>();
-  CLI::App& app = commands.add(channel, "new",
+  cli::Command& app = commands.add(channel, "new",
                                "make a channel of all nodes of a folder, and join it; also the nodes and their "
                                "organisations, where there are none",
                                "hanse channel new mychannel --dir /tmp/chain --nodes 4",
@@ -149,16 +148,16 @@ void add_channel_new(cli::Commands& commands, CLI::App& channel) {
   app.add_option("--dir", options->folder, "a chain's folder, or one that is absent")->required();
   app.add_option("--nodes", options->chain.node_count,
                  "of a new chain: how many, each with an organisation, a peer and an orderer")
-      ->check(CLI::Range(1, 20))
+      ->check(cli::Range(1, 20))
       ->capture_default_str();
   app.add_option("--consensus", options->consensus, "without it pbft from four nodes on, else raft")
-      ->transform(CLI::IsMember({"raft", "pbft"}, CLI::ignore_case));
+      ->one_of_ignoring_case({"raft", "pbft"});
   app.add_option("--block-size", options->channel.batch.max_message_count, "the most transactions in a block")
-      ->check(CLI::Range(1, 100'000))
+      ->check(cli::Range(1, 100'000))
       ->capture_default_str();
   app.add_option("--fabric-port", options->network.first_port,
                  "of node0's orderer; then its peer, chaincodes and osnadmin, and each further node 2000 above")
-      ->check(CLI::Range(1, 65'532))
+      ->check(cli::Range(1, 65'532))
       ->capture_default_str();
   app.add_flag("--no-join", options->does_not_join, "only write NAME.block, for osnadmin and `peer channel join`");
   cli::add_port_options(app, options->chain);
@@ -167,10 +166,10 @@ void add_channel_new(cli::Commands& commands, CLI::App& channel) {
 }  // namespace
 
 void add_channel(cli::Commands& commands) {
-  CLI::App& channel = commands.noun("channel", "a channel of Hyperledger Fabric");
+  cli::Command& channel = commands.noun("channel", "a channel of Hyperledger Fabric");
   add_channel_new(commands, channel);
   const auto names = std::make_shared<std::pair<std::string, std::string>>();
-  CLI::App& join = commands.add(channel, "join", "join the peers and orderers of a folder to a channel",
+  cli::Command& join = commands.add(channel, "join", "join the peers and orderers of a folder to a channel",
                                 "hanse channel join mychannel.block --dir /tmp/chain/node0",
                                 [names](cli::Format) { return channel_join(names->first, names->second); });
   join.add_option("BLOCK", names->first, "the channel's first block; for an orderer also a later configuration")

@@ -3,7 +3,7 @@
 // What `hanse channel update` checks against the running orderers before it sends an update, unless --force is given.
 // A channel without a quorum cannot order the update that would repair it.
 #pragma once
-#include "fabric/commands/local_network.hpp"
+#include "management/channels/local_network.hpp"
 
 namespace hanse::fabric {
 

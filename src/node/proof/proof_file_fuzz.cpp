@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 #include "base/fuzz_target.hpp"
-#include "management/proof/proof_file.hpp"
-#include "management/proof/proof_words.hpp"
+#include "node/proof/proof_file.hpp"
+#include "node/proof/proof_words.hpp"
 
 namespace hanse::proof {
 namespace {

@@ -3,7 +3,7 @@
 // Fabric's commands. The program's main joins them with the others.
 #pragma once
 #include "management/cli/command.hpp"
-#include "management/cli/dev.hpp"
+#include "management/cli/dev/dev.hpp"
 
 namespace hanse::fabric {
 

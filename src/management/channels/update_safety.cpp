@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "fabric/commands/update_safety.hpp"
+#include "management/channels/update_safety.hpp"
 
 #include <fmt/ranges.h>
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "fabric/service/pages.hpp"
+#include "node/process/fabric_pages.hpp"
 
 #include <ranges>
 

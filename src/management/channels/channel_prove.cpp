@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // hanse channel prove: a transaction's result under the signatures of peers, for a contract of a group.
-#include <CLI/CLI.hpp>
 
 #include "base/hex.hpp"
 #include "base/lower_case.hpp"
-#include "fabric/commands/channel_setup.hpp"
+#include "management/channels/channel_setup.hpp"
 #include "fabric/endorser/statement.hpp"
 #include "fabric/lifecycle/definitions.hpp"
 #include "fabric/query/collation.hpp"
@@ -67,9 +66,9 @@ Result<cli::Answer> channel_prove(const ProveOptions& options) {
 
 }  // namespace
 
-void add_channel_prove(cli::Commands& commands, CLI::App& channel) {
+void add_channel_prove(cli::Commands& commands, cli::Command& channel) {
   const auto options = std::make_shared<ProveOptions>();
-  CLI::App& app = commands.add(
+  cli::Command& app = commands.add(
       channel, "prove",
       "a transaction's result, signed by peers that satisfy its chaincode's policy, for a contract of a group",
       "hanse channel prove 5b1c… --dir /tmp/chain > proof.json",

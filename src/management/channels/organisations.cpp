@@ -1,24 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "fabric/commands/organisations.hpp"
+#include "management/channels/organisations.hpp"
 
 #include <openssl/pem.h>
 #include <openssl/x509v3.h>
 
 #include "base/check.hpp"
-#include "crypto/pem_file.hpp"
 #include "crypto/x509/x509_text.hpp"
 #include "fabric/service/settings.hpp"
 #include "fabric/service/unfinished_setup.hpp"
-#include "management/cli/folder_writer.hpp"
-#include "management/cli/local_node.hpp"
+#include "management/admin/pki/folder_writer.hpp"
+#include "management/admin/chain/local_node.hpp"
+#include "os/files.hpp"
 
 namespace hanse::fabric {
 namespace {
 
 namespace fs = std::filesystem;
 
-using cli::FolderWriter;
+using admin::FolderWriter;
 using Certified = x509::Identity;
 using Pairs = std::vector<std::pair<int, std::string>>;
 
@@ -134,7 +134,7 @@ fs::path staging_folder(const std::string& chain_folder) {
 // A node with both a standby and a fabric.ini does not start.
 Result<void> check_no_standbys(std::span<const std::string> node_folders) {
   for (const std::string& folder : node_folders) {
-    const auto node = cli::load_node(folder);
+    const auto node = admin::load_node(folder);
     if (!node) return pass(node);
     if (node->config.failover.port)
       return fail(
@@ -165,7 +165,7 @@ Result<void> create_organisations(const std::string& chain_folder, std::span<con
   if (plan.first_port + kPortsApart * (node_folders.size() - 1) + 3 > 65535)
     return fail(Code::bad_config, "{} nodes, {} ports apart from {} on, do not fit below 65536", node_folders.size(),
                 kPortsApart, plan.first_port);
-  return cli::write_folder(chain_folder + "/organizations", !plan.is_development, [&](FolderWriter& files) {
+  return admin::write_folder(chain_folder + "/organizations", !plan.is_development, [&](FolderWriter& files) {
     OrganisationWriter orderers(files, "ordererOrganizations", "example.com");
     orderers.add("users", "Admin@example.com", "admin");
     for (unsigned i = 0; i < node_folders.size(); ++i) {
