@@ -28,7 +28,10 @@ target_link_libraries(privacy_libraries INTERFACE gmpxx ${GMP_LIBRARY} ${SODIUM_
 # By their names alone, so that no source is compiled with other flags for them.
 find_library(GCRYPT_LIBRARY gcrypt REQUIRED)                         # libgcrypt20-dev
 add_library(disk_encryption INTERFACE)
-target_link_libraries(disk_encryption INTERFACE ${GCRYPT_LIBRARY} ${OPENSSL_SSL_LIBRARY})
+target_link_libraries(disk_encryption INTERFACE ${GCRYPT_LIBRARY})
+find_library(CURL_LIBRARY curl REQUIRED)                             # libcurl4-openssl-dev
+add_library(url_transfers INTERFACE)
+target_link_libraries(url_transfers INTERFACE ${CURL_LIBRARY})
 
 # Its archive: a node without a console then loads nothing of it.
 find_library(SQLITE_ARCHIVE libsqlite3.a REQUIRED)                   # libsqlite3-dev
@@ -47,7 +50,7 @@ endif()
 
 # Only the header of PKCS#11: a token's module is loaded at run time.
 find_path(P11_KIT_HEADERS p11-kit/pkcs11.h PATH_SUFFIXES p11-kit-1 REQUIRED)   # libp11-kit-dev
-set_source_files_properties(src/crypto/pkcs11_session.cpp src/crypto/pkcs11_token.cpp
+set_source_files_properties(src/keys/device/pkcs11_session.cpp src/keys/device/pkcs11_token.cpp
                             PROPERTIES INCLUDE_DIRECTORIES ${P11_KIT_HEADERS})
 
 # For Fabric's protocols and files. Their archives: packages then need no further library.
@@ -61,6 +64,11 @@ add_library(yaml INTERFACE)
 target_link_libraries(http2 INTERFACE ${NGHTTP2_ARCHIVE})
 target_link_libraries(regular_expressions INTERFACE ${PCRE2_ARCHIVE} ${RE2_ARCHIVE})
 target_link_libraries(yaml INTERFACE ${YAML_ARCHIVE})
+
+# Linked statically, only its tar reader is included, and that needs none of libarchive's own dependencies.
+find_library(LIBARCHIVE_ARCHIVE libarchive.a REQUIRED)                # libarchive-dev
+add_library(tar_reader INTERFACE)
+target_link_libraries(tar_reader INTERFACE ${LIBARCHIVE_ARCHIVE})
 
 # ICU is linked statically, so that all peers of one release order text alike. Only the root collation's data is kept.
 find_library(ICU_I18N_ARCHIVE libicui18n.a REQUIRED)                  # libicu-dev, which brings icupkg

@@ -3,10 +3,12 @@
 #include "fabric/lifecycle/archive.hpp"
 
 #define ZLIB_CONST
+#include <archive.h>
+#include <archive_entry.h>
 #include <zlib.h>
 
 #include <array>
-#include <charconv>
+#include <memory>
 #include <numeric>
 
 #include "base/bytes.hpp"
@@ -16,12 +18,12 @@
 namespace hanse::fabric {
 namespace {
 
-// POSIX ustar, with the long names of pax and GNU.
-constexpr std::size_t kBlock = 512, kSizeAt = 124, kChecksumAt = 148, kTypeAt = 156, kMagicAt = 257, kPrefixAt = 345;
+// The layout of a POSIX ustar header.
+constexpr std::size_t kBlock = 512, kSizeAt = 124, kChecksumAt = 148, kTypeAt = 156, kMagicAt = 257;
 constexpr std::size_t kNameBytesMax = 4096;  // PATH_MAX
 constexpr int kGzipWindow = 16 + MAX_WBITS;
 
-// Answers the unpacked size. Without `out` nothing is kept.
+// Returns the unpacked size. If `out` is null, only counts the bytes.
 Result<std::size_t> gunzip(std::string_view packed, std::string* out) {
   z_stream stream{.next_in = as_bytes(packed).data(), .avail_in = static_cast<uInt>(packed.size())};
   CHECK(inflateInit2(&stream, kGzipWindow) == Z_OK);
@@ -39,14 +41,39 @@ Result<std::size_t> gunzip(std::string_view packed, std::string* out) {
   return size;
 }
 
-std::string text_at(std::string_view bytes, std::size_t at, std::size_t size) {
-  const std::string_view field = bytes.substr(at, size);
-  return std::string(field.substr(0, field.find('\0')));
+Result<std::string> relative_name(std::string_view name) {
+  if (name.size() > kNameBytesMax)
+    return fail(Code::bad_request, "the name of a file has more than {} bytes", kNameBytesMax);
+  while (name.starts_with("./")) name.remove_prefix(2);
+  if (name.empty() || name.starts_with('/') || fmt::format("/{}/", name).contains("/../"))
+    return fail(Code::bad_request, "the file '{:.200}' would lie outside the package", printable(name));
+  return std::string(name);
 }
 
-std::string path_in_pax(std::string_view records) {
-  const std::size_t at = records.find(" path=");
-  return at == records.npos ? "" : std::string(records.substr(at + 6, records.find('\n', at) - at - 6));
+Result<Files> read_tar(std::string_view tar) {
+  const auto damaged = fail(Code::bad_encoding, "error inspecting next tar header: it is no .tar.gz, or is cut off");
+  Files files;
+  if (tar.size() < kBlock) return files;
+  const std::unique_ptr<::archive, int (*)(::archive*)> reader(archive_read_new(), archive_read_free);
+  CHECK(reader && archive_read_support_format_tar(reader.get()) == ARCHIVE_OK);
+  if (archive_read_open_memory(reader.get(), tar.data(), tar.size()) != ARCHIVE_OK) return damaged;
+  std::size_t bytes_left = tar.size();  // A header must not allocate more than the archive contains.
+  while (true) {
+    archive_entry* entry = nullptr;
+    const int status = archive_read_next_header(reader.get(), &entry);
+    if (status == ARCHIVE_EOF) return files;
+    // libarchive warns if the locale cannot represent a name, and keeps the name's bytes.
+    if ((status != ARCHIVE_OK && status != ARCHIVE_WARN) || !archive_entry_pathname(entry)) return damaged;
+    if (archive_entry_filetype(entry) != AE_IFREG || archive_entry_hardlink(entry)) continue;
+    if (archive_entry_sparse_count(entry) > 0) continue;
+    const std::string name = TRY(relative_name(archive_entry_pathname(entry)));
+    const auto size = static_cast<std::size_t>(archive_entry_size(entry));
+    if (size > bytes_left) return damaged;
+    bytes_left -= size;
+    std::string& content = files[name];
+    content.resize(size);
+    if (archive_read_data(reader.get(), content.data(), size) != archive_entry_size(entry)) return damaged;
+  }
 }
 
 std::size_t padded(std::size_t size) { return (size + kBlock - 1) / kBlock * kBlock; }
@@ -54,36 +81,14 @@ std::size_t padded(std::size_t size) { return (size + kBlock - 1) / kBlock * kBl
 }  // namespace
 
 Result<Files> unpack(std::string_view archive) {
-  const auto tar_size = gunzip(archive, nullptr);
-  if (!tar_size) return pass(tar_size);
+  const std::size_t tar_size = TRY(gunzip(archive, nullptr));
   std::string tar;
-  tar.reserve(*tar_size);
-  if (const auto kept = gunzip(archive, &tar); !kept) return pass(kept);
-  Files files;
-  std::string long_name;
-  for (std::string_view rest = tar; rest.size() >= kBlock && rest.front() != 0;) {
-    const std::string octal(trimmed(text_at(rest, kSizeAt, 12)));
-    std::size_t size = 0;
-    if (std::from_chars(octal.data(), octal.data() + octal.size(), size, 8).ec != std::errc() ||
-        size > rest.size() - kBlock)
-      return fail(Code::bad_encoding, "error inspecting next tar header: it is no .tar.gz, or is cut off");
-    const char type = rest[kTypeAt];
-    const std::string_view content = rest.substr(kBlock, size);
-    const std::string prefix = text_at(rest, kMagicAt, 6) == "ustar" ? text_at(rest, kPrefixAt, 155) : "";
-    std::string name = !long_name.empty() ? long_name : (prefix.empty() ? "" : prefix + "/") + text_at(rest, 0, 100);
-    rest.remove_prefix(std::min(rest.size(), kBlock + padded(size)));
-    long_name = type == 'L' ? text_at(content, 0, size) : type == 'x' ? path_in_pax(content) : "";
-    if (long_name.size() > kNameBytesMax)
-      return fail(Code::bad_request, "the name of a file has more than {} bytes", kNameBytesMax);
-    if ((type != '0' && type != 0) || name.ends_with('/')) continue;  // old archives mark a folder by its name alone
-    while (name.starts_with("./")) name.erase(0, 2);
-    if (name.empty() || name.starts_with('/') || name.contains('\0') || ("/" + name + "/").contains("/../"))
-      return fail(Code::bad_request, "the file '{:.200}' would lie outside the package", printable(name));
-    files[name] = content;
-  }
-  return files;
+  tar.reserve(tar_size);
+  TRY(gunzip(archive, &tar));
+  return read_tar(tar);
 }
 
+// A package id is the hash of these bytes, so they must never change. libarchive would fill the headers differently.
 std::string pack(const Files& files) {
   std::string tar;
   for (const auto& [name, content] : files) {

@@ -13,7 +13,17 @@ namespace {
 std::string tar_entry(const std::string& name, char type, const std::string& content = "") {
   std::string header(512, 0);
   header.replace(0, name.size(), name).replace(124, 11, fmt::format("{:011o}", content.size()))[156] = type;
+  if (type == '1' || type == '2') header[157] = 'b';  // The link's target.
+  header.replace(257, 8, std::string("ustar") + '\0' + "00").replace(148, 8, 8, ' ');
+  unsigned checksum = 0;
+  for (const char byte : header) checksum += static_cast<unsigned char>(byte);
+  header.replace(148, 7, fmt::format("{:07o}", checksum));
   return header + content + std::string(-content.size() % 512, 0);
+}
+
+// The record must have between 10 and 99 bytes.
+std::string pax_record(const std::string& key, const std::string& value) {
+  return fmt::format("{} {}={}\n", key.size() + value.size() + 5, key, value);
 }
 
 Result<OpenedPackage> service_package(const std::string& connection) {
@@ -31,8 +41,12 @@ TEST(TarArchive, GivesBackWhatWasPackedAndRefusesEveryPartOfIt) {
 TEST(TarArchive, RefusesNamesThatLeadOutOfItsFolder) {
   for (const std::string name : {"../a", "a/../../b", "a/..", "..", "/a", ".//a", "./../a"})
     for (const std::string& tar : {tar_entry(name, '0'), tar_entry("long", 'L', name) + tar_entry("a", '0'),
-                                   tar_entry("pax", 'x', "20 path=" + name + "\n") + tar_entry("a", '0')})
-      EXPECT_FALSE(unpack(gzip_of(tar))) << name;
+                                   tar_entry("pax", 'x', pax_record("path", name)) + tar_entry("a", '0')})
+      {
+      const auto files = unpack(gzip_of(tar));
+      ASSERT_FALSE(files) << name;
+      EXPECT_EQ(files.error().code, Code::bad_request) << name;
+    }
 }
 
 TEST(TarArchive, TakesLongNamesAndLeavesOutLinksAndFolders) {
@@ -41,6 +55,20 @@ TEST(TarArchive, TakesLongNamesAndLeavesOutLinksAndFolders) {
                           tar_entry("old/", 0) + tar_entry("long", 'L', "./" + name) + tar_entry("n", '0', "1") +
                           tar_entry("./b", '0', "2");
   EXPECT_EQ(unpack(gzip_of(tar)).value(), (Files{{name, "1"}, {"b", "2"}}));
+}
+
+TEST(TarArchive, ReadsPaxRecordsByTheirLengthAndKeepsTheBytesOfNames) {
+  for (const std::string name : {"L\u00fcbeck", "Lu\u0308beck", "L\xfc"}) {
+    const std::string pax = tar_entry("pax", 'x', pax_record("comment", " path=b") + pax_record("path", name));
+    EXPECT_EQ(unpack(gzip_of(pax + tar_entry("a", '0', "1"))).value(), (Files{{name, "1"}}));
+    EXPECT_EQ(unpack(pack({{name, "1"}})).value(), (Files{{name, "1"}}));
+  }
+}
+
+TEST(TarArchive, RejectsAWrongHeaderChecksum) {
+  const std::string damaged = tar_entry("b", '0').replace(0, 1, "c");
+  EXPECT_FALSE(unpack(gzip_of(damaged)));
+  EXPECT_FALSE(unpack(gzip_of(tar_entry("a", '0') + damaged)));
 }
 
 TEST(TarArchive, RefusesANameLongerThanAnyPath) {
