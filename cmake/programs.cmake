@@ -4,25 +4,19 @@
 if(EXISTS ${CMAKE_SOURCE_DIR}/src/program/hanse_main.cpp)
   add_executable(hanse src/program/hanse_main.cpp)
   # glibc's malloc takes longer the longer a node runs; the sanitizers bring their own.
-  target_link_libraries(hanse PRIVATE module_fabric_commands $<$<CONFIG:Release>:PkgConfig::jemalloc>)
+  target_link_libraries(hanse PRIVATE module_management_cli $<$<CONFIG:Release>:PkgConfig::jemalloc>)
   # Packages for other systems than the Debian that it is built on carry its libraries there, ahead of LD_LIBRARY_PATH. A build
   # id would also stand for the symbols, which packages leave out and in which two builds of a commit may differ.
   set_target_properties(hanse PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR} BUILD_RPATH "$ORIGIN/../lib/hanse")
   target_link_options(hanse PRIVATE -Wl,--disable-new-dtags -Wl,--build-id=none)
-  # Nearly all of the program is resident in each node, so what runs once is kept small.
   target_link_options(hanse PRIVATE $<$<CONFIG:Release>:LINKER:--gc-sections>)
   if(CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")   # Debian 12's linker packs them for no other
     target_link_options(hanse PRIVATE LINKER:-z,pack-relative-relocs)
   endif()
-  if(CMAKE_BUILD_TYPE STREQUAL "Release")   # the precompiled headers do not fit -Os
-    set(small_modules management_cli management_console management_light management_signer fabric_commands)
-    foreach(module IN LISTS small_modules)
-      target_compile_options(module_${module} PRIVATE -Os)
-      set_target_properties(module_${module} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
-    endforeach()
+  if(CMAKE_BUILD_TYPE STREQUAL "Release")
     # Of a template that many sources compile the linker keeps the first copy, which must not be a small and slow one.
     set(fast_modules ${HANSE_MODULES})
-    list(REMOVE_ITEM fast_modules program sim ${small_modules})
+    list(REMOVE_ITEM fast_modules program sim ${HANSE_SMALL_MODULES})
     list(REVERSE fast_modules)
     list(TRANSFORM fast_modules REPLACE ".+" "$<TARGET_FILE:module_\\0>")
     target_link_options(hanse PRIVATE LINKER:--whole-archive ${fast_modules} LINKER:--no-whole-archive)
@@ -56,7 +50,7 @@ target_include_directories(test-device PRIVATE ${CMAKE_SOURCE_DIR} ${P11_KIT_HEA
 target_compile_options(test-device PRIVATE $<$<CXX_COMPILER_ID:Clang>:-fno-sanitize=function>)
 target_link_libraries(test-device PRIVATE OpenSSL::Crypto)
 set_target_properties(test-device PROPERTIES PREFIX "" CXX_VISIBILITY_PRESET hidden)
-add_dependencies(crypto_test test-device)
+add_dependencies(keys_test test-device)
 add_dependencies(node_group_test test-device)
 
 # They read options and call: half of their compilation would be to optimise the templates of CLI11.
@@ -67,6 +61,10 @@ set_source_files_properties(sim/hanse_sim_main.cpp tests/state/hanse_statetest_m
 add_test(NAME tools/modules COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/modules)
 add_test(NAME tools/tidy COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/tidy)
 add_test(NAME tools COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/tools_test)
+
+# Fabric's messages in src/fabric/wire, compared with the published ones.
+add_test(NAME fabric/wire/descriptors COMMAND ${CMAKE_SOURCE_DIR}/tests/fabric/descriptors.mjs)
+set_tests_properties(fabric/wire/descriptors PROPERTIES RESOURCE_LOCK chains)   # system/fabric installs the same packages
 
 # Every test of the façades once more, with the codec of a site between them and the node.
 add_test(NAME access/rpc/encoded COMMAND access_rpc_test)
