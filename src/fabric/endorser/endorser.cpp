@@ -183,7 +183,8 @@ void Endorser::run(Invocation invocation, Endorsed then) {
   invoke(std::move(invocation),
          [this, own = std::move(own), then = std::move(then)](Result<Completion> completion) mutable {
            if (completion) return endorse(own, std::move(*completion), std::move(then));
-           const auto& [code, text] = completion.error();
+           const Code code = completion.error().code;
+           const std::string& text = completion.error().text;
            then(failure(fmt::format("error in simulation: {}: {}",
                                     code == Code::execution_failed ? "transaction returned with failure"
                                                                    : "failed to execute transaction " + own.tx_id(),

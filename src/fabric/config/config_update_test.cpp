@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "fabric/config/config_update.hpp"
+
+#include <gtest/gtest.h>
+
+#include "fabric/config/test_network.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+ConfigValue& batch_size_in(ConfigGroup& root) { return root.groups[kOrderer].values["BatchSize"]; }
+void resize_batches(ConfigGroup& root) { batch_size_in(root).value = encode(BatchSize{7, 1u << 20, 1u << 20}); }
+void remove_c(ConfigGroup& root) { root.groups[kApplication].groups.erase("C"); }
+
+void add_anchor_of_a(ConfigGroup& root) {
+  set_value(root.groups[kApplication].groups["A"], "AnchorPeers", encode(AnchorPeers{{{"localhost", 7051}}}));
+}
+
+class ConfigUpdates : public testing::Test {
+ protected:
+  ConfigUpdate update_for(const std::function<void(ConfigGroup&)>& edit) const {
+    ConfigGroup next = config_->tree.channel_group;
+    edit(next);
+    return compute_update("channel", config_->tree.channel_group, next).value();
+  }
+
+  Envelope sign(const ConfigUpdate& update, std::string_view names) const {
+    ConfigUpdateEnvelope envelope{encode(update)};
+    for (const char name : names) {
+      const Signer& signer = network_.signers.at(name);
+      const std::string header = encode(signer.new_header());
+      envelope.signatures.push_back({header, signer.sign({header, envelope.config_update})});
+    }
+    return network_.signers.at('A').envelope({HeaderType::config_update}, encode(envelope));
+  }
+
+  Result<ConfigPtr> apply(const ConfigUpdate& update, std::string_view names) {
+    return apply_update(*config_, sign(update, names), cache_);
+  }
+
+  const TestNetwork network_;
+  ConfigPtr config_ = network_.config();
+  SignatureCache cache_;
+};
+
+TEST_F(ConfigUpdates, NeedTheModPolicyOfEachChangedElement) {
+  const struct {
+    void (*edit)(ConfigGroup&);
+    const char* signers;
+    bool is_accepted;
+  } cases[] = {
+      {resize_batches, "O", true},  {resize_batches, "o", false},    {resize_batches, "ABC", false},
+      {add_anchor_of_a, "A", true}, {add_anchor_of_a, "BCO", false}, {add_anchor_of_a, "", false},
+      {remove_c, "AB", true},       {remove_c, "AA", false},         {remove_c, "Ab", false},
+      {remove_c, "AX", false},      {remove_c, "XBC", true},
+  };
+  for (const auto& test : cases)
+    EXPECT_EQ(apply(update_for(test.edit), test.signers).has_value(), test.is_accepted) << test.signers;
+}
+
+// Fabric reports these causes only as text.
+TEST_F(ConfigUpdates, AreRejectedWithFabricsReasonIfMalformed) {
+  const std::pair<const char*, void (*)(ConfigUpdate&)> cases[] = {
+      {"but envelope for channel", [](ConfigUpdate& update) { update.channel_id = "other"; }},
+      {"currently at version 0", [](ConfigUpdate& update) { update.read_set->version = 1; }},
+      {"does not contain element", [](ConfigUpdate& update) { update.read_set->values["New"] = {}; }},
+      {"delta set was empty", [](ConfigUpdate& update) { update.write_set = update.read_set; }},
+      {"to version 2", [](ConfigUpdate& update) { batch_size_in(*update.write_set).version = 2; }},
+      {"to version 0", [](ConfigUpdate& update) { batch_size_in(*update.write_set).version = 0; }},
+      {"mod_policy not set", [](ConfigUpdate& update) { batch_size_in(*update.write_set).mod_policy = ""; }},
+      {"invalid mod_policy", [](ConfigUpdate& update) { batch_size_in(*update.write_set).mod_policy = "../A"; }},
+      {"config ID", [](ConfigUpdate& update) { update.write_set->values["a b"] = {}; }},
+      {"key does not exist", [](ConfigUpdate& update) { update.write_set->values["New"] = {1, "", "Admins"}; }},
+      {"did not appear", [](ConfigUpdate& update) { update.write_set->values["New"] = {0, "", "Admins"}; }},
+  };
+  for (const auto& [reason, damage] : cases) {
+    ConfigUpdate update = update_for(resize_batches);
+    damage(update);
+    const auto next = apply(update, "ABCO");
+    ASSERT_FALSE(next) << reason;
+    EXPECT_PRED_FORMAT2(testing::IsSubstring, reason, next.error().text);
+  }
+}
+
+TEST_F(ConfigUpdates, ApplyOnceAndDoNotConflictWithUnrelatedUpdates) {
+  const ConfigUpdate first = update_for(resize_batches);
+  const ConfigUpdate unrelated = update_for(remove_c);
+  config_ = apply(first, "O").value();
+  EXPECT_FALSE(apply(first, "O"));
+  config_ = apply(unrelated, "AB").value();
+  EXPECT_EQ(config_->tree.sequence, 2u);
+  EXPECT_EQ(config_->batch.max_message_count, 7u);
+  EXPECT_EQ(config_->organisation("C"), nullptr);
+}
+
+TEST_F(ConfigUpdates, AddOneConsenterAtATime) {
+  std::vector<BftConsenter> all = network_.plan.consenters;
+  const auto edit = [&](ConfigGroup& root) { set_consenters(root.groups[kOrderer], ConsensusKind::raft, all); };
+  all.push_back(TestNetwork::new_consenter(2));
+  EXPECT_TRUE(apply(update_for(edit), "O"));
+  all.push_back(TestNetwork::new_consenter(3));
+  EXPECT_FALSE(apply(update_for(edit), "O"));
+}
+
+TEST_F(ConfigUpdates, MustProduceTheConfigurationInTheirBlock) {
+  const Envelope update = sign(update_for(resize_batches), "O");
+  Config tree = apply_update(*config_, update, cache_).value()->tree;
+  EXPECT_TRUE(next_config(*config_, encode(ConfigEnvelope{tree, update}), cache_));
+  EXPECT_FALSE(next_config(*config_, encode(ConfigEnvelope{tree}), cache_));
+  EXPECT_FALSE(next_config(*config_, encode(ConfigEnvelope{{2, tree.channel_group}, update}), cache_));
+  remove_c(tree.channel_group);
+  EXPECT_FALSE(next_config(*config_, encode(ConfigEnvelope{tree, update}), cache_));
+}
+
+}  // namespace
+}  // namespace hanse::fabric
