@@ -5,7 +5,8 @@
 #include <filesystem>
 #include <map>
 
-#include "crypto/pem_file.hpp"
+#include "keys/certificate_files.hpp"
+#include "keys/pem_file.hpp"
 #include "crypto/x509/x509.hpp"
 #include "fabric/msp/msp_folder.hpp"
 #include "fabric/wire/envelopes.hpp"

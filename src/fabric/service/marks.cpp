@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <sstream>
 
-#include "crypto/pem_file.hpp"
+#include "os/files.hpp"
 
 namespace hanse::fabric {
 namespace {

@@ -127,7 +127,7 @@ void ProblemReport::tell(const ChannelProblems& problems, TimeMs steady_ms) {
   }
   for (auto& [id, told] : told_) {
     const std::vector<Problem> found = problems.contains(id) ? problems.at(id) : std::vector<Problem>();
-    told.log.tell(found, steady_ms);
+    told.log.update(found, steady_ms);
     for (const auto& [kind, gauge] : told.gauges) gauge->set(std::ranges::count(found, kind, &Problem::kind) > 0);
   }
 }

@@ -8,15 +8,14 @@
 
 #include "access/net/http/http_server.hpp"
 #include "base/text_encoding.hpp"
-#include "crypto/pem_file.hpp"
 #include "fabric/gateway/gateway.hpp"
 #include "fabric/service/backup.hpp"
 #include "fabric/service/client_trust.hpp"
 #include "fabric/service/examine.hpp"
 #include "fabric/service/marks.hpp"
-#include "fabric/service/pages.hpp"
 #include "fabric/service/readiness.hpp"
 #include "fabric/service/waiting_packages.hpp"
+#include "os/files.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -90,7 +89,6 @@ struct Service::Impl {
   std::vector<std::unique_ptr<net::GrpcServer>> servers;
   std::optional<ClientTrust> orderer_trust, peer_trust;
   std::unique_ptr<net::HttpServer> admin_server;
-  std::vector<console::Method> console_methods;
   const std::vector<CertificateLife> certificates = certificate_lives(settings);
   Marks marks{settings.files};
   std::vector<port::Problem> refusals;  // in the folder of blocks to join
@@ -300,14 +298,13 @@ Result<std::unique_ptr<Service>> Service::start(const std::string& node_folder, 
     if (started) impl->look();
   });
   if (!started) return pass(started);
-  impl->console_methods = methods_for(impl->roles());
   return std::unique_ptr<Service>(new Service(std::move(impl)));
 }
 
 Service::Service(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 Service::~Service() = default;
 
-std::span<const console::Method> Service::console_methods() const { return impl_->console_methods; }
+Roles Service::roles() const { return impl_->roles(); }
 
 port::Caller<port::HealthPort> Service::health() { return port::local<port::HealthPort>(*impl_); }
 

@@ -4,7 +4,6 @@
 // pool, the log and the metrics with the node's groups.
 #pragma once
 #include <memory>
-#include <span>
 
 #include "access/port/caller.hpp"
 #include "base/log.hpp"
@@ -12,11 +11,9 @@
 #include "node/runtime/runtime.hpp"
 #include "protocol/ports/health_port.hpp"
 
-namespace hanse::console {
-struct Method;
-}
-
 namespace hanse::fabric {
+
+struct Roles;
 
 class Service {
  public:
@@ -25,7 +22,7 @@ class Service {
                                                 Registry& metrics, const Log& log);
   ~Service();
 
-  std::span<const console::Method> console_methods() const;        // for a console that stops before it
+  Roles roles() const;
   port::Caller<port::HealthPort> health();                         // for callers that stop before it; any thread
   std::string why_not_ready(const std::string& channel_id) const;  // a line for each reason; any thread
   // For a backup, as fabric::copy_stores(). Any thread but its own.

@@ -4,7 +4,6 @@
 #pragma once
 #include "management/channels/local_network.hpp"
 #include "fabric/config/genesis.hpp"
-#include "management/cli/command.hpp"
 
 namespace hanse::fabric {
 
@@ -41,8 +40,5 @@ struct ChaincodePlan {
 // Installs at the folder's peers of the channel, approves for their organisations, and commits. Returns the definition.
 // Steps that are already done are skipped.
 Result<DefinitionArgs> define_chaincode(LocalNetwork& network, const ChaincodePlan& plan);
-
-void add_channel_update(cli::Commands& commands, cli::Command& channel);
-void add_channel_prove(cli::Commands& commands, cli::Command& channel);
 
 }  // namespace hanse::fabric

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// hanse channel update: fetch, change, compute the difference, sign and send, in one command.
+#include "management/channels/channel_update.hpp"
+
 #include <thread>
 
 #include "keys/pem_file.hpp"
@@ -10,23 +11,12 @@
 #include "fabric/config/config_update.hpp"
 #include "fabric/config/update_admission.hpp"
 #include "fabric/msp/msp_folder.hpp"
-#include "fabric/query/collation.hpp"
 #include "fabric/wire/envelopes.hpp"
 #include "management/admin/process/node_process.hpp"
 #include "os/files.hpp"
 
 namespace hanse::fabric {
 namespace {
-
-using Assignments = std::vector<std::string>;  // "MSPID=VALUE"
-
-struct UpdateOptions {
-  std::string channel_id, folder, from_file, out_file, added_consenter, removed_consenter;
-  Assignments added, anchors, revocations, signers;
-  std::vector<std::string> removed;
-  std::optional<std::uint32_t> block_size;
-  bool is_forced = false;
-};
 
 constexpr std::chrono::milliseconds kTakesEffectWithin = std::chrono::seconds(30),
                                     kAskEvery = std::chrono::milliseconds(20);
@@ -193,18 +183,16 @@ Result<std::vector<Signer>> administrators(const LocalNetwork& network, const Ch
 }
 
 // Whoever signs a file sees what it does, and signs none that can never be sent.
-Result<std::string> changes_in_words(const ChannelConfig& config, const ConfigUpdateEnvelope& update,
+Result<std::vector<std::string>> list_changes(const ChannelConfig& config, const ConfigUpdateEnvelope& update,
                                      const UpdateOptions& options) {
-  const auto lines = preview_update(config, update.config_update);
+  auto lines = preview_update(config, update.config_update);
   if (!lines && options.from_file.empty()) return pass(lines);
   if (!lines)
     return fail(
         Code::refused,
         "{} does not fit the channel {} as it is; it may have been sent already, or be older than another update: {}",
         options.from_file, config.id, lines.error().text);
-  std::string text;
-  for (const std::string& line : *lines) text += fmt::format("the update {}\n", line);
-  return text;
+  return lines;
 }
 
 Result<Block> query_block(LocalNetwork& network, const LocalNode& peer, const Call& query) {
@@ -265,16 +253,11 @@ Result<void> wait_for_config(LocalNetwork& network, const LocalNode& peer, const
               peer.folder);
 }
 
-cli::Answer update_answer(const std::string& changes, const ChannelConfig& config) {
-  return {changes + fmt::format("the channel {} is at sequence {}, and is ordered by {}", config.id,
-                                config.tree.sequence, config.consensus_in_words()),
-          Json{{"sequence", config.tree.sequence}}.dump()};
-}
-
-Result<cli::Answer> sign_and_send(LocalNetwork& network, const ChannelPeers& peers, const UpdateOptions& options) {
+Result<UpdateOutcome> sign_and_send(LocalNetwork& network, const ChannelPeers& peers, const UpdateOptions& options,
+                                    const admin::Notify& warn) {
   const ChannelConfig& config = *peers.config;
   auto update = update_of(config, options);
-  const auto changes = update ? changes_in_words(config, *update, options) : pass(update);
+  const auto changes = update ? list_changes(config, *update, options) : pass(update);
   const auto signers = changes ? administrators(network, config, options) : pass(changes);
   if (!signers) return pass(signers);
   const std::size_t signature_count = add_signatures(*update, *signers);
@@ -289,63 +272,28 @@ Result<cli::Answer> sign_and_send(LocalNetwork& network, const ChannelPeers& pee
   if (!options.out_file.empty()) {
     if (const auto written = write_small_file(options.out_file, encode(envelope), kPublicMode); !written)
       return pass(written);
-    return cli::Answer{
-        *changes + fmt::format("{} has {} signature(s): {}\nnext, at each further organisation: hanse channel "
-                               "update {} --dir DIR --from {}",
-                               options.out_file, signature_count, next ? "they are enough" : next.error().text,
-                               options.channel_id, options.out_file),
-        Json{{"file", options.out_file}, {"is_complete", next.has_value()}}.dump()};
+    return UpdateOutcome{next, *changes, signature_count};
   }
   if (!next) return fail(Code::refused, "{}; --out FILE keeps it for other organisations to sign", next.error().text);
   const auto warning = options.is_forced ? "" : check_update_safety(network, *peers.current, config, **next);
   if (!warning) return pass(warning);
-  if (!warning->empty()) fmt::print(stderr, "{}\n", *warning);
+  if (!warning->empty()) warn(*warning);
   auto done = network.broadcast(*peers.current, config, envelope);
   if (done) done = wait_for_config(network, peer_to_watch(peers, **next), **next);
   if (!done) return pass(done);
-  return update_answer(*changes, **next);
-}
-
-Result<cli::Answer> channel_update(const UpdateOptions& options) {
-  const auto network = LocalNetwork::open(options.folder);
-  const auto peers = network ? (*network)->channel_peers(options.channel_id) : pass(network);
-  if (!peers) return pass(peers);
-  auto answer = sign_and_send(**network, *peers, options);
-  if (answer || !options.out_file.empty()) return answer;
-  const auto config = (*network)->config(*peers->current, options.channel_id);
-  if (!config || !is_latest_update(**network, *peers->current, options)) return answer;
-  return update_answer("this update has already been applied\n", **config);
+  return UpdateOutcome{next, *changes, signature_count};
 }
 
 }  // namespace
 
-void add_channel_update(cli::Commands& commands, cli::Command& channel) {
-  const auto options = std::make_shared<UpdateOptions>();
-  cli::Command& app = commands.add(
-      channel, "update", "change a channel's configuration, signed by the administrators of the folder's nodes",
-      "hanse channel update mychannel --dir /tmp/chain --add-org Org5MSP=org5/msp --anchor "
-      "Org5MSP=peer0.org5.example.com:7051\n"
-      "  hanse channel update mychannel --dir /tmp/chain/node0 --block-size 1000 --out update.pb",
-      [options](cli::Format) { return channel_update(*options); });
-  app.add_option("NAME", options->channel_id, "of the channel")->required();
-  app.add_option("--dir", options->folder, "a chain's folder, or a node's")->required();
-  cli::Option* from = app.add_option("--from", options->from_file,
-                                     "an update that others have begun to sign, also with `peer channel signconfigtx`");
-  const auto several = [&](const char* name, std::vector<std::string>& into, const char* help) {
-    return app.add_option(name, into, help)->allow_extra_args(false);
-  };
-  several("--add-org", options->added, "MSPID=FOLDER: an organisation of peers, by its MSP folder")->excludes(from);
-  several("--remove-org", options->removed, "MSPID")->excludes(from);
-  several("--anchor", options->anchors, "MSPID=HOST:PORT: in place of its anchor peers; once for each")->excludes(from);
-  several("--revoke", options->revocations, "MSPID=FILE: adds a revocation list in PEM")->excludes(from);
-  app.add_option("--add-consenter", options->added_consenter, "the folder of a node with an orderer")->excludes(from);
-  app.add_option("--remove-consenter", options->removed_consenter, "HOST:PORT")->excludes(from);
-  app.add_option("--block-size", options->block_size, "the most transactions in a block")
-      ->check(cli::Range(1, 100'000))
-      ->excludes(from);
-  several("--sign", options->signers, "MSPID=FOLDER: a further administrator, by its MSP folder");
-  app.add_option("--out", options->out_file, "write it to this file instead of sending it");
-  app.add_flag("--force", options->is_forced, "proceed even if the channel would lose its quorum");
+Result<UpdateOutcome> update_channel(const UpdateOptions& options, const admin::Notify& warn) {
+  const auto network = TRY(LocalNetwork::open(options.folder));
+  const auto peers = TRY(network->channel_peers(options.channel_id));
+  auto outcome = sign_and_send(*network, peers, options, warn);
+  if (outcome || !options.out_file.empty()) return outcome;
+  const auto config = network->config(*peers.current, options.channel_id);
+  if (!config || !is_latest_update(*network, *peers.current, options)) return outcome;
+  return UpdateOutcome{.config = config, .was_already_applied = true};
 }
 
 }  // namespace hanse::fabric

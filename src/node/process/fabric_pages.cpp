@@ -6,6 +6,7 @@
 
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
+#include "fabric/service/problems.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -126,7 +127,8 @@ Result<Json> transactions_json(const LedgerView& view, const console::Call& call
 
 }  // namespace
 
-std::vector<console::Method> methods_for(const Roles& roles) {
+std::vector<console::Method> console_methods(const Service& service) {
+  const Roles roles = service.roles();
   using console::Kind;
   const auto channels = [roles](const console::Call&) {
     Result<Json> list;

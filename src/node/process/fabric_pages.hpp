@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What people are shown of a node's channels: the methods behind the console's pages.
+// The console's methods for Fabric channels.
 #pragma once
-#include "fabric/service/problems.hpp"
+#include "fabric/service/service.hpp"
 #include "management/console/methods.hpp"
 
 namespace hanse::fabric {
 
-std::vector<console::Method> methods_for(const Roles& roles);
+// The methods refer to the service, so the console must stop first.
+std::vector<console::Method> console_methods(const Service& service);
 
 }  // namespace hanse::fabric

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include "node/process/group_slot.hpp"
 
-#include "crypto/key_file.hpp"
+#include "keys/key_file.hpp"
 #include "node/folder/recovery/copy_request.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/ledger_location.hpp"

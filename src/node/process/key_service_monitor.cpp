@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include "node/process/key_service_monitor.hpp"
 
-#include "crypto/encryption/node_keys.hpp"
+#include "keys/encryption/node_keys.hpp"
 
 namespace hanse::node {
 namespace {

@@ -9,6 +9,7 @@
 #include "computing/executor/code_caches.hpp"
 #include "fabric/service/service.hpp"
 #include "management/console/console.hpp"
+#include "node/process/fabric_pages.hpp"
 #include "node/development/development.hpp"
 #include "node/executors/executors.hpp"
 #include "node/folder/encrypted_node.hpp"
@@ -93,6 +94,7 @@ struct NodeProcess::Impl {
   std::optional<amop::Amop> amop;
   std::unique_ptr<gateway::PeerNetwork> gateway;
   gateway::Gateway* own_gateway = nullptr;    // the same, unless it has gateway services
+  std::vector<console::Method> fabric_methods;
   std::unique_ptr<console::Console> console;  // null: it is off
   std::unique_ptr<rpc::Server> rpc;
 };
@@ -317,9 +319,10 @@ std::vector<console::Ledger> NodeProcess::Impl::ledgers() {
 }
 
 Result<void> NodeProcess::Impl::start_console(const NodeConfig& config) {
+  if (fabric) fabric_methods = fabric::console_methods(*fabric);
   auto started = console::Console::start(
       {config, [this] { return ledgers(); }, [this] { return neighbours(); }, *amop, metrics, log.with("console"),
-       fabric ? fabric->console_methods() : std::span<const console::Method>(), fabric ? fabric->health() : nullptr});
+       fabric_methods, fabric ? fabric->health() : nullptr});
   if (!started) return pass(started);
   console = std::move(*started);
   return {};

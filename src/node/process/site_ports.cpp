@@ -5,6 +5,7 @@
 #include "access/site/service_listener.hpp"
 #include "base/cores.hpp"
 #include "crypto/x509/x509.hpp"
+#include "keys/certificate_files.hpp"
 #include "node/executors/executors.hpp"
 
 namespace hanse::node {

@@ -1,119 +1,41 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // hanse chaincode run, deploy, invoke, query; hanse dev --fabric
-#include <filesystem>
+#include <unistd.h>
 
 #include "base/hex.hpp"
-#include "base/temporary_folder.hpp"
 #include "base/text_encoding.hpp"
-#include "fabric/chaincode/program.hpp"
-#include "fabric/chaincode/sample.hpp"
-#include "management/channels/channel_setup.hpp"
-#include "management/cli/fabric/commands.hpp"
-#include "management/channels/organisations.hpp"
-#include "fabric/lifecycle/package.hpp"
 #include "fabric/query/collation.hpp"
-#include "management/admin/chain/chain_files.hpp"
-#include "management/admin/process/node_process.hpp"
+#include "management/channels/deployment.hpp"
+#include "management/cli/fabric/commands.hpp"
 
 namespace hanse::fabric {
 namespace {
 
-namespace fs = std::filesystem;
-
-struct ChaincodeOptions {
-  std::string folder, source, organisation;
-  ChaincodePlan plan;
+struct ChaincodeOptions : Deployment {
+  std::string organisation;
   std::vector<std::string> args;
   bool is_init = false;
 };
 
 std::string json_text(const Json& json) { return json.dump(-1, ' ', false, Json::error_handler_t::replace); }
 
-Result<DefinitionArgs> deploy(LocalNetwork& network, ChaincodePlan plan, std::string package) {
-  const auto opened = open_package(package);
-  if (!opened) return pass(opened);
-  plan.package = std::move(package), plan.package_id = opened->package.id;
-  return define_chaincode(network, plan);
-}
-
 Result<cli::Answer> chaincode_deploy(const ChaincodeOptions& options) {
-  if (std::error_code absent; options.source != kSampleType && fs::is_directory(options.source, absent))
-    return fail(Code::bad_request,
-                "{} is a folder: `peer lifecycle chaincode package` makes a package of it, and `hanse chaincode run` "
-                "runs it as it is",
-                options.source);
-  auto package =
-      options.source == kSampleType ? make_package(kSampleType, kSampleType, {}) : read_whole_file(options.source);
-  const auto network = package ? LocalNetwork::open(options.folder) : pass(package);
-  const auto defined = network ? deploy(**network, options.plan, std::move(*package)) : pass(network);
-  if (!defined) return pass(defined);
+  const DefinitionArgs defined = TRY(deploy_chaincode(options));
   return cli::Answer{
       fmt::format("{} is defined on {}, at sequence {}, version {}{}", options.plan.name, options.plan.channel_id,
-                  defined->sequence, printable(defined->version),
-                  defined->init_required ? "; each version begins with `hanse chaincode invoke --init`" : ""),
-      json_text({{"sequence", defined->sequence}, {"version", defined->version}})};
+                  defined.sequence, printable(defined.version),
+                  defined.init_required ? "; each version begins with `hanse chaincode invoke --init`" : ""),
+      json_text({{"sequence", defined.sequence}, {"version", defined.version}})};
 }
 
-void say(const std::string& line) {
+void print_progress(const std::string& line) {
   fmt::print("{}\n", line);
   std::fflush(stdout);
 }
 
-// The definition names no package, so the next run changes nothing on the channel.
-Result<void> build_and_define(const ChaincodeProgram& program, const ChaincodeOptions& options) {
-  const auto network = LocalNetwork::open(options.folder);
-  if (!network) return pass(network);
-  for (const LocalNode* peer : (*network)->peers())
-    if (!peer->settings.is_development)
-      return fail(Code::bad_config, "{}: [chaincode] development is off; `hanse dev --fabric` has it on",
-                  settings_file_in(peer->folder));
-  say(fmt::format("building {} as {}", options.source, program.type));
-  const auto built = build(program, {});
-  const auto defined = built ? define_chaincode(**network, options.plan) : pass(built);
-  return defined ? Result<void>() : pass(defined);
-}
-
-// A peer refuses this call itself, so the chaincode never sees it, and in other words once the chaincode has
-// registered.
-Result<bool> has_registered(LocalNetwork& network, const ChannelPeers& peers, const ChaincodePlan& plan) {
-  for (const LocalNode* peer : peers.members) {
-    const auto answer = network.ask(*peer, {plan.channel_id, plan.name, {"Init"}, true});
-    if (!answer && answer.error().code == Code::unreachable) return pass(answer);
-    if (!answer && !answer.error().text.contains("called as init")) return false;
-  }
-  return true;
-}
-
-Result<cli::Answer> chaincode_run(ChaincodeOptions options) {
-  const auto type = type_of_source(options.source);
-  if (!type) return pass(type);
-  const TemporaryFolder output("chaincode");
-  const ChaincodeProgram program{*type, fs::absolute(options.source), "", output.path(), true};
-  options.plan.package_id = options.plan.name + ":development";
-  if (const auto defined = build_and_define(program, options); !defined) return pass(defined);
-  // No thread may be older than this: a signal would end the program there, and leave the chaincode running.
-  const admin::StopSignals stop(true);
-  const auto network = LocalNetwork::open(options.folder);
-  const auto peers = network ? (*network)->channel_peers(options.plan.channel_id) : pass(network);
-  if (!peers) return pass(peers);
-  std::vector<ChaincodeProcess> processes;
-  for (const LocalNode* peer : peers->members) {
-    auto process = ChaincodeProcess::start(program, {fmt::format("127.0.0.1:{}", peer->settings.chaincode_port),
-                                                     peer->settings.peer->msp_id, options.plan.package_id});
-    if (!process) return pass(process);
-    processes.push_back(std::move(*process));
-  }
-  for (Result<bool> is_ready = false; !stop.wait_for(std::chrono::milliseconds(100));) {
-    if (std::ranges::any_of(processes, &ChaincodeProcess::has_ended))
-      return fail(Code::execution_failed, "the chaincode has ended");
-    if (*is_ready) continue;
-    is_ready = has_registered(**network, *peers, options.plan);
-    if (!is_ready) return pass(is_ready);
-    if (*is_ready)
-      say(fmt::format("{} runs for {} peer(s) of {}; after an edit, Ctrl-C and run it again", options.plan.name,
-                      processes.size(), options.plan.channel_id));
-  }
+Result<cli::Answer> chaincode_run(const ChaincodeOptions& options) {
+  TRY(run_chaincode(options, print_progress));
   return cli::Answer{
       fmt::format("{} does not run until the next `hanse chaincode run` or `deploy`", options.plan.name)};
 }
@@ -147,35 +69,13 @@ Result<cli::Answer> chaincode_call(const ChaincodeOptions& options, bool submits
                  {"hex", to_hex(as_bytes(done->result))}})};
 }
 
-Result<void> prepare_development(const std::string& home, const NetworkPlan& plan) {
-  const auto nodes = admin::chain_nodes(home);
-  if (!nodes) return pass(nodes);
-  const auto written = needs_organisations(home, *nodes) ? write_organisations(home, *nodes, plan) : Result<void>();
-  const auto network = written ? LocalNetwork::open(home) : pass(written);
-  if (!network) return pass(network);
-  const auto has_channels = [](const LocalNode& node) { return !node.settings.files.stores().empty(); };
-  if (std::error_code absent; fs::exists(fmt::format("{}/{}.block", home, kUsualChannel), absent) ||
-                              std::ranges::any_of((*network)->nodes(), has_channels))
-    return {};
-  const ConsensusKind consensus = nodes->size() >= 4 ? ConsensusKind::pbft : ConsensusKind::raft;
-  const auto created = create_channel(**network, home, {.id = kUsualChannel, .consensus = consensus}, true);
-  return created ? Result<void>() : pass(created);
-}
-
-// A chain that is kept keeps whatever has become of `basic`.
 Result<cli::Answer> finish_development(const std::string& home) {
-  const auto network = LocalNetwork::open(home);
-  const auto first = network ? (*network)->peer_of("", kUsualChannel) : pass(network);
-  const auto config = first ? (*network)->config(**first, kUsualChannel) : pass(first);
-  if (!config) return pass(config);
-  if (!(*network)->ask(**first,
-                       {kUsualChannel, "_lifecycle", {"QueryChaincodeDefinition", encode(DefinitionName{"basic"})}}))
-    if (const auto defined = deploy(**network, {.name = "basic"}, make_package(kSampleType, kSampleType, {})); !defined)
-      return pass(defined);
+  const auto network = TRY(LocalNetwork::open(home));
+  const ConfigPtr config = TRY(deploy_sample(*network));
   std::string text = fmt::format("\nFabric channel {} with the chaincode basic, ordered by {}\n", kUsualChannel,
-                                 (*config)->consensus_in_words());
+                                 config->consensus_in_words());
   Json json{{"channel", kUsualChannel}, {"chaincode", "basic"}, {"organizations", home + "/organizations"}};
-  for (const LocalNode* peer : (*network)->peers()) {
+  for (const LocalNode* peer : network->peers()) {
     text += fmt::format("  {}  {}\n", peer->settings.peer->msp_id, peer->settings.peer_address);
     json["peers"].push_back({{"mspId", peer->settings.peer->msp_id}, {"address", peer->settings.peer_address}});
   }

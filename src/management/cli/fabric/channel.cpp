@@ -1,120 +1,67 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// hanse channel new, join, list
-#include <filesystem>
-
-#include "management/channels/channel_setup.hpp"
-#include "management/cli/fabric/commands.hpp"
-#include "management/channels/organisations.hpp"
+// hanse channel new, join, update, list, prove
+#include "base/hex.hpp"
 #include "fabric/query/collation.hpp"
-#include "fabric/transport/stores.hpp"
-#include "fabric/wire/envelopes.hpp"
-#include "management/cli/chain/chain_options.hpp"
 #include "management/admin/process/node_process.hpp"
-#include "os/files.hpp"
+#include "management/channels/channel_prove.hpp"
+#include "management/channels/channel_update.hpp"
+#include "management/channels/channels.hpp"
+#include "management/cli/chain/chain_options.hpp"
+#include "management/cli/fabric/commands.hpp"
 
 namespace hanse::fabric {
 namespace {
 
-struct NewOptions {
-  std::string folder, consensus;
-  admin::ChainPlan chain{.groups = {{"group0"}}, .governed = true};
-  NetworkPlan network;
-  ChannelPlan channel;
-  bool does_not_join = false;
-};
-
-cli::Answer join_answer(const LocalNetwork& network, const std::vector<std::string>& outcomes, std::string text,
-                        Json json) {
-  for (std::size_t i = 0; i < outcomes.size(); ++i) {
-    const std::string name = admin::folder_name(network.nodes()[i].folder);
-    text += fmt::format("  {} {}\n", name, outcomes[i]);
-    json["nodes"][name] = outcomes[i];
+cli::Answer join_answer(const JoinedChannel& joined, std::string text, Json json) {
+  for (std::size_t i = 0; i < joined.outcomes.size(); ++i) {
+    const std::string name = admin::folder_name(joined.nodes[i].folder);
+    text += fmt::format("  {} {}\n", name, joined.outcomes[i]);
+    json["nodes"][name] = joined.outcomes[i];
   }
   return cli::Answer{text, json.dump()};
 }
 
-Result<void> make_nodes(const NewOptions& options) {
-  if (!admin::node_folders(options.folder))
-    if (auto written = admin::write_chain(options.chain, options.folder); !written) return written;
-  const auto nodes = admin::node_folders(options.folder);
-  if (!nodes || !needs_organisations(options.folder, *nodes)) return nodes ? Result<void>() : pass(nodes);
-  if (!admin::chain_nodes(options.folder))
-    return fail(Code::bad_config, "{} is one node: name the folder of its chain, or write its fabric.ini",
-                options.folder);
-  if (std::ranges::any_of(*nodes, admin::is_serving))
-    return fail(Code::in_use, "nodes read fabric.ini when they start: run `hanse chain stop {}` first", options.folder);
-  return write_organisations(options.folder, *nodes, options.network);
-}
-
-Result<cli::Answer> channel_new(NewOptions options) {
-  const std::string &id = options.channel.id, file = fmt::format("{}/{}.block", options.folder, id);
-  if (!is_channel_id(id))
-    return fail(Code::bad_request, "the name of a channel is a to z, then up to 248 of these, digits, . and -");
-  if (std::error_code absent; std::filesystem::exists(file, absent))
-    return fail(Code::in_use, "{} exists: `hanse channel join {} --dir {}` joins it", file, file, options.folder);
-  const auto made = make_nodes(options);
-  const auto network = made ? LocalNetwork::open(options.folder) : pass(made);
-  if (!network) return pass(network);
-  const bool is_bft = options.consensus.empty() ? (*network)->nodes().size() >= 4 : options.consensus == "pbft";
-  options.channel.consensus = is_bft ? ConsensusKind::pbft : ConsensusKind::raft;
-  const auto created = create_channel(**network, options.folder, options.channel, !options.does_not_join);
-  if (!created) return pass(created);
-  const ConfigPtr& config = created->config;
+Result<cli::Answer> channel_new(const NewChannelOptions& options) {
+  const JoinedChannel joined = TRY(new_channel(options));
+  const ConfigPtr& config = joined.config;
+  const std::string& id = options.channel.id;
+  const std::string& file = joined.block_file;
   std::string text = fmt::format("{}: the channel {}, ordered by {}\n", file, id, config->consensus_in_words());
   Json json{{"channel", id}, {"block", file}, {"dir", options.folder}, {"consensus", name_of(config->consensus)}};
-  for (const auto& [folder, settings] : (*network)->nodes()) {
+  for (const auto& [folder, settings] : joined.nodes) {
     if (settings.peer) text += fmt::format("  the peer of {} is at {}\n", settings.peer->msp_id, settings.peer_address);
     if (settings.peer) json["peers"].push_back({{"mspId", settings.peer->msp_id}, {"address", settings.peer_address}});
     if (settings.orderer)
       json["orderers"].push_back({{"address", fmt::format("localhost:{}", settings.orderer->port)},
                                   {"admin", fmt::format("localhost:{}", settings.admin_port)}});
   }
-  cli::Answer answer = join_answer(**network, created->outcomes, text, json);
-  if (!std::ranges::all_of((*network)->nodes(), admin::is_serving, &LocalNode::folder))
+  cli::Answer answer = join_answer(joined, text, json);
+  if (!std::ranges::all_of(joined.nodes, admin::is_serving, &LocalNode::folder))
     answer.text += "next: hanse chain start " + options.folder;
   return answer;
 }
 
 Result<cli::Answer> channel_join(const std::string& file, const std::string& folder) {
-  const auto bytes = read_small_file(file);
-  if (!bytes) return pass(bytes);
-  const auto block = decode<Block>(*bytes);
-  const auto config = block ? ChannelConfig::from(*block)
-                            : fail(Code::bad_encoding, "it is no block; configtxgen and `hanse channel new` write one");
-  if (!config) return within(file, config.error());
-  const auto network = LocalNetwork::open(folder);
-  if (!network) return pass(network);
-  const std::string& id = (*config)->id;
-  const auto outcomes = join_nodes(**network, *bytes);
-  if (!outcomes) return pass(outcomes);
-  return join_answer(**network, *outcomes,
-                     fmt::format("the channel {}, ordered by {}\n", id, (*config)->consensus_in_words()),
+  const JoinedChannel joined = TRY(join_channel(file, folder));
+  const std::string& id = joined.config->id;
+  return join_answer(joined, fmt::format("the channel {}, ordered by {}\n", id, joined.config->consensus_in_words()),
                      {{"channel", id}});
 }
 
-// Those of its peer; of a node that is none, those of its orderer.
 void list_channels(LocalNetwork& network, const LocalNode& node, cli::Answer& answer, Json& all) {
   const Settings& settings = node.settings;
   const std::string name = admin::folder_name(node.folder);
   const std::string& organisation = settings.peer ? settings.peer->msp_id : settings.orderer->msp_id;
   const std::string_view role = settings.peer ? node::kPeerRole : node::kOrdererRole;
-  std::set<std::string> served;
-  if (settings.peer) {
-    const auto listed = network.ask(node, {"", "cscc", {"GetChannels"}, false, std::chrono::seconds(10)});
-    if (!listed) {
-      answer.exit_code = cli::kFailed, answer.text += fmt::format("{}  {}\n", name, listed.error().text);
-      return all.push_back({{"node", name}, {"role", role}, {"error", listed.error().text}});
-    }
-    for (const auto& [id] : decode<ChannelList>(*listed).value_or(ChannelList()).channels) served.insert(id);
+  const auto heights = channel_heights(network, node);
+  if (!heights) {
+    answer.exit_code = cli::kFailed;
+    answer.text += fmt::format("{}  {}\n", name, heights.error().text);
+    all.push_back({{"node", name}, {"role", role}, {"error", heights.error().text}});
+    return;
   }
-  const std::vector<std::string> stored = channels_in(settings.files.role_folder(role));
-  std::set<std::string> ids = served;
-  ids.insert(stored.begin(), stored.end());
-  for (const std::string& id : ids) {
-    const auto height = settings.peer && !served.contains(id)
-                            ? fail(Code::io, "its store does not open; the node's log says why")
-                            : network.height(node, id);
+  for (const auto& [id, height] : *heights) {
     if (!height) {
       answer.exit_code = cli::kFailed, answer.text += fmt::format("{}  {}  {}\n", name, id, height.error().text);
       all.push_back({{"node", name}, {"role", role}, {"channel", id}, {"error", height.error().text}});
@@ -138,7 +85,7 @@ Result<cli::Answer> channel_list(const std::string& folder) {
 }
 
 void add_channel_new(cli::Commands& commands, cli::Command& channel) {
-  const auto options = std::make_shared<NewOptions>();
+  const auto options = std::make_shared<NewChannelOptions>();
   cli::Command& app = commands.add(channel, "new",
                                "make a channel of all nodes of a folder, and join it; also the nodes and their "
                                "organisations, where there are none",
@@ -161,6 +108,81 @@ void add_channel_new(cli::Commands& commands, cli::Command& channel) {
       ->capture_default_str();
   app.add_flag("--no-join", options->does_not_join, "only write NAME.block, for osnadmin and `peer channel join`");
   cli::add_port_options(app, options->chain);
+}
+
+Result<cli::Answer> channel_update(const UpdateOptions& options) {
+  const UpdateOutcome outcome = TRY(update_channel(options, cli::print_notice));
+  std::string text = outcome.was_already_applied ? "this update has already been applied\n" : "";
+  for (const std::string& change : outcome.changes) text += fmt::format("the update {}\n", change);
+  if (!options.out_file.empty()) {
+    text += fmt::format(
+        "{} has {} signature(s): {}\nnext, at each further organisation: hanse channel update {} --dir DIR --from {}",
+        options.out_file, outcome.signature_count, outcome.config ? "they are enough" : outcome.config.error().text,
+        options.channel_id, options.out_file);
+    return cli::Answer{text, Json{{"file", options.out_file}, {"is_complete", outcome.config.has_value()}}.dump()};
+  }
+  const ChannelConfig& config = **outcome.config;
+  text += fmt::format("the channel {} is at sequence {}, and is ordered by {}", config.id, config.tree.sequence,
+                      config.consensus_in_words());
+  return cli::Answer{text, Json{{"sequence", config.tree.sequence}}.dump()};
+}
+
+void add_channel_update(cli::Commands& commands, cli::Command& channel) {
+  const auto options = std::make_shared<UpdateOptions>();
+  cli::Command& app = commands.add(
+      channel, "update", "change a channel's configuration, signed by the administrators of the folder's nodes",
+      "hanse channel update mychannel --dir /tmp/chain --add-org Org5MSP=org5/msp --anchor "
+      "Org5MSP=peer0.org5.example.com:7051\n"
+      "  hanse channel update mychannel --dir /tmp/chain/node0 --block-size 1000 --out update.pb",
+      [options](cli::Format) { return channel_update(*options); });
+  app.add_option("NAME", options->channel_id, "of the channel")->required();
+  app.add_option("--dir", options->folder, "a chain's folder, or a node's")->required();
+  cli::Option* from = app.add_option("--from", options->from_file,
+                                     "an update that others have begun to sign, also with `peer channel signconfigtx`");
+  const auto several = [&](const char* name, std::vector<std::string>& into, const char* help) {
+    return app.add_option(name, into, help)->allow_extra_args(false);
+  };
+  several("--add-org", options->added, "MSPID=FOLDER: an organisation of peers, by its MSP folder")->excludes(from);
+  several("--remove-org", options->removed, "MSPID")->excludes(from);
+  several("--anchor", options->anchors, "MSPID=HOST:PORT: in place of its anchor peers; once for each")->excludes(from);
+  several("--revoke", options->revocations, "MSPID=FILE: adds a revocation list in PEM")->excludes(from);
+  app.add_option("--add-consenter", options->added_consenter, "the folder of a node with an orderer")->excludes(from);
+  app.add_option("--remove-consenter", options->removed_consenter, "HOST:PORT")->excludes(from);
+  app.add_option("--block-size", options->block_size, "the most transactions in a block")
+      ->check(cli::Range(1, 100'000))
+      ->excludes(from);
+  several("--sign", options->signers, "MSPID=FOLDER: a further administrator, by its MSP folder");
+  app.add_option("--out", options->out_file, "write it to this file instead of sending it");
+  app.add_flag("--force", options->is_forced, "proceed even if the channel would lose its quorum");
+}
+
+struct ProveOptions {
+  std::string tx_id, folder, channel_id = kUsualChannel;
+};
+
+Result<cli::Answer> channel_prove(const ProveOptions& options) {
+  const auto network = TRY(LocalNetwork::open(options.folder));
+  const TransactionProof proof = TRY(prove_transaction(*network, options.channel_id, options.tx_id));
+  Json json{{"statement", to_hex0x(as_bytes(proof.statement))}, {"signatures", Json::array()}};
+  for (const auto& [signer, signature] : proof.signatures)
+    json["signatures"].push_back({{"organisation", signer->msp_id},
+                                  {"peer", signer->name},
+                                  {"key", to_hex0x(*signer->p256_key)},
+                                  {"signature", to_hex0x(signature)}});
+  return cli::Answer{json.dump(2, ' ', false, Json::error_handler_t::replace),
+                     json.dump(-1, ' ', false, Json::error_handler_t::replace)};
+}
+
+void add_channel_prove(cli::Commands& commands, cli::Command& channel) {
+  const auto options = std::make_shared<ProveOptions>();
+  cli::Command& app = commands.add(
+      channel, "prove",
+      "a transaction's result, signed by peers that satisfy its chaincode's policy, for a contract of a group",
+      "hanse channel prove 5b1c… --dir /tmp/chain > proof.json",
+      [options](cli::Format) { return channel_prove(*options); });
+  app.add_option("ID", options->tx_id, "of the transaction")->required();
+  app.add_option("--dir", options->folder, "a chain's folder, or a node's")->required();
+  app.add_option("--channel", options->channel_id, "its name")->capture_default_str();
 }
 
 }  // namespace

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/channels/channels.hpp"
+
+#include <filesystem>
+
+#include "fabric/transport/stores.hpp"
+#include "fabric/wire/envelopes.hpp"
+#include "management/admin/process/node_process.hpp"
+#include "os/files.hpp"
+
+namespace hanse::fabric {
+namespace {
+
+Result<void> make_nodes(const NewChannelOptions& options) {
+  if (!admin::node_folders(options.folder))
+    if (auto written = admin::write_chain(options.chain, options.folder); !written) return written;
+  const auto nodes = admin::node_folders(options.folder);
+  if (!nodes || !needs_organisations(options.folder, *nodes)) return nodes ? Result<void>() : pass(nodes);
+  if (!admin::chain_nodes(options.folder))
+    return fail(Code::bad_config, "{} is one node: name the folder of its chain, or write its fabric.ini",
+                options.folder);
+  if (std::ranges::any_of(*nodes, admin::is_serving))
+    return fail(Code::in_use, "nodes read fabric.ini when they start: run `hanse chain stop {}` first", options.folder);
+  return write_organisations(options.folder, *nodes, options.network);
+}
+
+}  // namespace
+
+Result<JoinedChannel> new_channel(NewChannelOptions options) {
+  const std::string &id = options.channel.id, file = fmt::format("{}/{}.block", options.folder, id);
+  if (!is_channel_id(id))
+    return fail(Code::bad_request, "the name of a channel is a to z, then up to 248 of these, digits, . and -");
+  if (std::error_code absent; std::filesystem::exists(file, absent))
+    return fail(Code::in_use, "{} exists: `hanse channel join {} --dir {}` joins it", file, file, options.folder);
+  const auto made = make_nodes(options);
+  const auto network = made ? LocalNetwork::open(options.folder) : pass(made);
+  if (!network) return pass(network);
+  const bool is_bft = options.consensus.empty() ? (*network)->nodes().size() >= 4 : options.consensus == "pbft";
+  options.channel.consensus = is_bft ? ConsensusKind::pbft : ConsensusKind::raft;
+  const auto created = create_channel(**network, options.folder, options.channel, !options.does_not_join);
+  if (!created) return pass(created);
+  return JoinedChannel{created->config, file, (*network)->nodes(), created->outcomes};
+}
+
+Result<JoinedChannel> join_channel(const std::string& file, const std::string& folder) {
+  const auto bytes = read_small_file(file);
+  if (!bytes) return pass(bytes);
+  const auto block = decode<Block>(*bytes);
+  const auto config = block ? ChannelConfig::from(*block)
+                            : fail(Code::bad_encoding, "it is no block; configtxgen and `hanse channel new` write one");
+  if (!config) return within(file, config.error());
+  const auto network = LocalNetwork::open(folder);
+  if (!network) return pass(network);
+  const auto outcomes = TRY(join_nodes(**network, *bytes));
+  return JoinedChannel{*config, file, (*network)->nodes(), outcomes};
+}
+
+Result<ChannelHeights> channel_heights(LocalNetwork& network, const LocalNode& node) {
+  ChannelHeights heights;
+  if (!node.settings.peer) {
+    for (const std::string& id : channels_in(node.settings.files.role_folder(node::kOrdererRole)))
+      heights.emplace(id, network.height(node, id));
+    return heights;
+  }
+  const auto listed = TRY(network.ask(node, {"", "cscc", {"GetChannels"}, false, std::chrono::seconds(10)}));
+  for (const auto& [id] : decode<ChannelList>(listed).value_or(ChannelList()).channels)
+    heights.emplace(id, network.height(node, id));
+  for (const std::string& id : channels_in(node.settings.files.role_folder(node::kPeerRole)))
+    heights.try_emplace(id, fail(Code::io, "its store does not open; the node's log says why"));
+  return heights;
+}
+
+}  // namespace hanse::fabric

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Creates, joins and lists the channels of the nodes in a chain's or a node's directory.
+#pragma once
+#include "management/admin/chain/chain_files.hpp"
+#include "management/channels/channel_setup.hpp"
+#include "management/channels/organisations.hpp"
+
+namespace hanse::fabric {
+
+struct NewChannelOptions {
+  std::string folder, consensus;
+  admin::ChainPlan chain{.groups = {{"group0"}}, .governed = true};
+  NetworkPlan network;
+  ChannelPlan channel;
+  bool does_not_join = false;
+};
+
+struct JoinedChannel {
+  ConfigPtr config;
+  std::string block_file;
+  std::vector<LocalNode> nodes;
+  std::vector<std::string> outcomes;  // One for each node, as from join_nodes(). Empty with `does_not_join`.
+};
+
+// Creates a channel of all nodes. First creates the nodes and their organisations if they do not exist. Fails with
+// in_use if the channel exists, or if running nodes would need a new fabric.ini.
+Result<JoinedChannel> new_channel(NewChannelOptions options);
+
+// Joins all nodes to the channel whose configuration block is in `file`.
+Result<JoinedChannel> join_channel(const std::string& file, const std::string& folder);
+
+// Returns the height of each channel at the node's peer, or at its orderer if it has no peer. Fails as a whole only if
+// the peer does not list its channels.
+using ChannelHeights = std::map<std::string, Result<std::uint64_t>>;
+Result<ChannelHeights> channel_heights(LocalNetwork& network, const LocalNode& node);
+
+}  // namespace hanse::fabric
