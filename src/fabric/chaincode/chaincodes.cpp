@@ -8,8 +8,8 @@
 
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
-#include "crypto/pem_file.hpp"
 #include "fabric/chaincode/sample.hpp"
+#include "os/files.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -110,7 +110,10 @@ void Chaincodes::install_next() {
     parts_.loop.post([this, package = store(bytes, stop)] {
       Installed then = std::move(installs_.front().second);
       installs_.pop_front();
-      if (package) packages_[package->id] = *package, log_.info("the package {} is installed", package->id);
+      if (package) {
+        packages_[package->id] = *package;
+        log_.info("the package {} is installed", package->id);
+      }
       if (!installs_.empty()) install_next();
       then(package);
     });

@@ -167,7 +167,11 @@ std::string StateRequests::begin_iterator(Cursor cursor) {
 // One result is read ahead, to know whether there are more. It counts as read, as it does in Fabric.
 std::string StateRequests::next_results(const std::string& id) {
   Iterator& iterator = iterators_.at(id);
-  const auto next = [&] { return iterator.left > 0 ? --iterator.left, iterator.cursor() : std::nullopt; };
+  const auto next = [&]() -> std::optional<std::string> {
+    if (iterator.left == 0) return std::nullopt;
+    --iterator.left;
+    return iterator.cursor();
+  };
   QueryResponse response{.id = id};
   std::size_t bytes = 0;
   if (!iterator.ahead) iterator.ahead = next();

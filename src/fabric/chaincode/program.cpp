@@ -3,7 +3,6 @@
 #include "fabric/chaincode/program.hpp"
 
 #include <fcntl.h>
-#include <spawn.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -15,7 +14,7 @@
 #include <set>
 
 #include "base/text_encoding.hpp"
-#include "management/console/run_program.hpp"
+#include "os/process.hpp"
 
 namespace hanse::fabric {
 namespace {
@@ -89,13 +88,6 @@ std::string excerpt_of(std::string_view said, const std::string& source) {
   return std::string(trimmed(text));
 }
 
-std::vector<char*> pointers_to(Words& words) {
-  std::vector<char*> pointers;
-  for (std::string& word : words) pointers.push_back(word.data());
-  pointers.push_back(nullptr);
-  return pointers;
-}
-
 // Of this process's variables, which may hold its secrets, only those that toolchains need.
 Words environment_for(const ChaincodeProcess::Peer& peer) {
   Words all{"CORE_CHAINCODE_ID_NAME=" + peer.name, "CORE_PEER_ADDRESS=" + peer.address,
@@ -157,7 +149,7 @@ Result<void> build(const ChaincodeProgram& program, const std::stop_token& stop)
     if (!is_in_path(*named)) return fail(Code::not_found, "{} is not installed, or not in PATH", *named);
     const std::string tool = *named == "sh" ? named[1] : *named;
     words.insert(words.begin(), {"env", "--chdir", program.source});
-    const auto ended = console::run_program({.words = std::move(words), .time_max = kBuildTimeMax}, stop);
+    const auto ended = run_program({.argv = std::move(words), .timeout = kBuildTimeMax}, stop);
     if (!ended) return fail(ended.error().code, "{}: {}", tool, ended.error().text);
     if (!ended->succeeded)
       return fail(Code::execution_failed, "{} failed:\n{}", tool,
@@ -170,30 +162,19 @@ Result<void> build(const ChaincodeProgram& program, const std::stop_token& stop)
 }
 
 Result<ChaincodeProcess> ChaincodeProcess::start(const ChaincodeProgram& program, const Peer& peer) {
-  Words words = start_words(program, peer.address);
-  Words environment = environment_for(peer);
-  posix_spawn_file_actions_t files;
-  posix_spawnattr_t attributes;
-  sigset_t none, all;
-  ::sigemptyset(&none), ::sigfillset(&all);
-  ::posix_spawn_file_actions_init(&files), ::posix_spawnattr_init(&attributes);
-  ::posix_spawn_file_actions_addopen(&files, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
+  SpawnOptions options{.argv = start_words(program, peer.address),
+                       .environment = environment_for(peer),
+                       .directory = program.source,
+                       .files = {{.path = "/dev/null", .flags = O_RDONLY}},
+                       .has_own_process_group = true};
   if (!peer.log_file.empty()) {
     rotate_log(peer.log_file);
-    ::posix_spawn_file_actions_addopen(&files, STDOUT_FILENO, peer.log_file.c_str(), O_WRONLY | O_CREAT | O_APPEND,
-                                       0600);
-    ::posix_spawn_file_actions_adddup2(&files, STDOUT_FILENO, STDERR_FILENO);
+    options.files.push_back({.path = peer.log_file, .flags = O_WRONLY | O_CREAT | O_APPEND, .mode = 0600});
+    options.files.push_back({.descriptor = STDOUT_FILENO});
   }
-  ::posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
-  ::posix_spawn_file_actions_addchdir_np(&files, program.source.c_str());
-  ::posix_spawnattr_setsigmask(&attributes, &none), ::posix_spawnattr_setsigdefault(&attributes, &all);
-  ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETPGROUP);
-  pid_t pid = 0;
-  const int error = ::posix_spawnp(&pid, words.front().c_str(), &files, &attributes, pointers_to(words).data(),
-                                   pointers_to(environment).data());
-  ::posix_spawn_file_actions_destroy(&files), ::posix_spawnattr_destroy(&attributes);
-  if (error != 0) return fail(Code::io, "{} cannot be started: {}", words.front(), std::strerror(error));
-  return ChaincodeProcess(pid);
+  const auto pid = spawn_process(options);
+  if (!pid) return fail(Code::io, "{} cannot be started: {}", options.argv.front(), pid.error().text);
+  return ChaincodeProcess(*pid);
 }
 
 // It is not reaped before it is killed, so its number cannot be another program's by then.

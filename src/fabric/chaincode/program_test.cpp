@@ -31,7 +31,9 @@ class ChaincodeFolder : public testing::Test {
     return all;
   }
   void add_wrapper(const std::string& script) const {
-    add("build.gradle"), add("gradle/wrapper/gradle-wrapper.jar"), add("gradlew", script);
+    add("build.gradle");
+    add("gradle/wrapper/gradle-wrapper.jar");
+    add("gradlew", script);
   }
 
   const TemporaryFolder folder_{"source"};
@@ -55,7 +57,8 @@ TEST_F(ChaincodeFolder, IsBuiltByItsOwnWrapperThoughPackagesKeepNoModes) {
 }
 
 TEST_F(ChaincodeFolder, DoesNotTakeALibraryForWhatItsBuildLeft) {
-  add_wrapper("true"), add("library.jar");
+  add_wrapper("true");
+  add("library.jar");
   EXPECT_FALSE(build(program("java"), {}));
 }
 
@@ -74,7 +77,8 @@ TEST_F(ChaincodeFolder, InJavaIsBuiltWithoutCompilingItsTests) {
 }
 
 TEST_F(ChaincodeFolder, InTypeScriptIsCompiledAnewUnlessAPackageBringsIt) {
-  add("tsconfig.json"), add("dist/index.js");
+  add("tsconfig.json");
+  add("dist/index.js");
   EXPECT_EQ(steps_of(program("node")), "npm install --no-audit --no-fund --omit=dev ");
   EXPECT_EQ(steps_of(program("node", true)),
             "npm install --no-audit --no-fund --include=dev npm run --if-present build ");

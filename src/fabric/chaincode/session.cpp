@@ -46,7 +46,10 @@ void Session::on_message(ShimMessage message) {
     auto response = decode<Response>(message.payload);
     if (!response)
       return running->completed(within("failed to unmarshal response for transaction " + key.second, response.error()));
-    if (message.event) message.event->chaincode = running->invocation.chaincode, message.event->tx_id = key.second;
+    if (message.event) {
+      message.event->chaincode = running->invocation.chaincode;
+      message.event->tx_id = key.second;
+    }
     return running->completed(Completion{std::move(*response), std::move(message.event)});
   }
   if (message.type == ShimType::keepalive || (running && running->is_waiting)) return;

@@ -177,7 +177,8 @@ Result<void> read_application(const ConfigGroup& application, ChannelConfig& con
       capabilities_in(application, "Application", {"V1_1", "V1_2", "V1_3", "V1_4_2", "V2_0", "V2_5"});
   const auto acls = capabilities ? value_in<Acls>(application, "ACLs") : pass(capabilities);
   if (!acls) return pass(acls);
-  config.application_capabilities = *capabilities, config.acls = *acls;
+  config.application_capabilities = *capabilities;
+  config.acls = *acls;
   if (config.has_capability("V2_0") || config.has_capability("V2_5")) return {};
   return fail(Code::not_supported, "the channel needs the Application capability V2_0 or V2_5");
 }
@@ -189,7 +190,8 @@ Result<ConfigPtr> ChannelConfig::from(std::string channel_id, Config tree) {
     return fail(Code::bad_config, "bad channel ID: '{:.300}' must be a to z, then up to 248 of these, digits, . and -",
                 printable(channel_id));
   auto config = std::make_shared<ChannelConfig>();
-  config->id = std::move(channel_id), config->tree = std::move(tree);
+  config->id = std::move(channel_id);
+  config->tree = std::move(tree);
   const ConfigGroup& root = config->tree.channel_group;
   if (const auto good = check_shape(root); !good) return pass(good);
   const auto capabilities = capabilities_in(root, "Channel", {"V1_1", "V1_3", "V1_4_2", "V1_4_3", "V2_0", "V3_0"});

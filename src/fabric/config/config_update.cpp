@@ -219,7 +219,8 @@ bool compare_groups(const ConfigGroup* from, const ConfigGroup& to, ConfigGroup&
   }
   read.version = written.version = old.version;
   if (!has_other_members) return !written.groups.empty() || !written.values.empty() || !written.policies.empty();
-  written.version += from ? 1 : 0, written.mod_policy = to.mod_policy;
+  written.version += from ? 1 : 0;
+  written.mod_policy = to.mod_policy;
   for (ConfigGroup* set : {&read, &written}) {
     set->groups.insert(same.groups.begin(), same.groups.end());
     set->values.insert(same.values.begin(), same.values.end());

@@ -91,7 +91,8 @@ void set_consenters(ConfigGroup& orderer, ConsensusKind kind, const std::vector<
     if (!metadata.options) metadata.options = {"500ms", 10, 1, 5, 16u << 20};
     for (const BftConsenter& one : consenters)
       metadata.consenters.push_back({one.host, one.port, one.client_tls_cert, one.server_tls_cert});
-    type.type = "etcdraft", type.metadata = encode(metadata);
+    type.type = "etcdraft";
+    type.metadata = encode(metadata);
   } else {
     std::vector<MspPrincipal> principals;
     principals.reserve(consenters.size());

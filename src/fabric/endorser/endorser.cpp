@@ -151,7 +151,8 @@ void Endorser::process(const ProposalPtr& proposal, std::uint64_t height, Endors
     return then(fail(Code::rate_limited, "this peer runs {} proposals already: try again", kRunningMax));
   ++running_count_;
   Endorsed counted = [this, then = std::move(then)](Result<ProposalResponse> response) mutable {
-    --running_count_, then(std::move(response));
+    --running_count_;
+    then(std::move(response));
   };
   const SignedProposal& sent = proposal->signed_proposal;
   around.signatures.check(

@@ -23,10 +23,11 @@ struct EventFeed {
     if (next >= channel.height()) return false;
     const auto outcome = channel.outcome(next++);
     const auto may = channel.config() == config ? Result<void>() : authorise_again();
-    if (!outcome || !may)
-      return stream.finish({may ? GrpcCode::aborted : GrpcCode::permission_denied,
-                            may ? outcome.error().text : may.error().text}),
-             false;
+    if (!outcome || !may) {
+      stream.finish({may ? GrpcCode::aborted : GrpcCode::permission_denied,
+                            may ? outcome.error().text : may.error().text});
+      return false;
+    }
     EventsResponse response{.block_number = (*outcome)->number};
     for (const TxOutcome& tx : (*outcome)->transactions) {
       if (!request.after_tx_id.empty()) {

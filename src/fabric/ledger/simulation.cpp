@@ -36,7 +36,10 @@ Result<std::string> Simulation::value(const StateKey& key) {
   touched_[key.scope].has_private_reads = true;
   const auto row = reader_.state(as_stored(key));
   auto held = row ? reader_.row<StateRow>(values_of(key.scope) + key.key) : StateRow();
-  if (held) return read(key), std::move(held->value);
+  if (held) {
+    read(key);
+    return std::move(held->value);
+  }
   return fail(
       Code::not_found,
       "private data matching public hash version is not available. Public hash version = {{BlockNum: {}, TxNum: {}}}, "
@@ -87,7 +90,8 @@ std::function<std::optional<Simulation::Row>()> Simulation::rows_between(std::st
           rows = std::deque<Row>()]() mutable -> std::optional<Row> {
     if (rows.empty()) {
       reader_.scan(first, last, [&](std::string_view key, std::string_view value) {
-        return rows.emplace_back(key, value), rows.size() < kRowsAtOnce;
+        rows.emplace_back(key, value);
+        return rows.size() < kRowsAtOnce;
       });
       first = rows.size() < kRowsAtOnce ? last : rows.back().first + '\0';
     }
@@ -107,7 +111,10 @@ Cursor Simulation::range(const Scope& scope, const std::string& start, const std
                               end.empty() ? end_of(prefix) : prefix + end)]() -> std::optional<std::string> {
     const auto found = next();
     if (!found) {
-      if (noted) noted->query.end_key = end, noted->query.is_exhausted = true;
+      if (noted) {
+        noted->query.end_key = end;
+        noted->query.is_exhausted = true;
+      }
       return std::nullopt;
     }
     auto row = reader_.decoded<StateRow>(found->second);
@@ -121,7 +128,10 @@ std::string Simulation::key_after(const Scope& scope, const std::string& key, co
   const std::string prefix = values_of(scope);
   std::string next;
   reader_.scan(prefix + key + '\0', end.empty() ? end_of(prefix) : prefix + end,
-               [&](std::string_view place, std::string_view) { return next = place.substr(prefix.size()), false; });
+               [&](std::string_view place, std::string_view) {
+                 next = place.substr(prefix.size());
+                 return false;
+               });
   return next;
 }
 

@@ -15,7 +15,8 @@ Result<ViewPtr> LedgerView::of(std::shared_ptr<kv::KvStore> store, const LedgerV
   if (same_indexes) view->indexes = same_indexes->indexes;
   else
     reader.scan(row_key(RowTag::index), [&](std::string_view, std::string_view value) {
-      return view->indexes.push_back(reader.decoded<Index>(value)), true;
+      view->indexes.push_back(reader.decoded<Index>(value));
+      return true;
     });
   if (!reader.status()) return pass(reader.status());
   return view;

@@ -32,7 +32,10 @@ std::optional<T> LedgerWriter::row(const std::string& key) {
 void LedgerWriter::erase_all(const std::string& prefix) {
   for (auto at = changed_.lower_bound(prefix); at != changed_.end() && at->first.starts_with(prefix); ++at)
     at->second.reset();
-  reader_.scan(prefix, [this](std::string_view key, std::string_view) { return erase(std::string(key)), true; });
+  reader_.scan(prefix, [this](std::string_view key, std::string_view) {
+    erase(std::string(key));
+    return true;
+  });
 }
 
 void LedgerWriter::set_value(RowTag tag, const StateKey& key, const std::optional<StateRow>& next) {
@@ -85,11 +88,14 @@ void LedgerWriter::expire_at(std::uint64_t block, const PrivateRef& ref) {
 void LedgerWriter::expire(std::uint64_t block) {
   reader_.scan(row_key(RowTag::expiry, block), [this](std::string_view key, std::string_view value) {
     const auto ref = reader_.decoded<PrivateRef>(value);
-    erase(std::string(key)), erase(row_key(RowTag::private_write, ref)), erase(row_key(RowTag::missing, ref));
+    erase(std::string(key));
+    erase(row_key(RowTag::private_write, ref));
+    erase(row_key(RowTag::missing, ref));
     const auto hashed = row<StateRow>(row_key(RowTag::state, ref.scope, ref.key_hash));
     if (!hashed || hashed->version != ref.version) return true;
     if (!hashed->private_key.empty()) set_value(RowTag::private_state, {ref.scope, hashed->private_key}, {});
-    return erase(row_key(RowTag::state, ref.scope, ref.key_hash)), true;
+    erase(row_key(RowTag::state, ref.scope, ref.key_hash));
+    return true;
   });
 }
 
@@ -118,7 +124,11 @@ bool LedgerWriter::build_more(Index index, std::size_t row_count) {
   reader_.scan(prefix + std::exchange(index.built_up_to, {}), end_of(prefix),
                [&](std::string_view key, std::string_view value) {
                  key.remove_prefix(prefix.size());
-                 if (row_count-- == 0) return index.built_up_to = key, index.is_ready = false;
+                 if (row_count-- == 0) {
+                   index.built_up_to = key;
+                   index.is_ready = false;
+                   return false;
+                 }
                  if (const auto entry = entry_key(index, key, reader_.decoded<StateRow>(value))) add(*entry, key);
                  return true;
                });
@@ -128,7 +138,10 @@ bool LedgerWriter::build_more(Index index, std::size_t row_count) {
 
 Result<kv::WriteBatch> LedgerWriter::finish() && {
   if (!reader_.status()) return pass(reader_.status());
-  for (const auto& [key, value] : changed_) value ? add(key, *value) : batch_.erase(as_bytes(key));
+  for (const auto& [key, value] : changed_) {
+    if (value) add(key, *value);
+    else batch_.erase(as_bytes(key));
+  }
   return std::move(batch_);
 }
 

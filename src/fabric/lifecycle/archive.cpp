@@ -29,7 +29,8 @@ Result<std::size_t> gunzip(std::string_view packed, std::string* out) {
   CHECK(inflateInit2(&stream, kGzipWindow) == Z_OK);
   int status = Z_OK;
   for (std::array<std::uint8_t, 16384> part; status == Z_OK && stream.total_out <= kUnpackedBytesMax;) {
-    stream.next_out = part.data(), stream.avail_out = part.size();
+    stream.next_out = part.data();
+    stream.avail_out = part.size();
     status = inflate(&stream, Z_NO_FLUSH);
     if (out) *out += as_text(BytesView(part).first(part.size() - stream.avail_out));
   }
@@ -95,8 +96,13 @@ std::string pack(const Files& files) {
     CHECK(name.size() < 100);
     std::string header(kBlock, 0);
     const auto set = [&](std::size_t at, const std::string& text) { header.replace(at, text.size(), text); };
-    set(0, name), set(100, "0000644"), set(kSizeAt, fmt::format("{:011o}", content.size()));
-    set(kChecksumAt, std::string(8, ' ')), set(kTypeAt, "0"), set(kMagicAt, "ustar"), set(kMagicAt + 6, "00");
+    set(0, name);
+    set(100, "0000644");
+    set(kSizeAt, fmt::format("{:011o}", content.size()));
+    set(kChecksumAt, std::string(8, ' '));
+    set(kTypeAt, "0");
+    set(kMagicAt, "ustar");
+    set(kMagicAt + 6, "00");
     const BytesView bytes = as_bytes(header);
     set(kChecksumAt, fmt::format("{:06o}", std::accumulate(bytes.begin(), bytes.end(), 0u)) + '\0');
     tar.append(header).append(content).resize(padded(tar.size()));
@@ -105,7 +111,8 @@ std::string pack(const Files& files) {
   z_stream stream{.next_in = as_bytes(tar).data(), .avail_in = static_cast<uInt>(tar.size())};
   CHECK(deflateInit2(&stream, Z_DEFAULT_COMPRESSION, Z_DEFLATED, kGzipWindow, 8, Z_DEFAULT_STRATEGY) == Z_OK);
   Bytes out(deflateBound(&stream, tar.size()));
-  stream.next_out = out.data(), stream.avail_out = static_cast<uInt>(out.size());
+  stream.next_out = out.data();
+  stream.avail_out = static_cast<uInt>(out.size());
   CHECK(deflate(&stream, Z_FINISH) == Z_STREAM_END);
   deflateEnd(&stream);
   return std::string(as_text(BytesView(out).first(stream.total_out)));

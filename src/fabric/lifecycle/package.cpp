@@ -125,7 +125,8 @@ Result<OpenedPackage> open_package(std::string_view bytes, const std::map<std::s
   if (!indexes) return pass(indexes);
   auto service = package.type == "ccaas" ? service_in(*code, variables) : ServiceAddress();
   if (!service) return pass(service);
-  package.indexes = std::move(*indexes), package.service = std::move(*service);
+  package.indexes = std::move(*indexes);
+  package.service = std::move(*service);
   return OpenedPackage{std::move(package), std::move(*code)};
 }
 

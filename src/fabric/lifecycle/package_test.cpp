@@ -80,7 +80,8 @@ TEST(TarArchive, RefusesANameLongerThanAnyPath) {
 TEST(TarArchive, RefusesABombWithoutTakingItsMemory) {
   const auto peak_kib = [] {
     rusage usage{};
-    return ::getrusage(RUSAGE_SELF, &usage), usage.ru_maxrss;
+    ::getrusage(RUSAGE_SELF, &usage);
+    return usage.ru_maxrss;
   };
   const std::string bomb = gzip_of(std::string(1u << 20, 0), (kUnpackedBytesMax >> 20) + 1);
   const long before = peak_kib();

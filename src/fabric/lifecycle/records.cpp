@@ -80,7 +80,8 @@ std::optional<DefinitionArgs> LifecycleRecords::approved(const std::string& msp_
   if (!approval) return std::nullopt;
   const Place source{implicit_scope(msp_id), kSources, approval->name};
   const std::string package_id = value(source.metadata()).empty() ? "" : data(source, "PackageID").text.value_or("");
-  approval->name = name, approval->sequence = sequence;
+  approval->name = name;
+  approval->sequence = sequence;
   approval->source = package_id.empty() ? ChaincodeSource{Empty()} : ChaincodeSource{{}, TextValue{package_id}};
   return approval;
 }

@@ -17,9 +17,11 @@ inline std::string gzip_of(std::string bytes, std::size_t count = 1) {
   CHECK(deflateInit2(&stream, 1, Z_DEFLATED, 16 + MAX_WBITS, 8, Z_RLE) == Z_OK);
   std::string out;
   for (std::array<Bytef, 16384> part; count-- > 0;) {
-    stream.next_in = reinterpret_cast<Bytef*>(bytes.data()), stream.avail_in = static_cast<uInt>(bytes.size());
+    stream.next_in = reinterpret_cast<Bytef*>(bytes.data());
+    stream.avail_in = static_cast<uInt>(bytes.size());
     do {
-      stream.next_out = part.data(), stream.avail_out = part.size();
+      stream.next_out = part.data();
+      stream.avail_out = part.size();
       deflate(&stream, count == 0 ? Z_FINISH : Z_NO_FLUSH);
       out.append(part.begin(), part.end() - stream.avail_out);
     } while (stream.avail_out == 0);

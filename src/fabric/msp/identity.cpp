@@ -37,8 +37,10 @@ std::optional<PublicKey> p256_key_of(const EVP_PKEY* key) {
       std::string_view(curve.data()) != SN_X9_62_prime256v1 ||
       EVP_PKEY_get_octet_string_param(key, OSSL_PKEY_PARAM_ENCODED_PUBLIC_KEY, point.data(), point.size(), &size) !=
           1 ||
-      size != point.size())
-    return ERR_clear_error(), std::nullopt;
+      size != point.size()) {
+    ERR_clear_error();
+    return std::nullopt;
+  }
   return PublicKey::of(BytesView(point).subspan(1));
 }
 

@@ -136,7 +136,10 @@ Result<void> Msp::judge(X509* certificate, Identity& identity) const {
   const auto chain = chain_of(certificate);
   if (!chain) return pass(chain);
   identity.units = units_in(certificate, certifiers_of(std::span(*chain).subspan(1)));
-  const auto refuse = [&](std::string why) { return identity.problem = std::move(why), Result<void>(); };
+  const auto refuse = [&](std::string why) {
+    identity.problem = std::move(why);
+    return Result<void>();
+  };
   if (X509_check_ca(certificate) == 1 || chain->size() < 2) return refuse("a CA certificate cannot be an identity");
   X509* const issuer = (*chain)[1].get();
   if (std::ranges::any_of(intermediates_,
@@ -152,7 +155,8 @@ Result<void> Msp::judge(X509* certificate, Identity& identity) const {
       if (unit.name != wanted.name) continue;
       if (!wanted.certifiers.empty() && wanted.certifiers != unit.certifiers)
         return refuse("NodeOUs names another authority for its role");
-      roles |= bit_of(role), ++count;
+      roles |= bit_of(role);
+      ++count;
     }
   if (!node_units_.empty() && count != 1) return refuse("it must be exactly one of client, peer, admin and orderer");
   identity.roles = roles | (std::ranges::count(admins_, identity.fingerprint) > 0 ? bit_of(Role::admin) : 0);
@@ -192,8 +196,10 @@ Result<IdentityPtr> MspSet::identify(const std::string& serialized) const {
   auto identity = msp->identify(named->certificate);
   if (!identity) return pass(identity);
   identity->serialized = serialized;
-  if (!allows_ed25519_ && EVP_PKEY_is_a(identity->key.get(), "ED25519") == 1)
-    identity->problem = "Ed25519 needs the channel capability V3_0", identity->roles = 0;
+  if (!allows_ed25519_ && EVP_PKEY_is_a(identity->key.get(), "ED25519") == 1) {
+    identity->problem = "Ed25519 needs the channel capability V3_0";
+    identity->roles = 0;
+  }
   lock.lock();
   return recent_[serialized] = std::make_shared<const Identity>(std::move(*identity));
 }

@@ -8,8 +8,9 @@
 #include <filesystem>
 #include <set>
 
-#include "crypto/pem_file.hpp"
+#include "keys/pem_file.hpp"
 #include "fabric/wire/envelopes.hpp"
+#include "os/files.hpp"
 
 namespace hanse::fabric {
 namespace {

@@ -23,7 +23,8 @@ class MspFolder : public testing::Test {
   }
   Result<FabricMspConfig> read() const { return read_msp_folder("A", folder_.path() / "msp"); }
   Result<FabricMspConfig> with_client(const std::string& lines) const {
-    return add("msp/config.yaml", "NodeOUs:\n  Enable: true\n  ClientOUIdentifier:\n" + lines), read();
+    add("msp/config.yaml", "NodeOUs:\n  Enable: true\n  ClientOUIdentifier:\n" + lines);
+    return read();
   }
   Result<FabricMspConfig> of_node(const char* tls_certificate) const {
     return read_node_msp("A", folder_.path() / "msp", folder_.path() / tls_certificate);
@@ -72,7 +73,8 @@ TEST_F(MspFolder, OfANodeHasTheTlsAuthoritiesThatFabricCaLeavesBesideItsCertific
   const std::string copied = authority(), enrolled = authority(), between = authority(), own = authority();
   add("tls/ca.crt", copied);
   EXPECT_EQ(of_node("tls/server.crt").value().tls_root_certs, Texts{copied});
-  add("tls/tlscacerts/a.pem", enrolled), add("tls/tlsintermediatecerts/a.pem", between);
+  add("tls/tlscacerts/a.pem", enrolled);
+  add("tls/tlsintermediatecerts/a.pem", between);
   for (const char* certificate : {"tls/server.crt", "tls/signcerts/cert.pem"}) {
     EXPECT_EQ(of_node(certificate).value().tls_root_certs, Texts{enrolled});
     EXPECT_EQ(of_node(certificate).value().tls_intermediate_certs, Texts{between});

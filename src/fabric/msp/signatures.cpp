@@ -24,7 +24,8 @@ std::optional<Hash> negated(BytesView s) {
   int borrow = 0;
   for (std::size_t i = Hash::kSize; i-- > 0;) {
     const int difference = rest.bytes[i] - s[i] - borrow;
-    rest.bytes[i] = static_cast<std::uint8_t>(difference), borrow = difference < 0 ? 1 : 0;
+    rest.bytes[i] = static_cast<std::uint8_t>(difference);
+    borrow = difference < 0 ? 1 : 0;
   }
   return borrow == 0 ? std::optional(rest) : std::nullopt;
 }
@@ -112,7 +113,9 @@ SignatureCheck::SignatureCheck(const Identity& signer, MessageParts message, std
   if (!signer.p256_key) {
     holds = holds_by_openssl(signer.key.get(), message, der);
   } else if (const auto raw = raw_signature_of(der)) {
-    key = *signer.p256_key, digest = sha256_of(message), signature = *raw;
+    key = *signer.p256_key;
+    digest = sha256_of(message);
+    signature = *raw;
   } else {
     holds = false;
   }

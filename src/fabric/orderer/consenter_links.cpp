@@ -18,7 +18,8 @@ ConsenterLinks::~ConsenterLinks() {
 
 void ConsenterLinks::hang_up(Link& link) {
   if (!link.stream) return;
-  link.stream->on_message = {}, link.stream->on_end = {};
+  link.stream->on_message = {};
+  link.stream->on_end = {};
   link.stream->finish();
 }
 
@@ -33,14 +34,20 @@ void ConsenterLinks::keep(const std::vector<ConfigPtr>& configs, const NodeId& s
     for (auto& [id, link] : links_) {
       const auto next = wanted.find(id);
       if (next != wanted.end() && next->second.entry == link.entry) link.authorities = next->second.authorities;
-      else hang_up(link), gone.push_back(id);
+      else {
+        hang_up(link);
+        gone.push_back(id);
+      }
     }
     for (const NodeId& id : gone) links_.erase(id);
     links_.merge(wanted);
     for (const NodeId& id : gone) on_peer_(id, false);
   }
   for (auto& [id, link] : links_)
-    if (!link.stream && now_ms >= link.due_ms) link.due_ms = now_ms + kDialEveryMs, dial(link);
+    if (!link.stream && now_ms >= link.due_ms) {
+      link.due_ms = now_ms + kDialEveryMs;
+      dial(link);
+    }
 }
 
 void ConsenterLinks::dial(Link& link) {

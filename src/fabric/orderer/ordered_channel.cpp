@@ -36,7 +36,8 @@ Result<void> OrderedChannel::open(const Block* joined_with) {
   const auto has_begun = config ? OrderedBlocks::has_begun(*store_) : pass(config);
   if (!has_begun) return pass(has_begun);
   if (auto named = check_store_name(id_, (*config)->id); !named) return named;
-  joined_with_ = *block, joined_config_ = *config;
+  joined_with_ = *block;
+  joined_config_ = *config;
   if (!*has_begun && block->header.number > 0) return {};
   const auto begun = *has_begun ? Result<void>() : OrderedBlocks::begin(*store_, *block, parts_.runtime.wall_ms());
   return begun ? start_consenter() : begun;
@@ -67,7 +68,10 @@ void OrderedChannel::close() {
   if (syncs_) syncs_->stop();
   if (consenter_ && store_->write({}, true)) store_->settle();
   ++life_;
-  links_.reset(), syncs_.reset(), consenter_.reset(), store_.reset();
+  links_.reset();
+  syncs_.reset();
+  consenter_.reset();
+  store_.reset();
   for (const auto& known : std::exchange(incoming_, {}))
     if (const GrpcStreamPtr stream = known.lock())
       stream->finish({GrpcCode::unavailable, "it has stopped the channel"});

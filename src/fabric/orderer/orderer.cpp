@@ -17,7 +17,8 @@ constexpr std::size_t kUnansweredMax = 10'000, kUnreadBytesMax = 1u << 20;  // o
 
 BroadcastResponse response_to(const Result<void>& taken) {
   if (taken) return {Status::success};
-  const auto& [code, text] = taken.error();
+  const Code code = taken.error().code;
+  const std::string& text = taken.error().text;
   if (code == Code::pool_full || code == Code::unreachable) return {Status::service_unavailable, text};
   return {code == Code::refused ? Status::forbidden : Status::bad_request, text};
 }
@@ -61,7 +62,10 @@ void Orderer::start() {
 
 void Orderer::tick() {
   waiting_count_ = 0;
-  for (const auto& [id, channel] : channels_) channel->tick(), waiting_count_ += channel->waiting_count();
+  for (const auto& [id, channel] : channels_) {
+    channel->tick();
+    waiting_count_ += channel->waiting_count();
+  }
   is_ticking_ = !channels_.empty();
   if (is_ticking_) parts_.around.loop.after(kTickEvery, [this] { tick(); });
 }
@@ -162,7 +166,10 @@ void Orderer::serve_broadcast(const GrpcStreamPtr& stream) {
     }
     if (answers->has_all && answers->due.empty()) stream->finish();
   };
-  stream->on_half_close = [answers, send_ready] { answers->has_all = true, send_ready(); };
+  stream->on_half_close = [answers, send_ready] {
+    answers->has_all = true;
+    send_ready();
+  };
   stream->on_message = [this, stream, answers, send_ready](const std::string& message) {
     if (answers->due.size() >= kUnansweredMax || stream->queued_bytes() > kUnreadBytesMax)
       return stream->finish({GrpcCode::resource_exhausted, "too many answers of this stream are due or unread"});

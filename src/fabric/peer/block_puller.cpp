@@ -19,9 +19,10 @@ void BlockPuller::tick() {
   const auto is_ahead = [this](const Neighbour& one) { return one.standing.height > next_; };
   if (!is_waiting || (own_ && std::ranges::none_of(neighbours_.alive(), is_ahead))) heard_ms_ = now_ms;
   if (own_ && own_ != own) give_up_source("it orders the channel no more");
-  else if (stream_ && own && own->height() >= next_ && now_ms - heard_ms_ < kWithheldAfterMs)
-    give_up_source(""), turn_ = 0;
-  else if (now_ms - heard_ms_ > kWithheldAfterMs && std::ranges::any_of(neighbours_.alive(), is_ahead))
+  else if (stream_ && own && own->height() >= next_ && now_ms - heard_ms_ < kWithheldAfterMs) {
+    give_up_source("");
+    turn_ = 0;
+  } else if (now_ms - heard_ms_ > kWithheldAfterMs && std::ranges::any_of(neighbours_.alive(), is_ahead))
     give_up_source("other peers have later blocks");
   else if (stream_ && awaits_header_ && now_ms - heard_ms_ > kHeaderWithinMs) give_up_source("it does not answer");
   else if (now_ms - heard_ms_ > kSilentAfterMs) give_up_source("");
@@ -36,9 +37,13 @@ void BlockPuller::choose_source() {
   const ChannelConfig& config = *state_.config;
   heard_ms_ = parts_.runtime.steady_ms();
   if (SourcePtr own = parts_.own_orderer(config.id); own && (turn_ == 0 || own->height() > next_)) {
-    own_ = std::move(own), source_ = "the orderer of this node";
+    own_ = std::move(own);
+    source_ = "the orderer of this node";
     if (std::exchange(followed_, own_) != own_)
-      own_->follow([this, known = own_.get()] { return pull(), followed_.get() == known; });
+      own_->follow([this, known = own_.get()] {
+        pull();
+        return followed_.get() == known;
+      });
     return;
   }
   std::vector<std::pair<std::string, ClientPtr>> sources;
@@ -52,7 +57,8 @@ void BlockPuller::choose_source() {
   const auto client = peer ? peer : parts_.dialer.client(address, config.tls_authorities(config.orderers));
   source_ = address;
   if (!client) return give_up_source(client.error().text);
-  client_ = *client, asked_up_to_ = next_;
+  client_ = *client;
+  asked_up_to_ = next_;
   stream_ = client_->open(peer ? kPeerDeliver : kOrdererDeliver);
   stream_->on_end = [this, stream = stream_.get()](const GrpcStatus& status) {
     if (stream == stream_.get()) give_up_source(status.message);
@@ -72,7 +78,8 @@ void BlockPuller::on_response(const DeliverResponse& response) {
   if (response.block && std::exchange(awaits_header_, false)) {
     const std::uint64_t newest = decode<Block>(*response.block).value_or(Block()).header.number;
     if (newest < next_ - 1) return give_up_source(fmt::format("it is behind, at block {}", newest));
-    is_served_ = true, failure_count_ = 0;
+    is_served_ = true;
+    failure_count_ = 0;
   } else if (response.block && next_ < asked_up_to_) {
     take(decode<Block>(*response.block), false);
   } else if (response.status != Status::success) {
@@ -85,7 +92,9 @@ void BlockPuller::give_up_source(const std::string& why) {
       !why.empty() && problem_.empty())
     log_.warn("{}", problem_ = problem);
   if (stream_) std::exchange(stream_, nullptr)->cancel();
-  own_ = nullptr, ++turn_, failure_count_ += why.empty() ? 0 : 1;
+  own_ = nullptr;
+  ++turn_;
+  failure_count_ += why.empty() ? 0 : 1;
 }
 
 void BlockPuller::pull() {
@@ -103,7 +112,8 @@ void BlockPuller::pull() {
 void BlockPuller::take(Result<Block> block, bool is_trusted) {
   if (!block || !block->data || block->header.number != next_)
     return give_up_source(fmt::format("it sends something else than block {}", next_));
-  ++next_, heard_ms_ = parts_.runtime.steady_ms();
+  ++next_;
+  heard_ms_ = parts_.runtime.steady_ms();
   problem_.clear();
   committer_.push(Committer::NextBlock{std::move(*block), is_trusted});
 }

@@ -54,8 +54,12 @@ void Neighbours::meet_all(std::function<void()> then) {
     if (--*left == 0 && then) then();
   };
   for (auto& [address, contact] : contacts_) {
-    if (waits && contact.question_count < kQuestionsMax) ++*left, meet(address, contact, count_down);
-    else meet(address, contact);
+    if (waits && contact.question_count < kQuestionsMax) {
+      ++*left;
+      meet(address, contact, count_down);
+    } else {
+      meet(address, contact);
+    }
   }
   count_down();
 }
@@ -93,7 +97,8 @@ void Neighbours::note(const std::string& address, const IdentityPtr& peer, std::
     log_.info("the peer {} of {} is at {}", peer->name, peer->msp_id, address);
   if (!peer && contact.problem != problem) log_.warn("the peer at {} is not reached: {}", address, problem);
   contact.problem = peer ? "" : problem;
-  contact.neighbour.identity = is_there ? peer : nullptr, contact.neighbour.standing = told;
+  contact.neighbour.identity = is_there ? peer : nullptr;
+  contact.neighbour.standing = told;
   if (peer) learn(told.address);
   for (const std::string& other : std::span(told.others).first(std::min(told.others.size(), kOthersMax))) learn(other);
 }

@@ -51,9 +51,10 @@ CommitterRoutes PeerChannel::routes() {
 void PeerChannel::on_published(ChannelState state, const std::vector<OutcomePtr>& outcomes) {
   const ChannelState before = std::exchange(state_, std::move(state));
   height_gauge_.set(static_cast<double>(height()));
-  if (before.config != state_.config)
-    neighbours_.set_config(state_.config),
-        log_.info("the configuration is at sequence {}", state_.config->tree.sequence);
+  if (before.config != state_.config) {
+    neighbours_.set_config(state_.config);
+    log_.info("the configuration is at sequence {}", state_.config->tree.sequence);
+  }
   if (before.definitions != state_.definitions) on_packages_changed();
   for (const OutcomePtr& outcome : outcomes) {
     recent_.push_back(outcome);
@@ -85,8 +86,10 @@ void PeerChannel::on_packages_changed() {
   for (const auto& [name, definition] : state_.definitions->chaincodes) {
     const auto package = parts_.chaincodes.packages().find(definition.package_id.value_or(""));
     if (package == parts_.chaincodes.packages().end()) continue;
-    for (Index index : package->second.indexes)
-      index.scope.chaincode = name, wanted.indexes.push_back(std::move(index));
+    for (Index index : package->second.indexes) {
+      index.scope.chaincode = name;
+      wanted.indexes.push_back(std::move(index));
+    }
   }
   if (!wanted.indexes.empty()) committer_.push(std::move(wanted));
   neighbours_.meet_all();

@@ -159,10 +159,15 @@ void PrivateData::look_for_missing(const Scope& scope, RowReader& reader, std::v
   std::size_t row_count = 0;
   reader.scan(prefix + std::exchange(round.up_to, {}), end_of(prefix),
               [&](std::string_view key, std::string_view value) {
-                if (row_count++ == kRefsAtOnce) return round.up_to = key.substr(prefix.size()), false;
+                if (row_count++ == kRefsAtOnce) {
+                  round.up_to = key.substr(prefix.size());
+                  return false;
+                }
                 const PrivateRef& ref = refs.emplace_back(reader.decoded<PrivateRef>(value));
-                if (scope.chaincode != kLifecycle && ref.key_hash != round.counted_key && is_needed(ref, reader))
-                  round.counted_key = ref.key_hash, ++round.key_count;
+                if (scope.chaincode != kLifecycle && ref.key_hash != round.counted_key && is_needed(ref, reader)) {
+                  round.counted_key = ref.key_hash;
+                  ++round.key_count;
+                }
                 return true;
               });
   std::size_t& told = missing_counts_[scope];

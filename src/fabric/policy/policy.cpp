@@ -21,15 +21,22 @@ Principal read_principal(const MspPrincipal& wire, std::size_t& combined_count) 
   Principal out{.kind = wire.kind};
   if (wire.kind == PrincipalKind::role) {
     const auto role = decode<MspRole>(wire.principal);
-    if (role && static_cast<std::uint32_t>(role->role) < std::size(kRoleNames))
-      out.msp_id = role->msp_id, out.role = role->role;
+    if (role && static_cast<std::uint32_t>(role->role) < std::size(kRoleNames)) {
+      out.msp_id = role->msp_id;
+      out.role = role->role;
+    }
   } else if (wire.kind == PrincipalKind::unit) {
-    if (const auto unit = decode<OrganizationUnit>(wire.principal))
-      out.msp_id = unit->msp_id, out.unit = {unit->unit, unit->certifiers};
+    if (const auto unit = decode<OrganizationUnit>(wire.principal)) {
+      out.msp_id = unit->msp_id;
+      out.unit = {unit->unit, unit->certifiers};
+    }
   } else if (wire.kind == PrincipalKind::identity) {
     const auto named = decode<SerializedIdentity>(wire.principal);
-    if (const auto identity = named ? read_identity(named->msp_id, named->certificate) : pass(named))
-      out.msp_id = identity->msp_id, out.fingerprint = identity->fingerprint, out.unit.name = identity->name;
+    if (const auto identity = named ? read_identity(named->msp_id, named->certificate) : pass(named)) {
+      out.msp_id = identity->msp_id;
+      out.fingerprint = identity->fingerprint;
+      out.unit.name = identity->name;
+    }
   } else if (wire.kind == PrincipalKind::combined) {
     const auto combined = decode<CombinedPrincipal>(wire.principal);
     if (combined) combined_count += combined->principals.size();
@@ -57,12 +64,18 @@ bool satisfies(const SignaturePolicy& rule, std::span<const Principal> principal
                Used& used) {
   if (rule.signed_by) {
     for (std::size_t i = 0; i < signers.size(); ++i)
-      if (!used[i] && principals[*rule.signed_by].is(*signers[i])) return used.set(i), true;
+      if (!used[i] && principals[*rule.signed_by].is(*signers[i])) {
+        used.set(i);
+        return true;
+      }
     return false;
   }
   std::int64_t count = 0;
   for (const SignaturePolicy& below : rule.n_out_of->rules)
-    if (Used tried = used; satisfies(below, principals, signers, tried)) used = tried, ++count;
+    if (Used tried = used; satisfies(below, principals, signers, tried)) {
+      used = tried;
+      ++count;
+    }
   return count >= rule.n_out_of->n;
 }
 

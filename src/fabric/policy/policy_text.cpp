@@ -17,7 +17,9 @@ constexpr unsigned kNestingMax = 100;
 struct PolicyReader {
   bool take(char c) {
     rest = trimmed(rest);
-    return rest.starts_with(c) && (rest.remove_prefix(1), true);
+    if (!rest.starts_with(c)) return false;
+    rest.remove_prefix(1);
+    return true;
   }
 
   std::string word_before(char end) {

@@ -58,7 +58,8 @@ void append_number(std::string& out, const Json& number) {
         (number.is_number_unsigned() ? __int128{number.get<std::uint64_t>()} : __int128{number.get<std::int64_t>()}) -
         static_cast<__int128>(nearest);
   for (int shift = 56; shift >= 0; shift -= 8) out.push_back(static_cast<char>(bits >> shift));
-  out.push_back(static_cast<char>((rest + 0x8000) >> 8)), out.push_back(static_cast<char>(rest));
+  out.push_back(static_cast<char>((rest + 0x8000) >> 8));
+  out.push_back(static_cast<char>(rest));
 }
 
 void append_key(std::string& out, const Json& value) {

@@ -170,7 +170,8 @@ Result<void> Service::Impl::start_peer() {
   gateway.emplace(*peer, *endorser,
                   [this](Envelope envelope, auto reply) { orderer->broadcast(std::move(envelope), std::move(reply)); });
   net::GrpcMethods methods = peer->methods();
-  methods.merge(endorser->methods()), methods.merge(gateway->methods());
+  methods.merge(endorser->methods());
+  methods.merge(gateway->methods());
   auto listens = listen({settings.listen_host, settings.peer->port}, own->server_tls, std::move(methods));
   if (listens && settings.peer->requires_client_auth) peer_trust.emplace(*servers.back(), *own, around.log);
   if (listens) listens = listen({kChaincodeHost, settings.chaincode_port}, nullptr, chaincodes->methods());
@@ -280,7 +281,8 @@ void Service::Impl::look() {
   for (const auto& [id, of_one] : by_channel) found.insert(found.end(), of_one.begin(), of_one.end());
   auto reasons = readiness.judge(roles(), by_channel, runtime.steady_ms());
   const std::lock_guard lock(problems_mutex);
-  problems = std::move(found), why_not_ready = std::move(reasons);
+  problems = std::move(found);
+  why_not_ready = std::move(reasons);
   loop.after(kLookEvery, [this] { look(); });
 }
 

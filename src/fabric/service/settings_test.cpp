@@ -29,7 +29,10 @@ TEST(FabricSettings, AreReadAsPeopleSaveThem) {
   const std::string text = role_section("peer", "bootstrap = a:1 , b:2\n; a comment\n[chaincode]\n build\t= TRUE ");
   std::string windows, little_endian = "\xff\xfe", big_endian = "\xfe\xff";
   for (const char c : text) windows += c == '\n' ? "\r\n" : std::string(1, c);
-  for (const char c : windows) little_endian += {c, '\0'}, big_endian += {'\0', c};
+  for (const char c : windows) {
+    little_endian += {c, '\0'};
+    big_endian += {'\0', c};
+  }
   for (const std::string& saved : {text, windows, "\xef\xbb\xbf" + windows, little_endian, big_endian}) {
     const Settings settings = parse_settings(saved, "/chain/node").value();
     EXPECT_EQ(settings.peer->msp_id + " " + settings.peer->msp_folder, "Org1MSP /chain/my msp");

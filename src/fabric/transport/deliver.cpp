@@ -24,7 +24,10 @@ struct Feed : std::enable_shared_from_this<Feed> {
   void run_soon() {
     if (std::exchange(is_due, true)) return;
     loop.post([weak = weak_from_this()] {
-      if (const auto self = weak.lock()) self->is_due = false, self->run();
+      if (const auto self = weak.lock()) {
+        self->is_due = false;
+        self->run();
+      }
     });
   }
 
@@ -46,7 +49,10 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
     begin_next();
   }
 
-  void take_end() { has_all_ = true, begin_next(); }
+  void take_end() {
+    has_all_ = true;
+    begin_next();
+  }
 
  private:
   void end(Status status) {
@@ -84,14 +90,17 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
   void begin(const SourcePtr& source, IdentityPtr signer) {
     if (!stream_->is_open()) return;
     const bool is_new_source = std::exchange(source_, source) != source;
-    signer_ = std::move(signer), judged_by_ = nullptr;
+    signer_ = std::move(signer);
+    judged_by_ = nullptr;
     if (!may_read()) return;
     if (!seek_.start || !seek_.stop) return end(Status::bad_request);
     const std::uint64_t height = source_->height();
     const auto first = number_of(*seek_.start, 0, height), last = number_of(*seek_.stop, first.value_or(0), height);
     if (first && (!last || *last < *first)) return end(Status::bad_request);
     if (!first || *first > height) return end(Status::not_found);
-    next_ = *first, last_ = *last, is_admitted_ = true;
+    next_ = *first;
+    last_ = *last;
+    is_admitted_ = true;
     if (is_new_source) look_again_ = feed(around_.loop, stream_, *source_, [this] { return send_next(); });
     look_again_();
   }
@@ -105,7 +114,10 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
 
   bool may_read() {
     const ConfigPtr config = source_->config();
-    if (!config) return end(Status::service_unavailable), false;
+    if (!config) {
+      end(Status::service_unavailable);
+      return false;
+    }
     if (signer_ && config != judged_by_) signer_ = config->msps->identify(signer_->serialized).value_or(nullptr);
     const bool may =
         signer_ && !signer_->has_expired(wall_ms()) && (config == judged_by_ || rules_.admits(*config, signer_));
@@ -126,11 +138,15 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
 
   bool send_next() {
     if (!is_admitted_ || !may_read()) return false;
-    if (next_ >= source_->height()) return seek_.fails_if_not_ready ? end(Status::not_found) : void(), false;
+    if (next_ >= source_->height()) {
+      if (seek_.fails_if_not_ready) end(Status::not_found);
+      return false;
+    }
     const auto response = rules_.render ? rules_.render(*source_, next_, signer_) : whole_block();
     if (!response) {
       around_.log.error("block {} of {} cannot be delivered: {}", next_, judged_by_->id, response.error().text);
-      return end(Status::internal_server_error), false;
+      end(Status::internal_server_error);
+      return false;
     }
     stream_->send(encode(*response));
     if (next_++ == last_) end(Status::success);
@@ -159,7 +175,10 @@ Result<Block> BlockSource::opened_block(std::uint64_t number) const {
 
 // Those who have left are found by asking all, which is done whenever there are twice as many.
 void BlockSource::follow(std::function<bool()> wake) {
-  if (followers_.size() > 2 * swept_at_count_) wake_followers(), swept_at_count_ = followers_.size();
+  if (followers_.size() > 2 * swept_at_count_) {
+    wake_followers();
+    swept_at_count_ = followers_.size();
+  }
   followers_.push_back(std::move(wake));
 }
 

@@ -144,18 +144,25 @@ void Committer::take(std::vector<Job>& jobs) {
     for (const PrivateValue& value : values)
       writer.add(row_key(RowTag::transient, ref_of(value)), encode(TransientRow{value.write, now}));
   };
-  if (now - swept_at_ms_ > kSweepEveryMs) swept_at_ms_ = now, writer.drop_transient(now - kTransientLifeMs);
+  if (now - swept_at_ms_ > kSweepEveryMs) {
+    swept_at_ms_ = now;
+    writer.drop_transient(now - kTransientLifeMs);
+  }
   for (Job& job : jobs) {
     if (auto* next = std::get_if<NextBlock>(&job)) {
       blocks_.push_back(std::move(*next));
     } else if (auto* transient = std::get_if<Transient>(&job)) {
-      keep(transient->values), waiting.push_back(transient);
+      keep(transient->values);
+      waiting.push_back(transient);
     } else if (const auto* fetched = std::get_if<Fetched>(&job)) {
-      keep(fetched->values), waits_until_ms_ = 0;
+      keep(fetched->values);
+      waits_until_ms_ = 0;
     } else if (const auto* reconciled = std::get_if<Reconciled>(&job)) {
       if (has_old_view_) continue;  // they are asked for again
-      for (const auto& [ref, write] : reconciled->writes)
-        writer.add_missing(ref, write), has_old_definitions_ |= ref.scope.chaincode == kLifecycle;
+      for (const auto& [ref, write] : reconciled->writes) {
+        writer.add_missing(ref, write);
+        has_old_definitions_ |= ref.scope.chaincode == kLifecycle;
+      }
     } else {
       std::ranges::move(std::get<WantedIndexes>(job).indexes, std::back_inserter(unbuilt_));
     }
@@ -175,7 +182,11 @@ Result<bool> Committer::commit_next() {
     const bool follows = next.block.header.number == head.height && next.block.header.previous_hash == head.hash;
     const auto checked = next.is_trusted && follows ? Result<void>() : check_block(next.block, state_, cache_);
     auto judged = checked ? judge_block(std::move(next.block), state_, cache_, runtime_) : pass(checked);
-    if (!judged) return blocks_.clear(), routes_.refused(judged.error()), true;
+    if (!judged) {
+      blocks_.clear();
+      routes_.refused(judged.error());
+      return true;
+    }
     judged_ = std::move(*judged);
     auto wanted = lacking();
     waits_until_ms_ = wanted.empty() ? 0 : runtime_.steady_ms() + kFetchPatienceMs;
@@ -234,12 +245,14 @@ Result<void> Committer::refresh() {
   if (has_old_view_) {
     auto view = LedgerView::of(state_.view->store, has_old_indexes_ ? nullptr : state_.view.get());
     if (!view) return pass(view);
-    state_.view = std::move(*view), has_old_view_ = has_old_indexes_ = false;
+    state_.view = std::move(*view);
+    has_old_view_ = has_old_indexes_ = false;
   }
   if (has_old_definitions_) {
     auto definitions = Definitions::read(state_.view, *state_.config, own_msp_id_);
     if (!definitions) return pass(definitions);
-    state_.definitions = std::move(*definitions), has_old_definitions_ = false;
+    state_.definitions = std::move(*definitions);
+    has_old_definitions_ = false;
   }
   return {};
 }

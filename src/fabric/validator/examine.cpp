@@ -56,8 +56,10 @@ bool open_transaction(const std::string& bytes, const ChannelConfig& config, Ope
   if (!payload)
     return tx.refuse(decode<Payload>(envelope->payload) ? bad_common_header : bad_payload, payload.error().text);
   const auto& [header, channel, signer, data] = opened.payload = std::move(*payload);
-  tx.outcome.tx_id = shown(channel.tx_id), tx.outcome.type = channel.type;
-  tx.timestamp = channel.timestamp.value_or(Timestamp()), tx.outcome.time_s = tx.timestamp.seconds;
+  tx.outcome.tx_id = shown(channel.tx_id);
+  tx.outcome.type = channel.type;
+  tx.timestamp = channel.timestamp.value_or(Timestamp());
+  tx.outcome.time_s = tx.timestamp.seconds;
   if (channel.type != HeaderType::endorser_transaction && channel.type != HeaderType::config &&
       channel.type != HeaderType::config_update)
     return tx.refuse(bad_common_header, "its type is " + name_of(channel.type));
@@ -73,7 +75,10 @@ bool open_transaction(const std::string& bytes, const ChannelConfig& config, Ope
   checks.emplace_back(**creator, MessageParts{envelope->payload}, envelope->signature);
   auto action = channel.type == HeaderType::endorser_transaction ? action_of(opened.payload)
                                                                  : ActionPayload{"", EndorsedAction()};
-  if (!action) return opened.action_problem = action.error().text, true;
+  if (!action) {
+    opened.action_problem = action.error().text;
+    return true;
+  }
   opened.action = std::move(*action);
   const auto& [response, endorsements] = *opened.action.action;
   for (const Endorsement& one : std::span(endorsements).first(std::min(endorsements.size(), kSignersMax))) {
@@ -194,7 +199,8 @@ bool examine_action(const Opened& opened, const Signers& endorsers, const Defini
   if (!results) return tx.refuse(bad_rwset, "its read and write set cannot be read");
   if (!extension->chaincode || !action->chaincode) return tx.refuse(invalid_other_reason, "it names no chaincode");
   const std::string& name = extension->chaincode->name;
-  tx.outcome.chaincode = name, tx.outcome.function = function_in(opened.action.proposal_payload);
+  tx.outcome.chaincode = name;
+  tx.outcome.function = function_in(opened.action.proposal_payload);
   if (name.empty() || name != action->chaincode->name || action->chaincode->version.empty())
     return tx.refuse(invalid_chaincode, "its header and its answer do not name one chaincode with a version");
   if (!action->event.empty()) {
@@ -213,7 +219,10 @@ bool examine_signed(Opened& opened, std::span<const SignatureCheck> checks, cons
   if (!*checks[0].holds) return tx.refuse(bad_creator_signature, "its creator did not sign it");
   if (channel.type == HeaderType::config_update)
     return tx.refuse(unsupported_tx_payload, "an update is no transaction");
-  if (channel.type == HeaderType::config) return tx.config = std::move(opened.payload.data), true;
+  if (channel.type == HeaderType::config) {
+    tx.config = std::move(opened.payload.data);
+    return true;
+  }
   if (channel.tx_id != tx_id_of(opened.payload.signer))
     return tx.refuse(bad_proposal_txid, "its id is not the hash of its nonce and creator");
   if (opened.action_problem) return tx.refuse(invalid_endorser_transaction, *opened.action_problem);
@@ -234,7 +243,8 @@ bool examine_signed(Opened& opened, std::span<const SignatureCheck> checks, cons
 }  // namespace
 
 bool Examined::refuse(ValidationCode code, std::string reason) {
-  outcome.code = code, outcome.reason = std::move(reason);
+  outcome.code = code;
+  outcome.reason = std::move(reason);
   return false;
 }
 

@@ -46,8 +46,11 @@ class SerialPass {
   Result<void> run() {
     for (std::size_t i = 0; i < judged_.transactions.size(); ++i) {
       Examined& tx = judged_.transactions[i];
-      if (tx.is_valid() && keeps_key_policies(tx) && is_first(tx) && reads_hold(tx))
-        apply(tx, {judged_.block.header.number, i});
+      // The order matters: a transaction that fails a later check keeps what it has claimed before.
+      if (tx.is_valid()) claim_key_policies(tx);
+      if (tx.is_valid()) claim_tx_id(tx);
+      if (tx.is_valid()) validate_reads(tx);
+      if (tx.is_valid()) apply(tx, {judged_.block.header.number, i});
     }
     return reader_.status();
   }
@@ -75,42 +78,48 @@ class SerialPass {
     return found == latest_.end() ? nullptr : &judged_.changes[found->second];
   }
 
-  // Its endorsements were judged by the policies before the block.
-  bool keeps_key_policies(Examined& tx) {
-    for (const NotedWrite& write : tx.writes)
-      if (new_policies_.contains(write.key))
-        return tx.refuse(ValidationCode::endorsement_policy_failure,
-                         "an earlier transaction of its block changes the policy of " + key_in_words(write.key));
+  // Endorsements were checked against the key policies before the block. A transaction is therefore invalid if it
+  // writes a key whose policy an earlier transaction of the block sets.
+  void claim_key_policies(Examined& tx) {
+    for (const NotedWrite& write : tx.writes) {
+      if (!new_policies_.contains(write.key)) continue;
+      tx.refuse(ValidationCode::endorsement_policy_failure,
+                "an earlier transaction of its block changes the policy of " + key_in_words(write.key));
+      return;
+    }
     for (const NotedWrite& write : tx.writes)
       if (write.metadata) new_policies_.insert(write.key);
-    return true;
   }
 
-  bool is_first(Examined& tx) {
-    return ids_.insert(tx.outcome.tx_id).second ||
-           tx.refuse(ValidationCode::duplicate_txid, "an earlier transaction of its block has its id");
+  void claim_tx_id(Examined& tx) {
+    const bool is_new = ids_.insert(tx.outcome.tx_id).second;
+    if (!is_new) tx.refuse(ValidationCode::duplicate_txid, "an earlier transaction of its block has its id");
   }
 
-  bool reads_hold(Examined& tx) {
+  void validate_reads(Examined& tx) {
     for (const NotedRead& read : tx.reads) {
       const Change* change = latest(read.key);
       if (!change && read.read == read.committed) continue;
       const std::optional<Version> now = !change       ? read.committed
                                          : change->row ? std::optional(change->version)
                                                        : std::nullopt;
-      return tx.refuse(ValidationCode::mvcc_read_conflict,
+      tx.refuse(ValidationCode::mvcc_read_conflict,
                        fmt::format("it read {} {}, which has changed and stands {}: endorse it again",
                                    key_in_words(read.key), in_words(read.read), in_words(now)));
+      return;
     }
-    for (const auto& [scope, range] : tx.ranges)
-      if (!range_holds(scope, range))
-        return tx.refuse(ValidationCode::phantom_read_conflict,
+    for (const auto& [scope, range] : tx.ranges) {
+      if (range_holds(scope, range)) continue;
+      tx.refuse(ValidationCode::phantom_read_conflict,
                          fmt::format("the range that it read from {} on has changed: endorse it again",
                                      key_in_words({scope, range.start_key})));
-    return true;
+      return;
+    }
   }
 
-  // The range is read again, from the store and from this block's changes at once.
+  // Detects phantom reads. Repeats the scan as a merge of two sorted sequences, the committed keys and this block's
+  // changes, and compares the keys and versions (or their Merkle summary) with those that the transaction recorded.
+  // If the chaincode stopped iterating early, `end_key` is the last key that it read, so the end is inclusive.
   bool range_holds(const Scope& scope, const RangeQuery& range) {
     if (range.summary && range.summary->max_degree < 2) return false;
     const std::string prefix = row_key(RowTag::state, scope);
@@ -120,7 +129,8 @@ class SerialPass {
     RangeDigest digest(range.summary ? range.summary->max_degree : ~0u);
     std::size_t count = 0;
     const auto add = [&](std::string_view key, const Version& version) {
-      digest.add({std::string(key), version}), ++count;
+      digest.add({std::string(key), version});
+      ++count;
     };
     auto changed = latest_.lower_bound({scope, range.start_key});
     const auto add_changed_before = [&](std::string_view place) {
@@ -238,7 +248,8 @@ Result<JudgedBlock> judge_block(Block block, const ChannelState& channel, Signat
   judged.commit_hash = pass_in_order.commit_hash(filter, channel.view->head.commit_hash);
   std::vector<std::string>& slots = judged.block.metadata.slots;
   slots.resize(kSlotCount);
-  slots[kFilterSlot] = std::move(filter), slots[kCommitHashSlot] = encode(Metadata{judged.commit_hash});
+  slots[kFilterSlot] = std::move(filter);
+  slots[kCommitHashSlot] = encode(Metadata{judged.commit_hash});
   return judged;
 }
 

@@ -22,9 +22,16 @@ void check_round_trip(std::string_view bytes) {
 
 FUZZ_TARGET(fabric_messages, .per_byte = 256) {
   const std::string_view bytes = as_text(input);
-  check_round_trip<Block>(bytes), check_round_trip<ChannelHeader>(bytes), check_round_trip<ConfigEnvelope>(bytes);
-  check_round_trip<ApplicationPolicy>(bytes), check_round_trip<KeySet>(bytes), check_round_trip<InvocationSpec>(bytes);
-  if (const auto block = decode<Block>(bytes)) (void)last_config_of(*block), (void)hash_of(block->header);
+  check_round_trip<Block>(bytes);
+  check_round_trip<ChannelHeader>(bytes);
+  check_round_trip<ConfigEnvelope>(bytes);
+  check_round_trip<ApplicationPolicy>(bytes);
+  check_round_trip<KeySet>(bytes);
+  check_round_trip<InvocationSpec>(bytes);
+  if (const auto block = decode<Block>(bytes)) {
+    (void)last_config_of(*block);
+    (void)hash_of(block->header);
+  }
   if (is_canonical_envelope(bytes)) CHECK(encode(*decode<Envelope>(bytes)) == bytes);
   std::ignore = open_payload(bytes);
   if (const auto proposal = open_proposal({std::string(bytes)})) {

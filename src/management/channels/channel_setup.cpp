@@ -173,7 +173,8 @@ Result<Block> genesis_of(const LocalNetwork& network, ChannelPlan plan) {
       if (!consenter) return pass(consenter);
       if (!plan.consenters.empty() && plan.orderer_msp.name != msp->name)
         return fail(Code::not_supported, "the orderers are of several organisations: make the block with configtxgen");
-      plan.orderer_msp = *msp, plan.consenters.push_back(*consenter);
+      plan.orderer_msp = *msp;
+      plan.consenters.push_back(*consenter);
     }
     if (const auto& role = node.settings.peer) {
       const auto msp = organisation_of(*role);

@@ -86,7 +86,8 @@ Result<void> change_organisations(ConfigGroup& root, const ChannelConfig& config
       const auto address = net::parse_host_port(text);
       if (!address || !group_of(root, config, id)) return address ? no_member(id) : pass(address);
       anchors[id].peers.push_back({address->host, address->port});
-      return set_value(*group_of(root, config, id), "AnchorPeers", encode(anchors[id])), Result<void>();
+      set_value(*group_of(root, config, id), "AnchorPeers", encode(anchors[id]));
+      return Result<void>();
     });
   if (!changed) return changed;
   return for_each_assignment(options.revocations,
@@ -128,7 +129,8 @@ Result<void> change_consenters(ConfigGroup& root, const ChannelConfig& config, c
     Addresses endpoints =
         decode<Addresses>(group.values.contains("Endpoints") ? group.values.at("Endpoints").value : "")
             .value_or(Addresses());
-    all.push_back(*added), endpoints.addresses.push_back(address);
+    all.push_back(*added);
+    endpoints.addresses.push_back(address);
     set_value(group, "Endpoints", encode(endpoints));
   }
   set_consenters(orderer, config.consensus, all);
@@ -151,8 +153,10 @@ Result<ConfigUpdateEnvelope> update_of(const ChannelConfig& config, const Update
   auto changed = change_organisations(root, config, options);
   if (changed) changed = change_consenters(root, config, options);
   if (!changed) return pass(changed);
-  if (BatchSize batch = config.batch; options.block_size)
-    batch.max_message_count = *options.block_size, set_value(root.groups.at(kOrderer), "BatchSize", encode(batch));
+  if (BatchSize batch = config.batch; options.block_size) {
+    batch.max_message_count = *options.block_size;
+    set_value(root.groups.at(kOrderer), "BatchSize", encode(batch));
+  }
   const auto next = ChannelConfig::from(config.id, {0, root});
   if (const auto sound = next ? check_update_admission(config, **next, wall_ms()) : pass(next); !sound)
     return pass(sound);
@@ -173,7 +177,8 @@ Result<std::vector<Signer>> administrators(const LocalNetwork& network, const Ch
         if (!known || !(*known)->is_valid())
           return fail(Code::refused, "the signature of {} would not count for {}: {}", folder, id,
                       known ? (*known)->problem : known.error().text);
-        return all.push_back(*signer), Result<void>();
+        all.push_back(*signer);
+        return Result<void>();
       });
   if (!named) return pass(named);
   for (const LocalNode& node : network.nodes())

@@ -19,7 +19,8 @@ namespace fs = std::filesystem;
 Result<DefinitionArgs> deploy(LocalNetwork& network, ChaincodePlan plan, std::string package) {
   const auto opened = open_package(package);
   if (!opened) return pass(opened);
-  plan.package = std::move(package), plan.package_id = opened->package.id;
+  plan.package = std::move(package);
+  plan.package_id = opened->package.id;
   return define_chaincode(network, plan);
 }
 

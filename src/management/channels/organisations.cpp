@@ -172,7 +172,8 @@ Result<void> create_organisations(const std::string& chain_folder, std::span<con
       const std::string domain = fmt::format("org{}.example.com", i + 1);
       const unsigned port = plan.first_port + kPortsApart * i;
       OrganisationWriter peers(files, "peerOrganizations", domain);
-      peers.add("users", "Admin@" + domain, "admin"), peers.add("users", "User1@" + domain, "client");
+      peers.add("users", "Admin@" + domain, "admin");
+      peers.add("users", "User1@" + domain, "client");
       files.file(
           kStagedSettings / fs::path(node_folders[i]).filename(),
           section("orderer", port, "OrdererMSP",

@@ -127,7 +127,10 @@ void add_chaincode(cli::Commands& commands) {
                                  "hanse chaincode query basic GetAllAssets --dir /tmp/chain",
                                  [options](cli::Format) { return chaincode_call(*options, false); });
   invoke.add_flag_callback(
-      "--init", [options, &invoke] { options->is_init = true, invoke.get_option(cli::kVerbatim)->required(false); },
+      "--init", [options, &invoke] {
+        options->is_init = true;
+        invoke.get_option(cli::kVerbatim)->required(false);
+      },
       "call it as Init, for a chaincode that was deployed with --init-required; it needs no function");
   for (cli::Command* app : {&invoke, &query}) {
     app->add_option("NAME", options->plan.name, "of the chaincode")->required();

@@ -63,7 +63,8 @@ void list_channels(LocalNetwork& network, const LocalNode& node, cli::Answer& an
   }
   for (const auto& [id, height] : *heights) {
     if (!height) {
-      answer.exit_code = cli::kFailed, answer.text += fmt::format("{}  {}  {}\n", name, id, height.error().text);
+      answer.exit_code = cli::kFailed;
+      answer.text += fmt::format("{}  {}  {}\n", name, id, height.error().text);
       all.push_back({{"node", name}, {"role", role}, {"channel", id}, {"error", height.error().text}});
       continue;
     }
