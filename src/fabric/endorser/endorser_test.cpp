@@ -127,7 +127,7 @@ TEST_F(Endorsements, PassValidationAndOmitTransientData) {
   loop_.stop();
   const Block block{{1}, BlockData{{encode(Envelope{payload, network_.signers.at('A').sign({payload})})}}};
   SignatureCache empty_cache;
-  const auto result = judge_block(block, peer_.find("channel")->state(), empty_cache, threads_).value();
+  const auto result = validate_block(block, peer_.find("channel")->state(), empty_cache, threads_).value();
   EXPECT_EQ(result.transactions.at(0).outcome.code, ValidationCode::valid);
 }
 

@@ -132,7 +132,7 @@ bool Msp::is_revoked(X509* certificate, X509* issuer) const {
   });
 }
 
-Result<void> Msp::judge(X509* certificate, Identity& identity) const {
+Result<void> Msp::validate(X509* certificate, Identity& identity) const {
   const auto chain = chain_of(certificate);
   if (!chain) return pass(chain);
   identity.units = units_in(certificate, certifiers_of(std::span(*chain).subspan(1)));
@@ -166,7 +166,7 @@ Result<void> Msp::judge(X509* certificate, Identity& identity) const {
 Result<Identity> Msp::identify(std::string_view pem) const {
   auto identity = read_identity(id(), pem);
   if (!identity) return identity;
-  if (const auto judged = judge(read_one(pem)->get(), *identity); !judged) return pass(judged);
+  if (const auto validated = validate(read_one(pem)->get(), *identity); !validated) return pass(validated);
   return identity;
 }
 

@@ -24,7 +24,7 @@ class Msp {
 
   Result<Chain> chain_of(X509* certificate) const;
   Result<Unit> unit_of(const UnitIdentifier& identifier) const;
-  Result<void> judge(X509* certificate, Identity& identity) const;
+  Result<void> validate(X509* certificate, Identity& identity) const;
   bool is_revoked(X509* certificate, X509* issuer) const;
 
   FabricMspConfig config_;

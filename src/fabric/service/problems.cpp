@@ -34,7 +34,7 @@ Problem problem_in(const OrderingStatus& status) {
 }
 
 // Of an orderer that is connected to a quorum.
-void judge_votes(const OrderedChannel& channel, std::vector<Problem>& out) {
+void check_votes(const OrderedChannel& channel, std::vector<Problem>& out) {
   const group::GroupStatus core = channel.consenter()->status();
   const ChannelConfig& config = *channel.config();
   const bool is_silent = core.condition == group::Condition::votes_lost;
@@ -77,7 +77,7 @@ void judge_votes(const OrderedChannel& channel, std::vector<Problem>& out) {
 std::vector<Problem> problems_of(const OrderedChannel& channel) {
   if (const OrderingStatus status = channel.status(); !status.problem.empty()) return {problem_in(status)};
   std::vector<Problem> out;
-  if (channel.is_ordering()) judge_votes(channel, out);
+  if (channel.is_ordering()) check_votes(channel, out);
   return out;
 }
 

@@ -61,7 +61,7 @@ std::string why_not_ready(const Roles& roles, const std::string& channel_id, std
 }  // namespace
 
 // Just after a start or a join nobody has told the node how far the channel is, so the first answer waits.
-std::map<std::string, std::string> Readiness::judge(const Roles& roles, const ChannelProblems& problems,
+std::map<std::string, std::string> Readiness::evaluate(const Roles& roles, const ChannelProblems& problems,
                                                     TimeMs steady_ms) {
   std::string of_node;
   for (const CertificateLife& one : certificates_)

@@ -13,7 +13,7 @@ class Readiness {
 
   // Of every channel a line for each error among its `problems`, for a role that has yet to meet the others or to catch
   // up, and for each of the node's own certificates that is out of date.
-  std::map<std::string, std::string> judge(const Roles& roles, const ChannelProblems& problems, TimeMs steady_ms);
+  std::map<std::string, std::string> evaluate(const Roles& roles, const ChannelProblems& problems, TimeMs steady_ms);
 
  private:
   std::span<const CertificateLife> certificates_;

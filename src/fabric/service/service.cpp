@@ -279,7 +279,7 @@ void Service::Impl::look() {
   report.tell(by_channel, runtime.steady_ms());
   std::vector<port::Problem> found;
   for (const auto& [id, of_one] : by_channel) found.insert(found.end(), of_one.begin(), of_one.end());
-  auto reasons = readiness.judge(roles(), by_channel, runtime.steady_ms());
+  auto reasons = readiness.evaluate(roles(), by_channel, runtime.steady_ms());
   const std::lock_guard lock(problems_mutex);
   problems = std::move(found);
   why_not_ready = std::move(reasons);

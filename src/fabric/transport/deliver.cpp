@@ -91,7 +91,7 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
     if (!stream_->is_open()) return;
     const bool is_new_source = std::exchange(source_, source) != source;
     signer_ = std::move(signer);
-    judged_by_ = nullptr;
+    authorised_by_ = nullptr;
     if (!may_read()) return;
     if (!seek_.start || !seek_.stop) return end(Status::bad_request);
     const std::uint64_t height = source_->height();
@@ -118,10 +118,10 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
       end(Status::service_unavailable);
       return false;
     }
-    if (signer_ && config != judged_by_) signer_ = config->msps->identify(signer_->serialized).value_or(nullptr);
+    if (signer_ && config != authorised_by_) signer_ = config->msps->identify(signer_->serialized).value_or(nullptr);
     const bool may =
-        signer_ && !signer_->has_expired(wall_ms()) && (config == judged_by_ || rules_.admits(*config, signer_));
-    judged_by_ = config;
+        signer_ && !signer_->has_expired(wall_ms()) && (config == authorised_by_ || rules_.admits(*config, signer_));
+    authorised_by_ = config;
     if (!may) end(Status::forbidden);
     return may;
   }
@@ -144,7 +144,7 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
     }
     const auto response = rules_.render ? rules_.render(*source_, next_, signer_) : whole_block();
     if (!response) {
-      around_.log.error("block {} of {} cannot be delivered: {}", next_, judged_by_->id, response.error().text);
+      around_.log.error("block {} of {} cannot be delivered: {}", next_, authorised_by_->id, response.error().text);
       end(Status::internal_server_error);
       return false;
     }
@@ -161,7 +161,7 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
   std::function<void()> look_again_;
   SeekInfo seek_;
   IdentityPtr signer_;
-  ConfigPtr judged_by_;
+  ConfigPtr authorised_by_;
   std::uint64_t next_ = 0, last_ = 0;
   bool is_busy_ = false, is_admitted_ = false, has_all_ = false;
 };

@@ -16,22 +16,22 @@ constexpr std::size_t kUnpublishedMax = 8, kIndexRowsAtOnce = 2'000;
 constexpr auto kTryAgain = std::chrono::milliseconds(1000);
 
 // An id stands for its first transaction, unless another one of the same block is valid.
-void add_places(const JudgedBlock& judged, LedgerWriter& writer) {
+void add_places(const ValidatedBlock& validated, LedgerWriter& writer) {
   std::map<std::string_view, TxPlace> places;
-  for (std::size_t i = 0; i < judged.transactions.size(); ++i) {
-    const Examined& tx = judged.transactions[i];
+  for (std::size_t i = 0; i < validated.transactions.size(); ++i) {
+    const Examined& tx = validated.transactions[i];
     if (!tx.is_in_ledger && !tx.outcome.tx_id.empty() && (tx.is_valid() || !places.contains(tx.outcome.tx_id)))
-      places[tx.outcome.tx_id] = {{judged.block.header.number, i}, tx.outcome.code};
+      places[tx.outcome.tx_id] = {{validated.block.header.number, i}, tx.outcome.code};
   }
   for (const auto& [id, place] : places) writer.add(row_key(RowTag::tx_place, id), encode(place));
 }
 
-void add_changes(const JudgedBlock& judged, const Definitions& definitions, const std::string& own_msp_id,
+void add_changes(const ValidatedBlock& validated, const Definitions& definitions, const std::string& own_msp_id,
                  LedgerWriter& writer) {
-  const std::uint64_t number = judged.block.header.number;
-  for (const Change& change : judged.changes) {
+  const std::uint64_t number = validated.block.header.number;
+  for (const Change& change : validated.changes) {
     if (change.key.scope.is_private()) {
-      const PrivateRef ref = judged.ref_of(change);
+      const PrivateRef ref = validated.ref_of(change);
       const Collection& collection = *definitions.find(ref.scope);
       writer.set_hashed(ref, change.row, change.writes_value, change.is_purge,
                         collection.organisations.contains(own_msp_id));
@@ -40,7 +40,7 @@ void add_changes(const JudgedBlock& judged, const Definitions& definitions, cons
       continue;
     }
     writer.set_public(change.key, change.row);
-    const Examined& tx = judged.transactions[change.version.tx];
+    const Examined& tx = validated.transactions[change.version.tx];
     if (change.writes_value)
       writer.add(
           history_key(change.key, change.version),
@@ -49,15 +49,15 @@ void add_changes(const JudgedBlock& judged, const Definitions& definitions, cons
   if (definitions.has_expiry) writer.expire(number);
 }
 
-OutcomePtr add_block(const JudgedBlock& judged, const LedgerHead& before, LedgerWriter& writer) {
-  const BlockHeader& header = judged.block.header;
-  const auto outcome = std::make_shared<BlockOutcome>(BlockOutcome{header.number, {}, judged.commit_hash});
-  outcome->transactions.reserve(judged.transactions.size());
-  for (const Examined& tx : judged.transactions) outcome->transactions.push_back(tx.outcome);
-  const LedgerHead head{header.number + 1, hash_of(header), header.previous_hash, judged.commit_hash,
-                        judged.next_config ? header.number : before.last_config};
-  add_places(judged, writer);
-  writer.add_block(judged.block);
+OutcomePtr add_block(const ValidatedBlock& validated, const LedgerHead& before, LedgerWriter& writer) {
+  const BlockHeader& header = validated.block.header;
+  const auto outcome = std::make_shared<BlockOutcome>(BlockOutcome{header.number, {}, validated.commit_hash});
+  outcome->transactions.reserve(validated.transactions.size());
+  for (const Examined& tx : validated.transactions) outcome->transactions.push_back(tx.outcome);
+  const LedgerHead head{header.number + 1, hash_of(header), header.previous_hash, validated.commit_hash,
+                        validated.next_config ? header.number : before.last_config};
+  add_places(validated, writer);
+  writer.add_block(validated.block);
   writer.add(row_key(RowTag::outcome, header.number), encode(*outcome));
   writer.add(row_key(RowTag::block_number, head.hash), encode(Version{header.number}));
   writer.add(row_key(RowTag::head), encode(head));
@@ -65,15 +65,15 @@ OutcomePtr add_block(const JudgedBlock& judged, const LedgerHead& before, Ledger
 }
 
 Result<void> write_genesis(const LedgerView& empty, const Block& genesis) {
-  JudgedBlock judged{genesis, {Examined{}}};
+  ValidatedBlock validated{genesis, {Examined{}}};
   const auto payload = open_payload(decode<Envelope>(genesis.data->envelopes.front())->payload);
-  judged.transactions.front().outcome = {.tx_id = payload->channel.tx_id,
+  validated.transactions.front().outcome = {.tx_id = payload->channel.tx_id,
                                          .type = HeaderType::config,
                                          .time_s = payload->channel.timestamp.value_or(Timestamp()).seconds};
-  judged.block.metadata.slots.resize(kSlotCount);
-  judged.block.metadata.slots[kFilterSlot] = std::string(1, 0);
+  validated.block.metadata.slots.resize(kSlotCount);
+  validated.block.metadata.slots[kFilterSlot] = std::string(1, 0);
   LedgerWriter writer(empty);
-  add_block(judged, {}, writer);
+  add_block(validated, {}, writer);
   const auto batch = std::move(writer).finish();
   return batch ? empty.store->write(*batch, true) : pass(batch);
 }
@@ -124,7 +124,7 @@ std::chrono::milliseconds Committer::turn() {
   Result<bool> goes_on = true;
   if (const auto read = refresh(); !read) goes_on = pass(read);
   take(jobs);
-  while (goes_on && *goes_on && (judged_ || !blocks_.empty()) && unpublished_.size() < kUnpublishedMax)
+  while (goes_on && *goes_on && (validated_ || !blocks_.empty()) && unpublished_.size() < kUnpublishedMax)
     goes_on = commit_next();
   Result<void> done = goes_on ? build_indexes() : pass(goes_on);
   if (done) done = publish();
@@ -174,20 +174,20 @@ void Committer::take(std::vector<Job>& jobs) {
 
 Result<bool> Committer::commit_next() {
   if (const auto read = refresh(); !read) return pass(read);
-  if (!judged_) {
+  if (!validated_) {
     NextBlock next = std::move(blocks_.front());
     blocks_.pop_front();
     const LedgerHead& head = state_.view->head;
     if (next.block.header.number < head.height) return true;
     const bool follows = next.block.header.number == head.height && next.block.header.previous_hash == head.hash;
     const auto checked = next.is_trusted && follows ? Result<void>() : check_block(next.block, state_, cache_);
-    auto judged = checked ? judge_block(std::move(next.block), state_, cache_, runtime_) : pass(checked);
-    if (!judged) {
+    auto validated = checked ? validate_block(std::move(next.block), state_, cache_, runtime_) : pass(checked);
+    if (!validated) {
       blocks_.clear();
-      routes_.refused(judged.error());
+      routes_.refused(validated.error());
       return true;
     }
-    judged_ = std::move(*judged);
+    validated_ = std::move(*validated);
     auto wanted = lacking();
     waits_until_ms_ = wanted.empty() ? 0 : runtime_.steady_ms() + kFetchPatienceMs;
     if (!wanted.empty()) routes_.fetch(std::move(wanted));
@@ -195,25 +195,25 @@ Result<bool> Committer::commit_next() {
   if (runtime_.steady_ms() < waits_until_ms_) return false;
   const ViewPtr view = state_.view;
   LedgerWriter writer(*view);
-  add_changes(*judged_, *state_.definitions, own_msp_id_, writer);
-  OutcomePtr outcome = add_block(*judged_, view->head, writer);
+  add_changes(*validated_, *state_.definitions, own_msp_id_, writer);
+  OutcomePtr outcome = add_block(*validated_, view->head, writer);
   if (const auto written = write(std::move(writer)); !written) return pass(written);
   unpublished_.push_back(std::move(outcome));
-  if (judged_->next_config) state_.config = judged_->next_config;
-  has_old_definitions_ |= judged_->next_config || std::ranges::any_of(judged_->changes, [](const Change& one) {
+  if (validated_->next_config) state_.config = validated_->next_config;
+  has_old_definitions_ |= validated_->next_config || std::ranges::any_of(validated_->changes, [](const Change& one) {
                             return one.key.scope.chaincode == kLifecycle;
                           });
-  judged_.reset();
+  validated_.reset();
   return true;
 }
 
 std::vector<PrivateRef> Committer::lacking() const {
   RowReader reader(*state_.view);
   std::vector<PrivateRef> refs;
-  for (const Change& change : judged_->changes) {
+  for (const Change& change : validated_->changes) {
     if (!change.key.scope.is_private() || !change.writes_value || change.is_purge) continue;
     if (!state_.definitions->find(change.key.scope)->organisations.contains(own_msp_id_)) continue;
-    if (PrivateRef ref = judged_->ref_of(change); !reader.bytes(row_key(RowTag::transient, ref)))
+    if (PrivateRef ref = validated_->ref_of(change); !reader.bytes(row_key(RowTag::transient, ref)))
       refs.push_back(std::move(ref));
   }
   return refs;

@@ -8,7 +8,7 @@
 #include <variant>
 
 #include "fabric/ledger/writer.hpp"
-#include "fabric/validator/judge_block.hpp"
+#include "fabric/validator/validate_block.hpp"
 #include "node/runtime/strand_queue.hpp"
 
 namespace hanse::fabric {
@@ -71,7 +71,7 @@ class Committer {
   node::Runtime& runtime_;
   const CommitterRoutes routes_;
   std::deque<NextBlock> blocks_;
-  std::optional<JudgedBlock> judged_;
+  std::optional<ValidatedBlock> validated_;
   TimeMs waits_until_ms_ = 0, swept_at_ms_ = 0;
   std::vector<Index> unbuilt_;
   std::vector<OutcomePtr> unpublished_;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "fabric/validator/judge_block.hpp"
+#include "fabric/validator/validate_block.hpp"
 
 #include <gtest/gtest.h>
 
@@ -59,7 +59,7 @@ class BlockValidation : public testing::Test {
 
   // Validates a block, applies its changes and returns its transaction filter.
   Codes commit(std::vector<std::string> envelopes) {
-    const auto block = judge_block({{++height_}, BlockData{std::move(envelopes)}}, state_, cache_, threads_).value();
+    const auto block = validate_block({{++height_}, BlockData{std::move(envelopes)}}, state_, cache_, threads_).value();
     state_.view = commit_changes(state_.view, [&](LedgerWriter& writer) {
       for (const Change& change : block.changes) writer.set_public(change.key, change.row);
       for (const Examined& tx : block.transactions)

@@ -15,7 +15,7 @@ struct Change {
   bool writes_value = false, is_purge = false;
 };
 
-struct JudgedBlock {
+struct ValidatedBlock {
   Block block;  // with its filter and commit hash
   std::vector<Examined> transactions;
   std::vector<Change> changes;  // of the valid ones, in order
@@ -29,7 +29,7 @@ struct JudgedBlock {
 Result<void> check_block(const Block& block, const ChannelState& channel, SignatureCache& cache);
 
 // Errors: those of the store; refused for a configuration that does not follow from the present one.
-Result<JudgedBlock> judge_block(Block block, const ChannelState& channel, SignatureCache& cache,
+Result<ValidatedBlock> validate_block(Block block, const ChannelState& channel, SignatureCache& cache,
                                 node::Runtime& runtime);
 
 }  // namespace hanse::fabric

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "fabric/validator/judge_block.hpp"
+#include "fabric/validator/validate_block.hpp"
 
 #include <algorithm>
 #include <unordered_set>
@@ -41,16 +41,16 @@ std::string in_words(const std::optional<Version>& version) {
 // The transactions of a block, one after the other.
 class SerialPass {
  public:
-  SerialPass(const LedgerView& view, JudgedBlock& judged) : reader_(view), judged_(judged) {}
+  SerialPass(const LedgerView& view, ValidatedBlock& validated) : reader_(view), validated_(validated) {}
 
   Result<void> run() {
-    for (std::size_t i = 0; i < judged_.transactions.size(); ++i) {
-      Examined& tx = judged_.transactions[i];
+    for (std::size_t i = 0; i < validated_.transactions.size(); ++i) {
+      Examined& tx = validated_.transactions[i];
       // The order matters: a transaction that fails a later check keeps what it has claimed before.
       if (tx.is_valid()) claim_key_policies(tx);
       if (tx.is_valid()) claim_tx_id(tx);
       if (tx.is_valid()) validate_reads(tx);
-      if (tx.is_valid()) apply(tx, {judged_.block.header.number, i});
+      if (tx.is_valid()) apply(tx, {validated_.block.header.number, i});
     }
     return reader_.status();
   }
@@ -60,7 +60,7 @@ class SerialPass {
     CommittedWrites all;
     const Scope* last = nullptr;
     for (const auto& [key, place] : latest_) {
-      const Change& change = judged_.changes[place];
+      const Change& change = validated_.changes[place];
       all.writes.push_back({last && last->chaincode == key.scope.chaincode ? "" : key.scope.chaincode,
                             last && *last == key.scope ? "" : key.scope.collection, key.key, !change.row,
                             change.row ? change.row->value : "",
@@ -75,7 +75,7 @@ class SerialPass {
  private:
   const Change* latest(const StateKey& key) const {
     const auto found = latest_.find(key);
-    return found == latest_.end() ? nullptr : &judged_.changes[found->second];
+    return found == latest_.end() ? nullptr : &validated_.changes[found->second];
   }
 
   // Endorsements were checked against the key policies before the block. A transaction is therefore invalid if it
@@ -136,7 +136,7 @@ class SerialPass {
     const auto add_changed_before = [&](std::string_view place) {
       for (; changed != latest_.end() && changed->first.scope == scope && prefix + changed->first.key < place;
            ++changed)
-        if (const Change& change = judged_.changes[changed->second]; change.row) add(change.key.key, change.version);
+        if (const Change& change = validated_.changes[changed->second]; change.row) add(change.key.key, change.version);
     };
     reader_.scan(prefix + range.start_key, end, [&](std::string_view place, std::string_view value) {
       add_changed_before(place);
@@ -165,14 +165,14 @@ class SerialPass {
         if (write.metadata) row->metadata = std::move(*write.metadata);
         row->version = version;
       }
-      latest_[write.key] = judged_.changes.size();
-      judged_.changes.push_back(
+      latest_[write.key] = validated_.changes.size();
+      validated_.changes.push_back(
           {write.key, version, std::move(row), write.value.has_value(), write.value && write.value->is_purge});
     }
   }
 
   RowReader reader_;
-  JudgedBlock& judged_;
+  ValidatedBlock& validated_;
   std::map<StateKey, std::size_t> latest_;  // places in the changes
   std::set<StateKey> new_policies_;
   std::unordered_set<std::string_view> ids_;
@@ -199,7 +199,7 @@ Signers signers_of(const Block& block, const ChannelConfig& config, SignatureCac
 
 }  // namespace
 
-PrivateRef JudgedBlock::ref_of(const Change& change) const {
+PrivateRef ValidatedBlock::ref_of(const Change& change) const {
   return {transactions[change.version.tx].outcome.tx_id, change.version, change.key.scope, change.key.key,
           change.row ? change.row->value : ""};
 }
@@ -217,40 +217,40 @@ Result<void> check_block(const Block& block, const ChannelState& channel, Signat
   return {};
 }
 
-Result<JudgedBlock> judge_block(Block block, const ChannelState& channel, SignatureCache& cache,
+Result<ValidatedBlock> validate_block(Block block, const ChannelState& channel, SignatureCache& cache,
                                 node::Runtime& runtime) {
   CHECK(block.data);
   const std::span<const std::string> envelopes = block.data->envelopes;  // they stay where they are
-  JudgedBlock judged{std::move(block)};
-  judged.transactions.resize(envelopes.size());
+  ValidatedBlock validated{std::move(block)};
+  validated.transactions.resize(envelopes.size());
   std::vector<Result<void>> pieces((envelopes.size() + kTogether - 1) / kTogether);
   runtime.for_each(pieces.size(), [&](std::size_t piece) {
     const std::size_t first = piece * kTogether, count = std::min(kTogether, envelopes.size() - first);
     pieces[piece] =
-        examine(envelopes.subspan(first, count), channel, cache, std::span(judged.transactions).subspan(first, count));
+        examine(envelopes.subspan(first, count), channel, cache, std::span(validated.transactions).subspan(first, count));
   });
   for (const Result<void>& piece : pieces)
     if (!piece) return pass(piece);
-  for (Examined& tx : judged.transactions) {
+  for (Examined& tx : validated.transactions) {
     if (tx.outcome.type != HeaderType::config) continue;
     auto next = tx.is_valid() && envelopes.size() == 1
                     ? next_config(*channel.config, tx.config, cache)
                     : fail(Code::refused, "it is not signed, or not alone in its block");
     if (!next)
-      return fail(Code::refused, "the configuration in block {} is refused: {}", judged.block.header.number,
+      return fail(Code::refused, "the configuration in block {} is refused: {}", validated.block.header.number,
                   next.error().text);
-    judged.next_config = std::move(*next);
+    validated.next_config = std::move(*next);
   }
-  SerialPass pass_in_order(*channel.view, judged);
+  SerialPass pass_in_order(*channel.view, validated);
   if (const auto ran = pass_in_order.run(); !ran) return pass(ran);
   std::string filter;
-  for (const Examined& tx : judged.transactions) filter.push_back(static_cast<char>(tx.outcome.code));
-  judged.commit_hash = pass_in_order.commit_hash(filter, channel.view->head.commit_hash);
-  std::vector<std::string>& slots = judged.block.metadata.slots;
+  for (const Examined& tx : validated.transactions) filter.push_back(static_cast<char>(tx.outcome.code));
+  validated.commit_hash = pass_in_order.commit_hash(filter, channel.view->head.commit_hash);
+  std::vector<std::string>& slots = validated.block.metadata.slots;
   slots.resize(kSlotCount);
   slots[kFilterSlot] = std::move(filter);
-  slots[kCommitHashSlot] = encode(Metadata{judged.commit_hash});
-  return judged;
+  slots[kCommitHashSlot] = encode(Metadata{validated.commit_hash});
+  return validated;
 }
 
 }  // namespace hanse::fabric
