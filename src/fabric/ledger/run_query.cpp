@@ -93,7 +93,7 @@ class QueryRun {
       else first = std::max(first, source.prefix + *last_position_ + '\0');
     }
     reader_.scan(first, end, [&](std::string_view database_key, std::string_view value) {
-      ++results_.examined_count;
+      ++results_.scanned_count;
       std::string key(source.is_index ? value : database_key.substr(source.prefix.size()));
       auto row = source.is_index ? reader_.row<StateRow>(values_ + key) : reader_.decoded<StateRow>(value);
       auto position = row ? position_of(key, row->value) : std::nullopt;

@@ -23,7 +23,7 @@ struct QueryRow {
 struct QueryResults {
   std::vector<QueryRow> rows;
   std::string bookmark;  // resumes after the rows; "nil" for an empty first page
-  std::size_t examined_count = 0;
+  std::size_t scanned_count = 0;
 };
 
 // Errors: bad_request (the query or the bookmark), too_large (more than 256 MiB), timeout (`is_cancelled` returned

@@ -84,9 +84,9 @@ TEST_F(RunQuery, ReturnsTheSamePagesBeforeDuringAndAfterAnIndexBuild) {
 TEST_F(RunQuery, AnIndexOfAnEarlierPackageNarrowsTheScanButNotTheOrder) {
   build_indexes(100);
   const std::string query = R"({"selector": {"size": {"$gte": 3}}})";
-  EXPECT_EQ(page(query, 1).value().examined_count, 1u);
+  EXPECT_EQ(page(query, 1).value().scanned_count, 1u);
   declared_.clear();
-  EXPECT_EQ(page(query, 10).value().examined_count, 2u);
+  EXPECT_EQ(page(query, 10).value().scanned_count, 2u);
   EXPECT_EQ(read_pages(query).first, "ad");
 }
 
@@ -114,7 +114,7 @@ TEST_F(RunQuery, IndexesOfAnotherCollationAreRebuilt) {
     commit([&](LedgerWriter& writer) { writer.build_more(index, 100); });
   }
   ASSERT_TRUE(migrate_indexes(*store_));
-  EXPECT_EQ(page(R"({"selector": {"owner": "éva"}})", 10).value().examined_count, 1u);
+  EXPECT_EQ(page(R"({"selector": {"owner": "éva"}})", 10).value().scanned_count, 1u);
 }
 
 }  // namespace

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "base/text_encoding.hpp"
-#include "fabric/service/examine.hpp"
+#include "fabric/service/diagnose.hpp"
 
 namespace hanse::fabric {
 namespace {

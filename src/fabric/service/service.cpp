@@ -11,7 +11,7 @@
 #include "fabric/gateway/gateway.hpp"
 #include "fabric/service/backup.hpp"
 #include "fabric/service/client_trust.hpp"
-#include "fabric/service/examine.hpp"
+#include "fabric/service/diagnose.hpp"
 #include "fabric/service/marks.hpp"
 #include "fabric/service/readiness.hpp"
 #include "fabric/service/waiting_packages.hpp"

@@ -19,7 +19,7 @@ constexpr auto kTryAgain = std::chrono::milliseconds(1000);
 void add_places(const ValidatedBlock& validated, LedgerWriter& writer) {
   std::map<std::string_view, TxPlace> places;
   for (std::size_t i = 0; i < validated.transactions.size(); ++i) {
-    const Examined& tx = validated.transactions[i];
+    const CheckedTransaction& tx = validated.transactions[i];
     if (!tx.is_in_ledger && !tx.outcome.tx_id.empty() && (tx.is_valid() || !places.contains(tx.outcome.tx_id)))
       places[tx.outcome.tx_id] = {{validated.block.header.number, i}, tx.outcome.code};
   }
@@ -40,7 +40,7 @@ void add_changes(const ValidatedBlock& validated, const Definitions& definitions
       continue;
     }
     writer.set_public(change.key, change.row);
-    const Examined& tx = validated.transactions[change.version.tx];
+    const CheckedTransaction& tx = validated.transactions[change.version.tx];
     if (change.writes_value)
       writer.add(
           history_key(change.key, change.version),
@@ -53,7 +53,7 @@ OutcomePtr add_block(const ValidatedBlock& validated, const LedgerHead& before, 
   const BlockHeader& header = validated.block.header;
   const auto outcome = std::make_shared<BlockOutcome>(BlockOutcome{header.number, {}, validated.commit_hash});
   outcome->transactions.reserve(validated.transactions.size());
-  for (const Examined& tx : validated.transactions) outcome->transactions.push_back(tx.outcome);
+  for (const CheckedTransaction& tx : validated.transactions) outcome->transactions.push_back(tx.outcome);
   const LedgerHead head{header.number + 1, hash_of(header), header.previous_hash, validated.commit_hash,
                         validated.next_config ? header.number : before.last_config};
   add_places(validated, writer);
@@ -65,7 +65,7 @@ OutcomePtr add_block(const ValidatedBlock& validated, const LedgerHead& before, 
 }
 
 Result<void> write_genesis(const LedgerView& empty, const Block& genesis) {
-  ValidatedBlock validated{genesis, {Examined{}}};
+  ValidatedBlock validated{genesis, {CheckedTransaction{}}};
   const auto payload = open_payload(decode<Envelope>(genesis.data->envelopes.front())->payload);
   validated.transactions.front().outcome = {.tx_id = payload->channel.tx_id,
                                          .type = HeaderType::config,

@@ -45,7 +45,7 @@ class SerialPass {
 
   Result<void> run() {
     for (std::size_t i = 0; i < validated_.transactions.size(); ++i) {
-      Examined& tx = validated_.transactions[i];
+      CheckedTransaction& tx = validated_.transactions[i];
       // The order matters: a transaction that fails a later check keeps what it has claimed before.
       if (tx.is_valid()) claim_key_policies(tx);
       if (tx.is_valid()) claim_tx_id(tx);
@@ -80,7 +80,7 @@ class SerialPass {
 
   // Endorsements were checked against the key policies before the block. A transaction is therefore invalid if it
   // writes a key whose policy an earlier transaction of the block sets.
-  void claim_key_policies(Examined& tx) {
+  void claim_key_policies(CheckedTransaction& tx) {
     for (const NotedWrite& write : tx.writes) {
       if (!new_policies_.contains(write.key)) continue;
       tx.refuse(ValidationCode::endorsement_policy_failure,
@@ -91,12 +91,12 @@ class SerialPass {
       if (write.metadata) new_policies_.insert(write.key);
   }
 
-  void claim_tx_id(Examined& tx) {
+  void claim_tx_id(CheckedTransaction& tx) {
     const bool is_new = ids_.insert(tx.outcome.tx_id).second;
     if (!is_new) tx.refuse(ValidationCode::duplicate_txid, "an earlier transaction of its block has its id");
   }
 
-  void validate_reads(Examined& tx) {
+  void validate_reads(CheckedTransaction& tx) {
     for (const NotedRead& read : tx.reads) {
       const Change* change = latest(read.key);
       if (!change && read.read == read.committed) continue;
@@ -151,7 +151,7 @@ class SerialPass {
     return range.summary ? again.summary == range.summary : again.reads.value_or(none) == reads;
   }
 
-  void apply(Examined& tx, const Version& version) {
+  void apply(CheckedTransaction& tx, const Version& version) {
     for (NotedWrite& write : tx.writes) {
       const Change* earlier = latest(write.key);
       std::optional<StateRow> row = std::move(write.committed);
@@ -227,11 +227,11 @@ Result<ValidatedBlock> validate_block(Block block, const ChannelState& channel, 
   runtime.for_each(pieces.size(), [&](std::size_t piece) {
     const std::size_t first = piece * kTogether, count = std::min(kTogether, envelopes.size() - first);
     pieces[piece] =
-        examine(envelopes.subspan(first, count), channel, cache, std::span(validated.transactions).subspan(first, count));
+        check_transactions(envelopes.subspan(first, count), channel, cache, std::span(validated.transactions).subspan(first, count));
   });
   for (const Result<void>& piece : pieces)
     if (!piece) return pass(piece);
-  for (Examined& tx : validated.transactions) {
+  for (CheckedTransaction& tx : validated.transactions) {
     if (tx.outcome.type != HeaderType::config) continue;
     auto next = tx.is_valid() && envelopes.size() == 1
                     ? next_config(*channel.config, tx.config, cache)
@@ -244,7 +244,7 @@ Result<ValidatedBlock> validate_block(Block block, const ChannelState& channel, 
   SerialPass pass_in_order(*channel.view, validated);
   if (const auto ran = pass_in_order.run(); !ran) return pass(ran);
   std::string filter;
-  for (const Examined& tx : validated.transactions) filter.push_back(static_cast<char>(tx.outcome.code));
+  for (const CheckedTransaction& tx : validated.transactions) filter.push_back(static_cast<char>(tx.outcome.code));
   validated.commit_hash = pass_in_order.commit_hash(filter, channel.view->head.commit_hash);
   std::vector<std::string>& slots = validated.block.metadata.slots;
   slots.resize(kSlotCount);

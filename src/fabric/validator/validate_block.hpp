@@ -3,7 +3,7 @@
 // Which transactions of a block are valid. They are examined in parallel; then, in their order, each must have read
 // what is still there. The result is the same on every peer.
 #pragma once
-#include "fabric/validator/examine.hpp"
+#include "fabric/validator/check_transactions.hpp"
 #include "node/runtime/runtime.hpp"
 
 namespace hanse::fabric {
@@ -17,7 +17,7 @@ struct Change {
 
 struct ValidatedBlock {
   Block block;  // with its filter and commit hash
-  std::vector<Examined> transactions;
+  std::vector<CheckedTransaction> transactions;
   std::vector<Change> changes;  // of the valid ones, in order
   ConfigPtr next_config;        // null: it stays
   std::string commit_hash;

@@ -62,7 +62,7 @@ class BlockValidation : public testing::Test {
     const auto block = validate_block({{++height_}, BlockData{std::move(envelopes)}}, state_, cache_, threads_).value();
     state_.view = commit_changes(state_.view, [&](LedgerWriter& writer) {
       for (const Change& change : block.changes) writer.set_public(change.key, change.row);
-      for (const Examined& tx : block.transactions)
+      for (const CheckedTransaction& tx : block.transactions)
         writer.put(row_key(RowTag::tx_place, tx.outcome.tx_id), encode(TxPlace{{height_}, tx.outcome.code}));
     });
     Codes codes;

@@ -3,7 +3,7 @@
 #include "node/process/channels.hpp"
 
 #include "fabric/service/backup.hpp"
-#include "fabric/service/examine.hpp"
+#include "fabric/service/diagnose.hpp"
 #include "fabric/service/service.hpp"
 #include "node/folder/recovery/copy_request.hpp"
 
@@ -28,7 +28,7 @@ void answer_channels_copy_request(const ChannelFiles& files, const fabric::Servi
 }
 
 ChannelExamination examine_channels(const std::string& node_folder, TimeMs now_ms) {
-  return fabric::examine_files({node_folder}, now_ms);
+  return fabric::diagnose_files({node_folder}, now_ms);
 }
 
 Result<BackedUp> back_up_node(const NodeConfig& config, const std::string& to, bool is_running) {

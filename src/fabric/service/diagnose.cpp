@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "fabric/service/examine.hpp"
+#include "fabric/service/diagnose.hpp"
 
 #include <fmt/chrono.h>
 
@@ -106,7 +106,7 @@ port::Problem lost_store_problem(const node::ChannelFiles& files, const node::Ch
                       files.mark_of(store))};
 }
 
-ChannelExamination examine_files(const node::ChannelFiles& files, TimeMs now_ms) {
+ChannelExamination diagnose_files(const node::ChannelFiles& files, TimeMs now_ms) {
   ChannelExamination out;
   if (!files.has_settings())
     for (const std::string_view role : node::kChannelRoles) look_at_unserved(files, role, files.settings_file(), out);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "fabric/validator/examine.hpp"
+#include "fabric/validator/check_transactions.hpp"
 
 #include <fmt/ranges.h>
 
@@ -48,7 +48,7 @@ Result<ActionPayload> action_of(const OpenedPayload& payload) {
   return action;
 }
 
-bool open_transaction(const std::string& bytes, const ChannelConfig& config, Opened& opened, Examined& tx,
+bool open_transaction(const std::string& bytes, const ChannelConfig& config, Opened& opened, CheckedTransaction& tx,
                       std::vector<SignatureCheck>& checks) {
   const auto envelope = decode<Envelope>(bytes);
   if (!envelope) return tx.refuse(invalid_other_reason, "it is no envelope");
@@ -94,7 +94,7 @@ std::optional<Version> version_of(const std::optional<StateRow>& row) {
   return row ? std::optional(row->version) : std::nullopt;
 }
 
-void note_keys(const Scope& scope, auto& set, const Definitions& definitions, RowReader& reader, Examined& tx) {
+void note_keys(const Scope& scope, auto& set, const Definitions& definitions, RowReader& reader, CheckedTransaction& tx) {
   std::map<std::string, NotedWrite> writes;
   for (KeyWrite& write : set.writes) {
     write.is_purge &= scope.is_private();
@@ -120,7 +120,7 @@ void note_keys(const Scope& scope, auto& set, const Definitions& definitions, Ro
   for (auto& [key, noted] : writes) tx.writes.push_back(std::move(noted));
 }
 
-bool note_results(const ReadWriteSet& results, const Definitions& definitions, RowReader& reader, Examined& tx) {
+bool note_results(const ReadWriteSet& results, const Definitions& definitions, RowReader& reader, CheckedTransaction& tx) {
   std::set<Scope> seen;
   for (const NamespaceSet& one : results.namespaces) {
     auto set = decode<KeySet>(one.set);
@@ -142,7 +142,7 @@ bool note_results(const ReadWriteSet& results, const Definitions& definitions, R
 
 // A written key is held to its own policy, else to its collection's, else to its chaincode's. A chaincode whose
 // writes need none of these is held to its own all the same.
-bool check_policies(const Definitions& definitions, const Signers& endorsers, Examined& tx) {
+bool check_policies(const Definitions& definitions, const Signers& endorsers, CheckedTransaction& tx) {
   const auto satisfies = [&](const Policy* policy, const auto& whose) {
     if (policy && policy->holds(endorsers)) return true;
     return tx.refuse(
@@ -188,8 +188,8 @@ std::string function_in(const std::string& proposal_payload) {
   return has_one ? shown(invocation->spec->input->args.front()) : "";
 }
 
-bool examine_action(const Opened& opened, const Signers& endorsers, const Definitions& definitions, RowReader& reader,
-                    Examined& tx) {
+bool check_action(const Opened& opened, const Signers& endorsers, const Definitions& definitions, RowReader& reader,
+                    CheckedTransaction& tx) {
   const auto extension = decode<HeaderExtension>(opened.payload.channel.extension);
   if (!extension) return tx.refuse(bad_header_extension, "the extension of its header cannot be read");
   const std::string answer = decode<ResponsePayload>(opened.action.action->response_payload)->action;
@@ -213,8 +213,8 @@ bool examine_action(const Opened& opened, const Signers& endorsers, const Defini
   return check_policies(definitions, endorsers, tx);
 }
 
-bool examine_signed(Opened& opened, std::span<const SignatureCheck> checks, const ChannelState& state,
-                    RowReader& reader, Examined& tx) {
+bool check_signed(Opened& opened, std::span<const SignatureCheck> checks, const ChannelState& state,
+                    RowReader& reader, CheckedTransaction& tx) {
   const ChannelHeader& channel = opened.payload.channel;
   if (!*checks[0].holds) return tx.refuse(bad_creator_signature, "its creator did not sign it");
   if (channel.type == HeaderType::config_update)
@@ -237,12 +237,12 @@ bool examine_signed(Opened& opened, std::span<const SignatureCheck> checks, cons
     tx.outcome.endorsers.push_back(shown(problem.empty() ? one.msp_id + " " + one.name
                                                          : fmt::format("{} {} ({})", one.msp_id, one.name, problem)));
   }
-  return examine_action(opened, endorsers, *state.definitions, reader, tx);
+  return check_action(opened, endorsers, *state.definitions, reader, tx);
 }
 
 }  // namespace
 
-bool Examined::refuse(ValidationCode code, std::string reason) {
+bool CheckedTransaction::refuse(ValidationCode code, std::string reason) {
   outcome.code = code;
   outcome.reason = std::move(reason);
   return false;
@@ -254,8 +254,8 @@ std::string key_in_words(const StateKey& key) {
                      shown(key.scope.collection));
 }
 
-Result<void> examine(std::span<const std::string> envelopes, const ChannelState& channel, SignatureCache& cache,
-                     std::span<Examined> out) {
+Result<void> check_transactions(std::span<const std::string> envelopes, const ChannelState& channel, SignatureCache& cache,
+                     std::span<CheckedTransaction> out) {
   std::vector<Opened> opened(envelopes.size());
   std::vector<SignatureCheck> checks;
   for (std::size_t i = 0; i < envelopes.size(); ++i)
@@ -265,7 +265,7 @@ Result<void> examine(std::span<const std::string> envelopes, const ChannelState&
   for (std::size_t i = 0; i < envelopes.size(); ++i) {
     out[i].is_in_ledger = reader.place(out[i].outcome.tx_id).has_value();
     if (out[i].is_valid())
-      examine_signed(opened[i], std::span(checks).subspan(opened[i].first_check), channel, reader, out[i]);
+      check_signed(opened[i], std::span(checks).subspan(opened[i].first_check), channel, reader, out[i]);
   }
   return reader.status();
 }

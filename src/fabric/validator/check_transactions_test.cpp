@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include <gtest/gtest.h>
 
-#include "fabric/validator/examine.hpp"
+#include "fabric/validator/check_transactions.hpp"
 
 namespace hanse::fabric {
 namespace {

@@ -19,7 +19,7 @@ struct NotedWrite {
   std::optional<StateRow> committed;
 };
 
-struct Examined {
+struct CheckedTransaction {
   TxOutcome outcome;
   Timestamp timestamp;
   bool is_in_ledger = false;  // its id
@@ -33,8 +33,8 @@ struct Examined {
 };
 
 // Errors: those of the store.
-Result<void> examine(std::span<const std::string> envelopes, const ChannelState& channel, SignatureCache& cache,
-                     std::span<Examined> out);
+Result<void> check_transactions(std::span<const std::string> envelopes, const ChannelState& channel, SignatureCache& cache,
+                     std::span<CheckedTransaction> out);
 
 std::string key_in_words(const StateKey& key);
 

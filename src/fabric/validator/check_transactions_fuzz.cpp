@@ -6,7 +6,7 @@
 #include "crypto/x509/x509.hpp"
 #include "fabric/config/config_update.hpp"
 #include "fabric/config/genesis.hpp"
-#include "fabric/validator/examine.hpp"
+#include "fabric/validator/check_transactions.hpp"
 #include "fabric/wire/envelopes.hpp"
 
 namespace hanse::fabric {
@@ -69,11 +69,11 @@ FUZZ_TARGET(fabric_transaction, .per_byte = 2048, .fixed = 8u << 20) {
   const std::string envelopes[] = {bytes, encode(channel.signer.envelope({HeaderType::endorser_transaction}, bytes)),
                                    channel.transaction(bytes, channel.stranger),
                                    channel.transaction(bytes, channel.signer)};
-  Examined examined[std::size(envelopes)];
-  CHECK(examine(envelopes, channel.state, channel.cache, examined).has_value());
-  CHECK(!examined[0].is_valid() && !examined[1].is_valid() && !examined[2].is_valid());
-  if (examined[3].is_valid()) CHECK(decode<ReadWriteSet>(action_in(envelopes[3]).results).has_value());
-  if (bytes == encode(ChaincodeAction{.chaincode = ChaincodeId{"", "basic", "1"}})) CHECK(examined[3].is_valid());
+  CheckedTransaction checked[std::size(envelopes)];
+  CHECK(check_transactions(envelopes, channel.state, channel.cache, checked).has_value());
+  CHECK(!checked[0].is_valid() && !checked[1].is_valid() && !checked[2].is_valid());
+  if (checked[3].is_valid()) CHECK(decode<ReadWriteSet>(action_in(envelopes[3]).results).has_value());
+  if (bytes == encode(ChaincodeAction{.chaincode = ChaincodeId{"", "basic", "1"}})) CHECK(checked[3].is_valid());
 }
 
 // The input is a block, a tree, an update that the administrator signed, and "KEY=bytes" for the values and policies of
