@@ -62,7 +62,7 @@ void BlockWatch::check_signatures(NodeNumber node, const fabric::Block& block) {
                   {metadata.value, one.signature_header, one.identifier_header, der_of(block.header)}, one.signature);
     if (signer) signers.add(signer);
   }
-  if (!config.policy("/Channel/Orderer/BlockValidation")->holds(signers))
+  if (!config.policy("/Channel/Orderer/BlockValidation")->is_satisfied_by(signers))
     violations_.add("block-validation", "block {} of n{} has {} good signature(s), which do not satisfy the policy",
                     block.header.number, node, signers.all().size());
 }

@@ -37,7 +37,7 @@ Hash ConsenterKeys::invent_header(const Hash& random) const {
 
 bool ConsenterKeys::verify(const NodeId& signer, const Hash& digest, const Bytes& signature) const {
   const auto node = number(signer);
-  return node && signature_cache().holds(fabric::vote_check(signer, *node + 1, digest, signature));
+  return node && signature_cache().verify(fabric::vote_check(signer, *node + 1, digest, signature));
 }
 
 }  // namespace hanse::channel

@@ -271,7 +271,7 @@ std::string ChannelConfig::consensus_in_words() const {
 IdentityPtr signer_of(const ChannelConfig& config, SignatureCache& cache, const std::string& serialized,
                       MessageParts message, std::string_view signature) {
   const auto identity = config.msps->identify(serialized);
-  return identity && cache.holds({**identity, message, signature}) ? *identity : nullptr;
+  return identity && cache.verify({**identity, message, signature}) ? *identity : nullptr;
 }
 
 }  // namespace hanse::fabric

@@ -10,60 +10,48 @@ namespace hanse::fabric {
 namespace {
 
 constexpr std::size_t kMessageBytes = 1u << 20;    // bodies and blocks leave in pieces of about so much
-constexpr std::size_t kAnswerBytesMax = 8u << 20;  // who needs more asks again
+constexpr std::size_t kResponseBytesMax = 8u << 20;  // who needs more asks again
 constexpr std::size_t kKeptPayloads = 8;           // whose bodies a consenter that is a little behind may ask for
 constexpr unsigned kOpenRequestsMax = 4;
 
 }  // namespace
 
-void Consenter::carry_out(group::Effects& effects) {
-  for (group::Effect& effect : effects)
-    if (!failure_) std::visit([this](auto& one) { on(one); }, effect);
-}
-
-void Consenter::on(group::SendVote& effect) {
-  SignedVote vote{std::move(effect.message)};
+void Consenter::sign_and_send(group::SendVote& vote, Ticket after) {
+  Bytes signature;
   const Signer& voter = keys_.voter(*config_);
   const auto* commit = std::get_if<ordering::Commit>(&vote.message);
   if (commit && config_->consensus != ConsensusKind::raft) {
     const auto seal = seals_.find(commit->header);
-    if (seal == seals_.end()) return;  // it has been decided
-    vote.signature = sign_commit(voter, id_of(self_), ordering::digest_of(name_, vote.message), seal->second);
+    if (seal == seals_.end()) return;  // The block has been decided.
+    signature = sign_commit(voter, id_of(self_), ordering::digest_of(name_, vote.message), seal->second);
   } else if (ordering::is_signed(vote.message)) {
-    vote.signature = sign_vote(voter, ordering::digest_of(name_, vote.message));
+    signature = sign_vote(voter, ordering::digest_of(name_, vote.message));
   }
-  Outgoing outgoing{effect.to, encode_message(vote)};
-  if (!effect.to) outgoing.own = {self_, std::move(vote.message), std::move(vote.signature)};
-  send(std::move(outgoing), effect.needs_promise_alone ? promise_ticket_ : held_.last_ticket());
+  send_vote(self_, std::move(vote), std::move(signature), after);
+}
+
+Bytes Consenter::serialize_vote(const ordering::Message& message, const Bytes& signature) const {
+  return encode_message(SignedVote{message, signature});
 }
 
 void Consenter::on(group::SendPeer& effect) {
   if (effect.to && std::holds_alternative<group::BlockRequest>(effect.message))
-    asked_for_blocks_[*effect.to] = std::min(asked_for_blocks_[*effect.to] + 1, kOpenRequestsMax);
-  send({effect.to, encode_message(std::move(effect.message))}, held_.last_ticket());
-}
-
-void Consenter::send(Outgoing outgoing, std::uint64_t after_ticket) {
-  held_.send(std::move(outgoing), after_ticket, [this](Outgoing one) { leave(std::move(one)); });
-}
-
-void Consenter::leave(Outgoing outgoing) {
-  if (outgoing.own) events_.emplace_back(std::move(*outgoing.own));
-  routes_.send(outgoing.to, outgoing.bytes);
+    open_block_requests_[*effect.to] = std::min(open_block_requests_[*effect.to] + 1, kOpenRequestsMax);
+  send(effect.to, encode_message(std::move(effect.message)));
 }
 
 // Bodies promise nothing, so they do not wait for the disk.
-void Consenter::send_bodies(const std::optional<NodeId>& to, std::span<const Hash> hashes, bool were_asked_for) {
-  group::Bodies piece{.asked = were_asked_for};
+void Consenter::send_bodies(const std::optional<NodeId>& to, std::span<const Hash> hashes, bool is_response) {
+  group::Bodies piece{.asked = is_response};
   std::size_t piece_bytes = 0, all_bytes = 0;
   const auto send_piece = [&] {
     if (!piece.transactions.empty())
-      routes_.send(to, encode_message(group::PeerMessage(std::exchange(piece, {.asked = were_asked_for}))));
+      routes_.send(to, encode_message(group::PeerMessage(std::exchange(piece, {.asked = is_response}))));
     all_bytes += std::exchange(piece_bytes, 0);
   };
   for (const Hash& hash : hashes) {
     const auto body = bodies_.find(hash);
-    if (body == bodies_.end() || (were_asked_for && all_bytes > kAnswerBytesMax)) continue;
+    if (body == bodies_.end() || (is_response && all_bytes > kResponseBytesMax)) continue;
     piece.transactions.push_back({.bytes = to_bytes(*body->second)});
     piece_bytes += body->second->size();
     if (piece_bytes > kMessageBytes) send_piece();
@@ -77,9 +65,12 @@ void Consenter::on(const group::ServeBlocks& effect) {
   for (BlockNumber number = effect.first;
        number < effect.first + effect.count && number <= static_cast<BlockNumber>(head_.number); ++number) {
     auto block = blocks_.certified(number);
-    if (!block) return log_.error("blocks cannot be served: {}", block.error().text);
+    if (!block) {
+      log_.error("blocks cannot be served: {}", block.error().text);
+      return;
+    }
     for (const EncodedTransaction& one : block->transactions) bytes += one.bytes.size();
-    if (!reply.blocks.empty() && bytes > kAnswerBytesMax) break;
+    if (!reply.blocks.empty() && bytes > kResponseBytesMax) break;
     reply.blocks.push_back(std::move(*block));
   }
   routes_.send(effect.to, encode_message(group::PeerMessage(std::move(reply))));
@@ -89,8 +80,10 @@ Hash Consenter::hash_of(const Proposal& proposal) const {
   return proposal_hash(name_.suite, name_.chain_id, name_.group_id, proposal.head);
 }
 
-void Consenter::on(const group::Persist& effect) {
-  const Cut nothing, *cut = &nothing;
+// Writes are synchronous and a sync covers all earlier ones, so their tickets are not needed here.
+void Consenter::write_record(group::Persist& effect, Ticket) {
+  const Cut nothing;
+  const Cut* cut = &nothing;
   if (const Proposal* proposal = ordering::proposal_in(effect.record)) {
     const auto found = cuts_.find(hash_of(*proposal));
     CHECK(found != cuts_.end());  // the core votes only for a result that it was told
@@ -98,22 +91,20 @@ void Consenter::on(const group::Persist& effect) {
   }
   if (const auto written = blocks_.add_record(effect, cut->seal, cut->envelopes); !written) failure_ = written.error();
   witnesses_.reset();  // the core has come back from a lost log by itself
-  const std::uint64_t ticket = held_.next_ticket();
-  if (ordering::is_promise(effect.record)) promise_ticket_ = ticket;
 }
 
-void Consenter::on(const group::Verify& effect) {
+void Consenter::on(group::Verify& effect) {
   std::vector<SignatureCheck> checks;
   checks.reserve(effect.checks.size());
   for (const auto& one : effect.checks)
     checks.push_back(vote_check(one.signer, id_of(one.signer), one.digest, one.signature));
   cache_.check(checks);
   events_.emplace_back(
-      group::Verified{effect.token, std::ranges::all_of(checks, [](const SignatureCheck& one) { return *one.holds; })});
+      group::Verified{effect.token, std::ranges::all_of(checks, [](const SignatureCheck& one) { return *one.is_valid; })});
 }
 
 std::optional<EnvelopeList> Consenter::envelopes_of(const Proposal& proposal) const {
-  if (const auto found = listed_.find(key_of(proposal)); found != listed_.end()) return found->second;
+  if (const auto found = proposal_envelopes_.find(key_of(proposal)); found != proposal_envelopes_.end()) return found->second;
   EnvelopeList envelopes;
   for (const Hash& hash : group::hashes_of(proposal.payload)) {
     const auto body = bodies_.find(hash);
@@ -131,7 +122,10 @@ void Consenter::on(const group::Execute& effect) {
   if (!follows_head && parent == cuts_.end()) return;  // another block was decided meanwhile
   if (!cuts_.contains(hash)) {
     auto envelopes = envelopes_of(proposal);
-    if (!envelopes) return void(lacking_bodies_[hash] = proposal);
+    if (!envelopes) {
+      waiting_for_bodies_[hash] = proposal;
+      return;
+    }
     const ConfigPtr config = follows_head                 ? config_
                              : parent->second.next_config ? parent->second.next_config
                                                           : parent->second.config;
@@ -141,21 +135,22 @@ void Consenter::on(const group::Execute& effect) {
   const Cut& cut = cuts_[hash];
   ExecutionSummary summary{hash, cut.seal.hash()};
   seals_[summary.header] = cut.seal;
-  for (const std::uint32_t place : cut.deferred) summary.not_run.push_back(sha256_of({*cut.envelopes[place]}));
+  for (const std::uint32_t index : cut.deferred) summary.not_run.push_back(sha256_of({*cut.envelopes[index]}));
   if (cut.next_config) summary.next_config = group_config_of(*cut.next_config, genesis_);
   events_.emplace_back(group::Executed{std::move(summary)});
 }
 
 // Its result must not reach the core any more, which would take it for that of a later execution.
 void Consenter::on(const group::Discard& effect) {
-  cuts_.erase(effect.proposal), lacking_bodies_.erase(effect.proposal);
+  cuts_.erase(effect.proposal);
+  waiting_for_bodies_.erase(effect.proposal);
   std::erase_if(events_, [&](const group::Event& event) {
     const auto* executed = std::get_if<group::Executed>(&event);
     return executed && executed->summary.proposal == effect.proposal;
   });
 }
 
-void Consenter::on(group::Append& effect) {
+void Consenter::write_block(group::Append& effect, Ticket) {
   const Certificate& of = effect.certificate;
   const auto found = cuts_.find(of.proposal);
   CHECK(found != cuts_.end() && found->second.seal.hash() == of.header);
@@ -169,17 +164,20 @@ void Consenter::on(group::Append& effect) {
                                ? signature_by(keys_.identity, cut.seal)
                                : signatures_by_quorum(cut.seal, digest, of, *config_),
                            cut.deferred};
-  note_in_new_store(of);
+  update_store_rank(of);
   if (failure_) return;
-  if (const auto written = blocks_.add_block(block, cut.envelopes); !written) return void(failure_ = written.error());
-  if (effect.barrier) held_.next_ticket();
+  if (const auto written = blocks_.add_block(block, cut.envelopes); !written) {
+    failure_ = written.error();
+    return;
+  }
   if (const std::size_t refused = cut.left_out.size() - cut.deferred.size(); refused > 0)
     log_.warn("{} envelope(s) are left out of block {}: the configuration does not admit them", refused, of.number);
-  head_ = cut.seal, head_proposal_ = of.proposal;
+  head_ = cut.seal;
+  head_proposal_ = of.proposal;
   if (cut.next_config) config_ = cut.next_config;
   std::erase_if(cuts_, [this](const auto& one) { return one.second.seal.number <= head_.number; });
   std::erase_if(seals_, [this](const auto& one) { return one.second.number < head_.number; });
-  listed_.erase(listed_.begin(), listed_.lower_bound({of.number + 1, {}}));
+  proposal_envelopes_.erase(proposal_envelopes_.begin(), proposal_envelopes_.lower_bound({of.number + 1, {}}));
   last_payloads_.push_back(group::payload_of(block.settled()));
   if (last_payloads_.size() <= kKeptPayloads) return;
   on(group::DropBodies{group::hashes_of(last_payloads_.front())});
@@ -201,7 +199,7 @@ void Consenter::on(const group::Verdict& effect) {
 
 void Consenter::on(const group::Accepted& effect) {
   for (const Hash& hash : effect.hashes) {
-    newcomers_.erase(hash);
+    unaccepted_.erase(hash);
     if (auto waiting = replies_.extract(hash)) waiting.mapped()({});
   }
 }

@@ -20,7 +20,7 @@ Result<std::unique_ptr<Consenter>> Consenter::open(kv::KvStore& store, const Ord
   std::unique_ptr<Consenter> self(new Consenter(store, keys, cache, std::move(routes), std::move(log)));
   self->limits_ = limits;
   if (const auto restored = self->restore(); !restored) return pass(restored);
-  self->asked_.number = static_cast<BlockNumber>(self->head_.number);
+  self->requested_sync_.number = static_cast<BlockNumber>(self->head_.number);
   return self;
 }
 
@@ -33,14 +33,20 @@ Result<void> Consenter::restore() {
   group::Restored& restored = loaded->restored;
   self_ = restored.self = voter.key_id;
   name_ = {restored.config.suite, restored.config.chain_id, restored.config.group_id};
-  config_ = loaded->config, genesis_ = loaded->genesis;
-  head_ = loaded->head, head_proposal_ = restored.head.proposal;
-  bodies_.clear(), lacking_bodies_.clear(), cuts_.clear(), witnesses_.reset();
-  listed_ = std::move(loaded->proposed);
-  for (const auto& [proposal, envelopes] : listed_)
+  config_ = loaded->config;
+  genesis_ = loaded->genesis;
+  head_ = loaded->head;
+  head_proposal_ = restored.head.proposal;
+  bodies_.clear();
+  waiting_for_bodies_.clear();
+  cuts_.clear();
+  witnesses_.reset();
+  proposal_envelopes_ = std::move(loaded->proposed);
+  for (const auto& [proposal, envelopes] : proposal_envelopes_)
     for (const EnvelopeBytes& one : envelopes) bodies_[sha256_of({*one})] = one;
   for (const BlockSeal& seal : loaded->voted_for) seals_[seal.hash()] = seal;
-  store_id_ = loaded->store_id, stores_ = std::move(loaded->stores);
+  store_id_ = loaded->store_id;
+  stores_ = std::move(loaded->stores);
   StoreRank& rank = stores_.own_rank;
   if (rank == StoreRank::unconfirmed && height() == 1 && config_->consenters.size() == 1 && keys_.votes_in(*config_)) {
     rank = StoreRank::unwitnessed;
@@ -80,19 +86,21 @@ void Consenter::run() {
     events_.pop_front();
     carry_out(effects);
   }
-  if (held_.last_ticket() > asked_.ticket ||
-      static_cast<BlockNumber>(head_.number) >= asked_.number + kUnsyncedBlocksMax)
-    ask_for_sync();
+  if (last_ticket() > requested_sync_.ticket ||
+      static_cast<BlockNumber>(head_.number) >= requested_sync_.number + kUnsyncedBlocksMax)
+    request_sync();
 }
 
-void Consenter::ask_for_sync() {
-  if (!failure_) routes_.sync(asked_ = {held_.last_ticket(), static_cast<BlockNumber>(head_.number)});
+void Consenter::request_sync() {
+  if (failure_) return;
+  requested_sync_ = {last_ticket(), static_cast<BlockNumber>(head_.number)};
+  routes_.sync(requested_sync_);
 }
 
 // A decided block is durable in the records of a quorum, so its own sync may wait for a tick.
 void Consenter::on_tick(TimeMs now_ms, TimeMs overshoot_ms) {
-  if (static_cast<BlockNumber>(head_.number) > asked_.number) ask_for_sync();
-  for (const auto& [hash, proposal] : std::exchange(lacking_bodies_, {})) on(group::Execute{proposal});
+  if (static_cast<BlockNumber>(head_.number) > requested_sync_.number) request_sync();
+  for (const auto& [hash, proposal] : std::exchange(waiting_for_bodies_, {})) on(group::Execute{proposal});
   now_ms_ = now_ms;
   vote_if_confirmed({now_ms, overshoot_ms});
   step(group::Tick{now_ms, overshoot_ms});
@@ -105,21 +113,26 @@ void Consenter::on_peer(const NodeId& peer, bool is_connected) {
 
 void Consenter::on_synced(const SyncPoint& point) {
   if (failure_) return;
-  held_.durable_up_to(point.ticket, [this](Outgoing one) { leave(std::move(one)); });
+  on_durable(point.ticket);
   step(group::Appended{point.number});
 }
 
 void Consenter::on_message(const NodeId& from, BytesView bytes) {
   auto message = decode_message(bytes);
-  if (!message || (config_->consensus != ConsensusKind::raft && !has_its_seals(*message)))
-    return log_.debug("a message of another consenter is dropped: {}",
-                      message ? "a Commit lacks its seal" : message.error().text);
-  if (auto* vote = std::get_if<SignedVote>(&*message)) return take(from, std::move(*vote));
-  if (const auto* introduction = std::get_if<Introduction>(&*message)) return take(from, *introduction);
-  auto& peer = std::get<group::PeerMessage>(*message);
-  if (const auto* bodies = std::get_if<group::Bodies>(&peer)) take(from, *bodies);
-  else if (auto* reply = std::get_if<group::BlockReply>(&peer)) take(from, std::move(*reply));
-  else if (const auto* request = std::get_if<group::BodyRequest>(&peer)) take(from, *request);
+  if (!message || (config_->consensus != ConsensusKind::raft && !has_commit_seals(*message))) {
+    log_.debug("a message of another consenter is dropped: {}",
+               message ? "a Commit lacks its seal" : message.error().text);
+    return;
+  }
+  if (auto* vote = std::get_if<SignedVote>(&*message)) handle(from, std::move(*vote));
+  else if (const auto* introduction = std::get_if<Introduction>(&*message)) handle(from, *introduction);
+  else handle_peer_message(from, std::get<group::PeerMessage>(std::move(*message)));
+}
+
+void Consenter::handle_peer_message(const NodeId& from, group::PeerMessage peer) {
+  if (const auto* bodies = std::get_if<group::Bodies>(&peer)) handle(from, *bodies);
+  else if (auto* reply = std::get_if<group::BlockReply>(&peer)) handle(from, std::move(*reply));
+  else if (const auto* request = std::get_if<group::BodyRequest>(&peer)) handle(from, *request);
   else step(group::PeerReceived{from, std::move(peer)});
 }
 
@@ -129,17 +142,17 @@ std::uint32_t Consenter::id_of(const NodeId& consenter) const {
 }
 
 // A vote about the past only shows that its sender may be behind, which needs no signature.
-void Consenter::take(const NodeId& from, SignedVote vote) {
+void Consenter::handle(const NodeId& from, SignedVote vote) {
   const group::GroupStatus now = core_->status();
   const ordering::Settled settled{now.epoch, now.view, now.decided, now.prepared};
   if (ordering::is_too_late(settled, vote.message)) return;
   if (ordering::is_signed(vote.message) && !ordering::is_of_the_past(settled, vote.message) &&
-      !cache_.holds(vote_check(from, id_of(from), ordering::digest_of(name_, vote.message), vote.signature)))
+      !cache_.verify(vote_check(from, id_of(from), ordering::digest_of(name_, vote.message), vote.signature)))
     return;
   step(group::VoteReceived{from, std::move(vote.message), std::move(vote.signature)});
 }
 
-void Consenter::take(const NodeId& from, const group::Bodies& bodies) {
+void Consenter::handle(const NodeId& from, const group::Bodies& bodies) {
   group::TransactionsAdmitted event{.from = from, .asked = bodies.asked};
   std::vector<std::string> envelopes;
   for (const EncodedTransaction& one : bodies.transactions) {
@@ -169,16 +182,16 @@ void Consenter::admit(group::TransactionsAdmitted event, std::vector<std::string
   for (std::size_t i = 0; i < envelopes.size(); ++i) {
     const Hash& hash = event.transactions[i].hash;
     if (bodies_.try_emplace(hash, std::make_shared<const std::string>(std::move(envelopes[i]))).second && !event.asked)
-      newcomers_.insert(hash);
+      unaccepted_.insert(hash);
   }
   step(std::move(event));
-  for (const Hash& refused : std::exchange(newcomers_, {})) bodies_.erase(refused);
+  for (const Hash& refused : std::exchange(unaccepted_, {})) bodies_.erase(refused);
 }
 
 // Only envelopes that are those of the payload are kept, so nobody can spoil another's answer.
-void Consenter::take(const NodeId& from, group::BlockReply reply) {
-  if (asked_for_blocks_[from] == 0) return;
-  --asked_for_blocks_[from];
+void Consenter::handle(const NodeId& from, group::BlockReply reply) {
+  if (open_block_requests_[from] == 0) return;
+  --open_block_requests_[from];
   const auto decided = static_cast<BlockNumber>(head_.number);
   for (CertifiedBlock& block : reply.blocks) {
     EnvelopeList envelopes;
@@ -190,12 +203,12 @@ void Consenter::take(const NodeId& from, group::BlockReply reply) {
     const ProposalHead& head = block.proposal.head;
     if (payload != block.proposal.payload || payload_hash_of(name_.suite, payload) != head.payload_hash) return;
     if (head.number > decided && head.number <= decided + kFetchedAheadMax)
-      listed_.try_emplace(key_of(block.proposal), std::move(envelopes));
+      proposal_envelopes_.try_emplace(key_of(block.proposal), std::move(envelopes));
   }
   step(group::PeerReceived{from, std::move(reply)});
 }
 
-void Consenter::take(const NodeId& from, const group::BodyRequest& request) {
+void Consenter::handle(const NodeId& from, const group::BodyRequest& request) {
   if (request.hashes.size() <= group::kBodiesAskedMax) send_bodies(from, request.hashes, true);
 }
 

@@ -19,13 +19,13 @@ struct BorrowedPair {
 };
 
 // Only as much of an envelope as ordering looks at.
-struct Glance {
+struct EnvelopeView {
   std::string_view payload, signature, data;
   ChannelHeader channel;
   SignatureHeader signer;
 };
 
-std::optional<Glance> glance_at(std::string_view bytes) {
+std::optional<EnvelopeView> glance_at(std::string_view bytes) {
   const auto envelope = decode<BorrowedPair>(bytes);
   const auto payload = envelope ? decode<BorrowedPair>(envelope->first) : envelope;
   const auto header = payload ? decode<BorrowedPair>(payload->first) : payload;
@@ -33,7 +33,7 @@ std::optional<Glance> glance_at(std::string_view bytes) {
   auto channel = decode<ChannelHeader>(header->first);
   auto signer = decode<SignatureHeader>(header->second);
   if (!channel || !signer) return std::nullopt;
-  return Glance{envelope->first, envelope->second, payload->second, std::move(*channel), std::move(*signer)};
+  return EnvelopeView{envelope->first, envelope->second, payload->second, std::move(*channel), std::move(*signer)};
 }
 
 // Peers stop at a configuration that they find invalid, so all that they check of one is checked here.
@@ -48,11 +48,11 @@ ConfigPtr config_in(const std::string& envelope, const ChannelConfig& config, Si
 }
 
 // Protocol Buffers merge a header that stands twice, and a glance sees only the second.
-bool has_one_header(const Glance& glance) {
+bool has_one_header(const EnvelopeView& glance) {
   return protobuf::encoded_size(*decode<BorrowedPair>(glance.payload)) == glance.payload.size();
 }
 
-bool is_too_large(const Glance& glance, const ChannelConfig& config) {
+bool is_too_large(const EnvelopeView& glance, const ChannelConfig& config) {
   return glance.payload.size() + glance.signature.size() > config.batch.absolute_max_bytes;
 }
 
@@ -110,27 +110,30 @@ const char* writers_of(const ChannelConfig& config) {
 CutBlock cut_block(const ChannelConfig& config, const BlockSeal& parent, std::span<const EnvelopeBytes> envelopes,
                    SignatureCache& cache) {
   CutBlock cut{{parent.number + 1, sha256_of({der_of(parent.header())}), {}, parent.last_config}};
-  std::vector<std::uint32_t> signed_places;
+  std::vector<std::uint32_t> signed_indexes;
   std::vector<SignatureCheck> checks;
   for (std::uint32_t i = 0; i < envelopes.size(); ++i) {
     const auto glance = is_canonical_envelope(*envelopes[i]) ? glance_at(*envelopes[i]) : std::nullopt;
     const IdentityPtr writer = glance ? config.msps->identify(glance->signer.creator).value_or(nullptr) : nullptr;
-    bool is_taken = writer && has_one_header(*glance) && glance->channel.channel_id == config.id &&
+    bool is_included = writer && has_one_header(*glance) && glance->channel.channel_id == config.id &&
                     !is_too_large(*glance, config) && config.check(writers_of(config), writer);
-    const bool is_config = is_taken && glance->channel.type == HeaderType::config;
+    const bool is_config = is_included && glance->channel.type == HeaderType::config;
     if (is_config && envelopes.size() > 1) {
       cut.deferred.push_back(i);
       continue;
     }
-    if (is_config) is_taken = (cut.next_config = config_in(*envelopes[i], config, cache)) != nullptr;
-    else is_taken = is_taken && !config.is_in_maintenance;
-    if (!is_taken) cut.left_out.push_back(i);
-    else if (config.consensus != ConsensusKind::raft)
-      checks.emplace_back(*writer, MessageParts{glance->payload}, glance->signature), signed_places.push_back(i);
+    if (is_config) cut.next_config = config_in(*envelopes[i], config, cache);
+    is_included = is_config ? cut.next_config != nullptr : is_included && !config.is_in_maintenance;
+    if (!is_included) {
+      cut.left_out.push_back(i);
+    } else if (config.consensus != ConsensusKind::raft) {
+      checks.emplace_back(*writer, MessageParts{glance->payload}, glance->signature);
+      signed_indexes.push_back(i);
+    }
   }
   cache.check(checks);
   for (std::size_t i = 0; i < checks.size(); ++i)
-    if (!*checks[i].holds) cut.left_out.push_back(signed_places[i]);
+    if (!*checks[i].is_valid) cut.left_out.push_back(signed_indexes[i]);
   std::ranges::sort(cut.left_out);
   cut.seal.data_hash = sha256_of_all(take_within(config.batch.preferred_max_bytes, envelopes, cut));
   if (cut.next_config) cut.seal.last_config = cut.seal.number;

@@ -93,18 +93,18 @@ Bytes sign_commit(const Signer& signer, std::uint32_t consenter_id, const Hash& 
 SignatureCheck vote_check(const NodeId& signer, std::uint32_t consenter_id, const Hash& digest, BytesView signature) {
   if (is_hashed_key_id(signer)) {
     SignatureCheck checked(signer, digest, RawSignature());
-    checked.holds = verify_with_key(signer, digest, signature);
+    checked.is_valid = verify_with_key(signer, digest, signature);
     return checked;
   }
   const auto commit = commit_signature_of(signature);
   const RawSignature plain = signature.size() == RawSignature::kSize ? RawSignature::of(signature) : RawSignature();
   SignatureCheck check(signer, commit ? block_digest(consenter_id, digest, commit->seal) : digest,
                        commit ? commit->signature : plain);
-  if (check.signature.is_zero() || !has_low_s(check.signature)) check.holds = false;
+  if (check.signature.is_zero() || !has_low_s(check.signature)) check.is_valid = false;
   return check;
 }
 
-bool has_its_seals(const ConsenterMessage& message) {
+bool has_commit_seals(const ConsenterMessage& message) {
   if (const auto* peer = std::get_if<group::PeerMessage>(&message)) {
     const auto* reply = std::get_if<group::BlockReply>(peer);
     return !reply || std::ranges::all_of(reply->blocks, has_seals, &CertifiedBlock::certificate);

@@ -9,11 +9,11 @@ FUZZ_TARGET(fabric_consenter_messages, .per_byte = 256) {
   if (!message) return;
   const hanse::Bytes written = encode_message(*message);
   const auto again = decode_message(written);
-  CHECK(again && encode_message(*again) == written && has_its_seals(*again) == has_its_seals(*message));
+  CHECK(again && encode_message(*again) == written && has_commit_seals(*again) == has_commit_seals(*message));
   const auto* vote = std::get_if<SignedVote>(&*message);
   if (!vote) return;
   hanse::NodeId p256_id;
   p256_id.bytes.back() = 1;
-  CHECK(vote_check(p256_id, 1, {}, vote->signature).holds != true);
-  CHECK(vote_check(hashed_key_id(""), 1, {}, vote->signature).holds == false);
+  CHECK(vote_check(p256_id, 1, {}, vote->signature).is_valid != true);
+  CHECK(vote_check(hashed_key_id(""), 1, {}, vote->signature).is_valid == false);
 }

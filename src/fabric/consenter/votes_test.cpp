@@ -38,8 +38,8 @@ TEST(ConsenterVotes, AreValidOnlyForTheirSignerAndDigestWithEachKeyType) {
     const Bytes signature = sign_vote(Signer::from_tls(signer.certificate, signer.key).value(), digest);
     for (const x509::Identity& claimed : identities) {
       const NodeId id = read_identity("", claimed.certificate).value().key_id;
-      EXPECT_EQ(cache.holds(vote_check(id, 0, digest, signature)), &claimed == &signer);
-      EXPECT_FALSE(cache.holds(vote_check(id, 0, sha256_of({"another vote"}), signature)));
+      EXPECT_EQ(cache.verify(vote_check(id, 0, digest, signature)), &claimed == &signer);
+      EXPECT_FALSE(cache.verify(vote_check(id, 0, sha256_of({"another vote"}), signature)));
     }
   }
 }

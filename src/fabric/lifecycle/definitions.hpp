@@ -17,7 +17,7 @@ struct Collection {
   std::set<std::string> organisations;   // named by `members`; only peers that it admits are sent the data
   std::optional<PolicyPtr> endorsement;  // none: the chaincode's counts
 
-  bool admits(const IdentityPtr& client) const { return members && members->holds(Signers(client)); }
+  bool admits(const IdentityPtr& client) const { return members && members->is_satisfied_by(Signers(client)); }
 };
 
 // Returns the collection as it was defined when that block was validated, with the MSPs of `config`. Returns nothing

@@ -17,7 +17,7 @@ FUZZ_TARGET(fabric_identity, .per_byte = 1024, .fixed = 8u << 20) {
   PEM_write_bio(text.get(), "CERTIFICATE", "", as_bytes(bytes).data(), std::ssize(bytes));
   const std::string pem = x509::text_of(text);
   static SignatureCache cache;
-  if (const auto identity = read_identity("A", pem)) CHECK(!cache.holds({*identity, {bytes}, "\x30\6\2\1\1\2\1\1"}));
+  if (const auto identity = read_identity("A", pem)) CHECK(!cache.verify({*identity, {bytes}, "\x30\6\2\1\1\2\1\1"}));
   auto msp = Msp::from({"A", {pem}});
   std::map<std::string, Msp> msps;
   if (msp) msps.emplace("A", std::move(*msp));

@@ -50,15 +50,15 @@ TEST_F(Membership, SignsWithALowSInOneEncodingAndTakesNoOther) {
   const std::string der = signer.sign({"mess", "age"});
   SignatureCache cache;
   for (int time = 0; time < 2; ++time) {
-    EXPECT_TRUE(cache.holds({signer.identity(), {"message"}, der}));
-    EXPECT_FALSE(cache.holds({signer.identity(), {"massage"}, der}));
-    EXPECT_FALSE(cache.holds({signer.identity(), {"message"}, der + '\0'}));
+    EXPECT_TRUE(cache.verify({signer.identity(), {"message"}, der}));
+    EXPECT_FALSE(cache.verify({signer.identity(), {"massage"}, der}));
+    EXPECT_FALSE(cache.verify({signer.identity(), {"message"}, der + '\0'}));
   }
   for (std::size_t i = 0; i < der.size(); ++i) {
     std::string wrong = der;
     wrong[i] ^= 1;
-    EXPECT_FALSE(cache.holds({signer.identity(), {"message"}, wrong})) << i;
-    EXPECT_FALSE(cache.holds({signer.identity(), {"message"}, der.substr(0, i)})) << i;
+    EXPECT_FALSE(cache.verify({signer.identity(), {"message"}, wrong})) << i;
+    EXPECT_FALSE(cache.verify({signer.identity(), {"message"}, der.substr(0, i)})) << i;
   }
   const std::string half_order = "302502010102207fffffff800000007fffffffffffffffde737d56d38bcf4279dce5617e3192a";
   EXPECT_TRUE(raw_signature_of(as_text(*from_hex(half_order + "8"))));

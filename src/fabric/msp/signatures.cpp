@@ -54,17 +54,17 @@ std::string with_low_s(const EVP_PKEY* key, std::string_view der) {
   return std::string(as_text(out));
 }
 
-bool holds_by_openssl(EVP_PKEY* key, MessageParts message, std::string_view signature) {
+bool verify_with_openssl(EVP_PKEY* key, MessageParts message, std::string_view signature) {
   const bool is_edwards = is_ed25519(key);
   const x509::DigestContext context(EVP_MD_CTX_new());
   const std::string all = joined(message);
-  const bool holds =
+  const bool is_valid =
       (is_edwards || (!signature.empty() && with_low_s(key, signature) == signature)) &&
       EVP_DigestVerifyInit(context.get(), nullptr, is_edwards ? nullptr : EVP_sha256(), nullptr, key) == 1 &&
       EVP_DigestVerify(context.get(), as_bytes(signature).data(), signature.size(), as_bytes(all).data(), all.size()) ==
           1;
   ERR_clear_error();
-  return holds;
+  return is_valid;
 }
 
 // r and s, whichever half s is in.
@@ -111,23 +111,23 @@ std::optional<RawSignature> raw_signature_of(std::string_view der) {
 
 SignatureCheck::SignatureCheck(const Identity& signer, MessageParts message, std::string_view der) {
   if (!signer.p256_key) {
-    holds = holds_by_openssl(signer.key.get(), message, der);
+    is_valid = verify_with_openssl(signer.key.get(), message, der);
   } else if (const auto raw = raw_signature_of(der)) {
     key = *signer.p256_key;
     digest = sha256_of(message);
     signature = *raw;
   } else {
-    holds = false;
+    is_valid = false;
   }
 }
 
 void SignatureCache::check(std::span<SignatureCheck> checks) {
   std::vector<std::pair<SignatureCheck*, Hash>> open;
   for (SignatureCheck& one : checks)
-    if (!one.holds) open.emplace_back(&one, name_of(one));
+    if (!one.is_valid) open.emplace_back(&one, name_of(one));
   const auto place = [this](const Hash& name) -> Hash& { return good_[std::hash<Hash>()(name) % good_.size()]; };
   std::unique_lock lock(mutex_);
-  std::erase_if(open, [&](const auto& one) { return *(one.first->holds = place(one.second) == one.second); });
+  std::erase_if(open, [&](const auto& one) { return *(one.first->is_valid = place(one.second) == one.second); });
   lock.unlock();
   if (open.empty()) return;
   std::vector<p256::Signature> signatures;
@@ -136,18 +136,18 @@ void SignatureCache::check(std::span<SignatureCheck> checks) {
   const std::vector<bool> good = p256::verify_each(signatures);
   lock.lock();
   for (std::size_t i = 0; i < open.size(); ++i) {
-    open[i].first->holds = good[i];
+    open[i].first->is_valid = good[i];
     if (good[i]) place(open[i].second) = open[i].second;
   }
 }
 
-bool SignatureCache::holds(SignatureCheck one) {
+bool SignatureCache::verify(SignatureCheck one) {
   check({&one, 1});
-  return *one.holds;
+  return *one.is_valid;
 }
 
 void SignatureCache::add(const SignatureCheck& good) {
-  if (good.holds) return;
+  if (good.is_valid) return;
   const Hash name = name_of(good);
   const std::lock_guard lock(mutex_);
   good_[std::hash<Hash>()(name) % good_.size()] = name;

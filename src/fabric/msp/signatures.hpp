@@ -25,14 +25,14 @@ struct SignatureCheck {
   PublicKey key;
   Hash digest;
   RawSignature signature;
-  std::optional<bool> holds;
+  std::optional<bool> is_valid;
 };
 
 // Any thread.
 class SignatureCache {
  public:
   void check(std::span<SignatureCheck> checks);  // gives each its `holds`
-  bool holds(SignatureCheck one);
+  bool verify(SignatureCheck one);
   void add(const SignatureCheck& good);
 
  private:

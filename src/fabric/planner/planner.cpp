@@ -15,7 +15,7 @@ bool Planner::Candidate::runs(const std::string& chaincode) const {
 }
 
 bool Planner::Candidate::is_eligible(const Requirement& requirement) const {
-  const auto is_member = [&](const PolicyPtr& members) { return members && members->holds(Signers(peer.identity)); };
+  const auto is_member = [&](const PolicyPtr& members) { return members && members->is_satisfied_by(Signers(peer.identity)); };
   return state != State::failed &&
          std::ranges::all_of(requirement.chaincodes, [&](const std::string& name) { return runs(name); }) &&
          std::ranges::all_of(requirement.memberships, is_member) &&

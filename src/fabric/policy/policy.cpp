@@ -153,17 +153,17 @@ Result<Policy> Policy::from(const ImplicitMetaPolicy& meta, std::vector<PolicyPt
 std::size_t Policy::count_satisfied(const Signers& signers) const {
   std::size_t count = 0;
   for (const PolicyPtr& one : below_)
-    if (count < threshold_ && one && one->holds(signers)) ++count;
+    if (count < threshold_ && one && one->is_satisfied_by(signers)) ++count;
   return count;
 }
 
-bool Policy::holds(const Signers& signers) const {
+bool Policy::is_satisfied_by(const Signers& signers) const {
   Used used;
   return rule_ ? satisfies(*rule_, principals_, signers.all(), used) : count_satisfied(signers) >= threshold_;
 }
 
 Result<void> Policy::check(const Signers& signers) const {
-  if (holds(signers)) return {};
+  if (is_satisfied_by(signers)) return {};
   if (rule_) return fail(Code::refused, "signature set did not satisfy policy");
   return fail(Code::refused,
               "implicit policy evaluation failed - {} sub-policies were satisfied, but this policy requires {} of the "

@@ -41,7 +41,7 @@ class Policy {
   // Over the policies of that name in the groups below; null: a group has none.
   static Result<Policy> from(const ImplicitMetaPolicy& meta, std::vector<std::shared_ptr<const Policy>> below);
 
-  bool holds(const Signers& signers) const;
+  bool is_satisfied_by(const Signers& signers) const;
   Result<void> check(const Signers& signers) const;  // refused, in Fabric's words
   std::string text() const;                          // "OutOf(2, 'Org1MSP.peer', …)"
   const std::vector<Principal>& principals() const { return principals_; }

@@ -15,5 +15,5 @@ FUZZ_TARGET(fabric_policy, .per_byte = 512, .fixed = 4u << 20) {
   CHECK(policy || !parsed);
   if (!policy) return;
   const Signers signers(std::make_shared<const Identity>(Identity{.msp_id = "A", .roles = 9}));
-  CHECK(policy->holds(signers) == policy->check(signers).has_value() && !policy->text().empty());
+  CHECK(policy->is_satisfied_by(signers) == policy->check(signers).has_value() && !policy->text().empty());
 }

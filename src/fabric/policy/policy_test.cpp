@@ -50,43 +50,43 @@ TEST(PolicyText, NumbersPrincipalsAsThePeerCommandDoes) {
 TEST(Policy, IsJudgedAHundredDeepAndNoDeeper) {
   std::string text = "'A.peer'";
   for (int depth = 0; depth < 100; ++depth) text.insert(0, "OR('B.peer', ").append(")");
-  EXPECT_TRUE(policy_in(text).holds(signed_by({member("A", 1)})));
-  EXPECT_FALSE(policy_in(text).holds(signed_by({member("C", 1)})));
+  EXPECT_TRUE(policy_in(text).is_satisfied_by(signed_by({member("A", 1)})));
+  EXPECT_FALSE(policy_in(text).is_satisfied_by(signed_by({member("C", 1)})));
   EXPECT_FALSE(parse_policy("AND(" + text + ")"));
 }
 
 TEST(Policy, CountsAnIdentityOnceAndAnInvalidOneNever) {
   const Policy two = policy_in("AND('A.member', 'A.peer')");
-  EXPECT_TRUE(two.holds(signed_by({member("A", 1), member("A", 2)})));
-  EXPECT_FALSE(two.holds(signed_by({member("A", 1), member("A", 1)})));
-  EXPECT_FALSE(two.holds(signed_by({member("A", 1), member("A", 2, Role::peer, "revoked")})));
-  EXPECT_FALSE(two.holds(signed_by({member("A", 1), member("B", 2)})));
+  EXPECT_TRUE(two.is_satisfied_by(signed_by({member("A", 1), member("A", 2)})));
+  EXPECT_FALSE(two.is_satisfied_by(signed_by({member("A", 1), member("A", 1)})));
+  EXPECT_FALSE(two.is_satisfied_by(signed_by({member("A", 1), member("A", 2, Role::peer, "revoked")})));
+  EXPECT_FALSE(two.is_satisfied_by(signed_by({member("A", 1), member("B", 2)})));
 }
 
 TEST(Policy, IsGreedyAsInFabric) {
   const IdentityPtr peer = member("A", 1), client = member("A", 2, Role::client);
-  EXPECT_TRUE(policy_in("AND('A.member', 'A.peer')").holds(signed_by({client, peer})));
-  EXPECT_FALSE(policy_in("AND('A.member', 'A.peer')").holds(signed_by({peer, client})));
-  EXPECT_TRUE(policy_in("OR(AND('A.peer', 'B.peer'), 'A.peer')").holds(signed_by({peer})));
-  EXPECT_FALSE(policy_in("AND(OR('A.peer', 'A.client'), 'A.client')").holds(signed_by({peer, client})));
+  EXPECT_TRUE(policy_in("AND('A.member', 'A.peer')").is_satisfied_by(signed_by({client, peer})));
+  EXPECT_FALSE(policy_in("AND('A.member', 'A.peer')").is_satisfied_by(signed_by({peer, client})));
+  EXPECT_TRUE(policy_in("OR(AND('A.peer', 'B.peer'), 'A.peer')").is_satisfied_by(signed_by({peer})));
+  EXPECT_FALSE(policy_in("AND(OR('A.peer', 'A.client'), 'A.client')").is_satisfied_by(signed_by({peer, client})));
 }
 
 TEST(Policy, CountsTheGroupsBelowAnImplicitOne) {
   const std::vector<PolicyPtr> below{std::make_shared<Policy>(policy_in("'A.peer'")),
                                      std::make_shared<Policy>(policy_in("'B.peer'")), nullptr};
-  const auto holds = [&](std::int32_t rule, const Signers& signers) {
-    return Policy::from({"Writers", rule}, below).value().holds(signers);
+  const auto is_valid = [&](std::int32_t rule, const Signers& signers) {
+    return Policy::from({"Writers", rule}, below).value().is_satisfied_by(signers);
   };
   const Signers one = signed_by({member("A", 1)}), two = signed_by({member("A", 1), member("B", 2)});
-  EXPECT_TRUE(holds(kAny, one) && holds(kMajority, two));
-  EXPECT_FALSE(holds(kAny, {}) || holds(kMajority, one) || holds(kAll, two));
-  EXPECT_TRUE(Policy::from({"Writers", kMajority}, {}).value().holds({}));
+  EXPECT_TRUE(is_satisfied_by(kAny, one) && is_satisfied_by(kMajority, two));
+  EXPECT_FALSE(is_satisfied_by(kAny, {}) || is_satisfied_by(kMajority, one) || is_satisfied_by(kAll, two));
+  EXPECT_TRUE(Policy::from({"Writers", kMajority}, {}).value().is_satisfied_by({}));
 }
 
 TEST(Policy, RefusesRulesThatNameNobody) {
   for (const SignaturePolicy& rule : {SignaturePolicy{}, SignaturePolicy{1}, SignaturePolicy{-1}})
     EXPECT_FALSE(Policy::from({0, rule, {principal_of("A", Role::peer)}}));
-  EXPECT_FALSE(Policy::from(n_out_of(1, {{PrincipalKind::role, "\xff"}})).value().holds(signed_by({member("A", 1)})));
+  EXPECT_FALSE(Policy::from(n_out_of(1, {{PrincipalKind::role, "\xff"}})).value().is_satisfied_by(signed_by({member("A", 1)})));
 }
 
 // Whoever writes a key chooses its policy, and every peer reads that for each later write.
@@ -94,7 +94,7 @@ TEST(Policy, BoundsWhatItsPrincipalsCost) {
   EXPECT_FALSE(Policy::from({0, SignaturePolicy{0}, std::vector<MspPrincipal>(100'000)}));
   const auto combined_holds = [](std::size_t count) {
     const CombinedPrincipal all{std::vector(count, principal_of("A", Role::peer))};
-    return Policy::from(n_out_of(1, {{PrincipalKind::combined, encode(all)}})).value().holds(Signers(member("A", 1)));
+    return Policy::from(n_out_of(1, {{PrincipalKind::combined, encode(all)}})).value().is_satisfied_by(Signers(member("A", 1)));
   };
   EXPECT_TRUE(combined_holds(3));
   EXPECT_FALSE(combined_holds(1000));

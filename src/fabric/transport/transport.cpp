@@ -28,7 +28,7 @@ void SignatureQueue::flush() {
   cache_.check(checks);
   auto next = checks.begin();
   for (auto& [identity, then] : std::exchange(waiting_, {}))
-    then(identity && *(next++)->holds ? std::move(identity) : nullptr);
+    then(identity && *(next++)->is_valid ? std::move(identity) : nullptr);
 }
 
 Dialer::Dialer(net::IoLoop& loop, TlsIdentity own, std::map<std::string, std::string> reached_at)

@@ -144,7 +144,7 @@ bool note_results(const ReadWriteSet& results, const Definitions& definitions, R
 // writes need none of these is held to its own all the same.
 bool check_policies(const Definitions& definitions, const Signers& endorsers, CheckedTransaction& tx) {
   const auto satisfies = [&](const Policy* policy, const auto& whose) {
-    if (policy && policy->holds(endorsers)) return true;
+    if (policy && policy->is_satisfied_by(endorsers)) return true;
     return tx.refuse(
         endorsement_policy_failure,
         fmt::format("{} asks for {}, and it has the endorsements of [{}]", whose(),
@@ -216,7 +216,7 @@ bool check_action(const Opened& opened, const Signers& endorsers, const Definiti
 bool check_signed(Opened& opened, std::span<const SignatureCheck> checks, const ChannelState& state,
                     RowReader& reader, CheckedTransaction& tx) {
   const ChannelHeader& channel = opened.payload.channel;
-  if (!*checks[0].holds) return tx.refuse(bad_creator_signature, "its creator did not sign it");
+  if (!*checks[0].is_valid) return tx.refuse(bad_creator_signature, "its creator did not sign it");
   if (channel.type == HeaderType::config_update)
     return tx.refuse(unsupported_tx_payload, "an update is no transaction");
   if (channel.type == HeaderType::config) {
@@ -232,8 +232,8 @@ bool check_signed(Opened& opened, std::span<const SignatureCheck> checks, const 
   Signers endorsers;
   for (std::size_t i = 1; i < opened.signers.size(); ++i) {
     const Identity& one = *opened.signers[i];
-    if (*checks[i].holds) endorsers.add(opened.signers[i]);
-    const std::string_view problem = *checks[i].holds ? std::string_view(one.problem) : "signed other results";
+    if (*checks[i].is_valid) endorsers.add(opened.signers[i]);
+    const std::string_view problem = *checks[i].is_valid ? std::string_view(one.problem) : "signed other results";
     tx.outcome.endorsers.push_back(shown(problem.empty() ? one.msp_id + " " + one.name
                                                          : fmt::format("{} {} ({})", one.msp_id, one.name, problem)));
   }

@@ -109,7 +109,7 @@ class SerialPass {
       return;
     }
     for (const auto& [scope, range] : tx.ranges) {
-      if (range_holds(scope, range)) continue;
+      if (range_is_current(scope, range)) continue;
       tx.refuse(ValidationCode::phantom_read_conflict,
                          fmt::format("the range that it read from {} on has changed: endorse it again",
                                      key_in_words({scope, range.start_key})));
@@ -120,7 +120,7 @@ class SerialPass {
   // Detects phantom reads. Repeats the scan as a merge of two sorted sequences, the committed keys and this block's
   // changes, and compares the keys and versions (or their Merkle summary) with those that the transaction recorded.
   // If the chaincode stopped iterating early, `end_key` is the last key that it read, so the end is inclusive.
-  bool range_holds(const Scope& scope, const RangeQuery& range) {
+  bool range_is_current(const Scope& scope, const RangeQuery& range) {
     if (range.summary && range.summary->max_degree < 2) return false;
     const std::string prefix = row_key(RowTag::state, scope);
     const std::string end =
@@ -212,7 +212,7 @@ Result<void> check_block(const Block& block, const ChannelState& channel, Signat
       hash_of(*block.data) != block.header.data_hash)
     return fail(Code::refused, "the transactions of block {} are not those of its header", block.header.number);
   if (block.metadata.slots.empty() ||
-      !channel.config->policy("/Channel/Orderer/BlockValidation")->holds(signers_of(block, *channel.config, cache)))
+      !channel.config->policy("/Channel/Orderer/BlockValidation")->is_satisfied_by(signers_of(block, *channel.config, cache)))
     return fail(Code::refused, "the signatures of block {} do not satisfy BlockValidation", block.header.number);
   return {};
 }

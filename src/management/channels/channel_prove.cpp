@@ -45,7 +45,7 @@ Result<TransactionProof> prove_transaction(LocalNetwork& network, const std::str
       if (const auto other = decode<SignedStatement>(
               network.ask_at(*peer, address, config->tls_authorities({organisation}), query).value_or("")))
         add_if_valid(other->endorsement);
-  if (!policy->holds(signers))
+  if (!policy->is_satisfied_by(signers))
     return fail(Code::unreachable, "{} peer(s) have signed, which does not satisfy {}", signers.all().size(),
                 policy->text());
   return proof;
