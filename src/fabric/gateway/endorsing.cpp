@@ -106,7 +106,7 @@ class PlannerHost : public std::enable_shared_from_this<PlannerHost> {
   }
 
   void perform(const Planner::RefreshPeers&) {
-    channel_.neighbours().meet_all([self = shared_from_this()] { self->report_peers(); });
+    channel_.neighbours().probe_all([self = shared_from_this()] { self->report_peers(); });
   }
 
   void perform(const Planner::SendProposal& send) {

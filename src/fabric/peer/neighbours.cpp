@@ -39,10 +39,10 @@ void Neighbours::learn(const std::string& address) {
     return;
   const auto [contact, is_new] = contacts_.try_emplace(address);
   contact->second.heard_of_ms = parts_.runtime.steady_ms();
-  if (is_new) meet(address, contact->second);
+  if (is_new) probe(address, contact->second);
 }
 
-void Neighbours::meet_all(std::function<void()> then) {
+void Neighbours::probe_all(std::function<void()> then) {
   const TimeMs now_ms = parts_.runtime.steady_ms();
   std::erase_if(contacts_, [&](const auto& one) {
     return one.second.question_count == 0 && !seeds_.contains(one.first) &&
@@ -56,15 +56,15 @@ void Neighbours::meet_all(std::function<void()> then) {
   for (auto& [address, contact] : contacts_) {
     if (waits && contact.question_count < kQuestionsMax) {
       ++*left;
-      meet(address, contact, count_down);
+      probe(address, contact, count_down);
     } else {
-      meet(address, contact);
+      probe(address, contact);
     }
   }
   count_down();
 }
 
-void Neighbours::meet(const std::string& address, Contact& contact, const std::function<void()>& then) {
+void Neighbours::probe(const std::string& address, Contact& contact, const std::function<void()>& then) {
   if (contact.is_self || (!then && contact.question_count > 0)) return then ? then() : void();
   const auto end = [this, address, then](const IdentityPtr& peer, const std::string& standing,
                                          const std::string& problem) {
@@ -77,7 +77,7 @@ void Neighbours::meet(const std::string& address, Contact& contact, const std::f
   contact.neighbour.client = *client;
   Standing own = own_();
   own.waits = then != nullptr;
-  (*client)->call(kMeet, signed_message(encode(own)), std::chrono::seconds(3),
+  (*client)->call(kProbePeer, signed_message(encode(own)), std::chrono::seconds(3),
                   [this, end](const net::GrpcAnswer& answer) {
                     if (!answer) return end(nullptr, "", answer.error().message);
                     open(*answer, nullptr, [end](const IdentityPtr& peer, const std::string& standing) {
@@ -107,7 +107,7 @@ std::string Neighbours::answer(const IdentityPtr& peer, const Standing& told) {
   learn(told.address);
   if (const auto known = contacts_.find(told.address); known != contacts_.end()) {
     Neighbour& neighbour = known->second.neighbour;
-    if (!neighbour.identity) meet(known->first, known->second);
+    if (!neighbour.identity) probe(known->first, known->second);
     else if (neighbour.identity->fingerprint == peer->fingerprint) neighbour.standing = told;
   }
   Standing own = own_();

@@ -12,7 +12,7 @@
 
 namespace hanse::fabric {
 
-inline constexpr const char* kMeet = "/hanse.Peer/Meet";
+inline constexpr const char* kProbePeer = "/hanse.Peer/Meet";
 
 struct Standing {
   std::string address;
@@ -40,7 +40,7 @@ class Neighbours {
 
   void set_config(ConfigPtr config);
   // `then` comes when all have answered or failed. They answer once they have as many blocks as this peer.
-  void meet_all(std::function<void()> then = {});
+  void probe_all(std::function<void()> then = {});
   std::string answer(const IdentityPtr& peer, const Standing& told);
 
   std::vector<Neighbour> alive() const;
@@ -61,7 +61,7 @@ class Neighbours {
   };
 
   void learn(const std::string& address);
-  void meet(const std::string& address, Contact& contact, const std::function<void()>& then = {});
+  void probe(const std::string& address, Contact& contact, const std::function<void()>& then = {});
   void note(const std::string& address, const IdentityPtr& peer, std::string_view standing, const std::string& problem);
 
   PeerParts& parts_;

@@ -136,7 +136,7 @@ net::GrpcMethods Peer::methods() {
       {kPeerDeliver, deliver("event/Block", nullptr)},
       {"/protos.Deliver/DeliverFiltered", deliver("event/FilteredBlock", filtered_block)},
       {"/protos.Deliver/DeliverWithPrivateData", deliver("event/Block", block_with_private_data)},
-      {kMeet, for_peers([](PeerChannel& channel, const IdentityPtr& peer, const std::string& data,
+      {kProbePeer, for_peers([](PeerChannel& channel, const IdentityPtr& peer, const std::string& data,
                            const GrpcStreamPtr& stream) {
          const Standing told = decode<Standing>(data).value_or(Standing());
          channel.when_current(told.waits ? told.height : 0, [&channel, peer, told, stream] {

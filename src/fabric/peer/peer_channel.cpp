@@ -7,7 +7,7 @@
 namespace hanse::fabric {
 namespace {
 
-constexpr std::size_t kRecentMax = 16, kTicksAMeeting = 4, kTicksAReconciliation = 20;
+constexpr std::size_t kRecentMax = 16, kTicksPerProbe = 4, kTicksPerReconciliation = 20;
 constexpr std::uint64_t kWorthWaitingFor = 4;  // blocks; a peer that is further behind answers as it is
 constexpr TimeMs kWaitMsMax = 2'000;
 
@@ -92,18 +92,18 @@ void PeerChannel::on_packages_changed() {
     }
   }
   if (!wanted.indexes.empty()) committer_.push(std::move(wanted));
-  neighbours_.meet_all();
+  neighbours_.probe_all();
 }
 
 void PeerChannel::tick() {
   puller_.tick();
   release_waiting();
-  if (++tick_count_ % kTicksAMeeting == 0) {
+  if (++tick_count_ % kTicksPerProbe == 0) {
     heights_ = {heights_[1], heights_[2], height()};
-    neighbours_.meet_all();
+    neighbours_.probe_all();
     std::erase_if(status_streams_, [](const auto& one) { return !one.second->is_open(); });
   }
-  if (tick_count_ % kTicksAReconciliation == 0) private_data_.reconcile();
+  if (tick_count_ % kTicksPerReconciliation == 0) private_data_.reconcile();
 }
 
 void PeerChannel::when_current(std::uint64_t wanted, std::move_only_function<void()> then) {
