@@ -88,9 +88,9 @@ class PlannerHost : public std::enable_shared_from_this<PlannerHost> {
     std::vector<Neighbour> all = channel_.neighbours().alive();
     if (!all.empty()) std::ranges::rotate(all, all.begin() + static_cast<std::ptrdiff_t>(rotation_ % all.size()));
     std::ranges::stable_partition(
-        all, [&](const Neighbour& one) { return one.standing.height >= channel_.earlier_height(); });
+        all, [&](const Neighbour& one) { return one.status.height >= channel_.earlier_height(); });
     if (const auto own = channel_.config()->msps->identify(parts_.signer.identity().serialized))
-      all.insert(all.begin(), {*own, channel_.standing()});
+      all.insert(all.begin(), {*own, channel_.status()});
     Planner::PeersFound found;
     for (auto& [identity, status, client] : all) {
       clients_[status.address] = std::move(client);

@@ -16,7 +16,7 @@ void BlockPuller::tick() {
   const TimeMs now_ms = parts_.runtime.steady_ms();
   const SourcePtr own = parts_.own_orderer(state_.config->id);
   const bool is_waiting = next_ < state_.view->head.height + kAhead;
-  const auto is_ahead = [this](const Neighbour& one) { return one.standing.height > next_; };
+  const auto is_ahead = [this](const Neighbour& one) { return one.status.height > next_; };
   if (!is_waiting || (own_ && std::ranges::none_of(neighbours_.alive(), is_ahead))) heard_ms_ = now_ms;
   if (own_ && own_ != own) give_up_source("it orders the channel no more");
   else if (stream_ && own && own->height() >= next_ && now_ms - heard_ms_ < kWithheldAfterMs) {
@@ -50,7 +50,7 @@ void BlockPuller::choose_source() {
   for (const Organisation& one : config.orderers)
     for (const std::string& address : one.addresses) sources.emplace_back(address, nullptr);
   for (const Neighbour& one : neighbours_.alive())
-    if (one.standing.height > next_) sources.emplace_back(one.standing.address, one.client);
+    if (one.status.height > next_) sources.emplace_back(one.status.address, one.client);
   if (failure_count_ >= sources.size()) is_served_ = false;
   if (sources.empty()) return void(problem_ = "the configuration names no orderer's address");
   const auto& [address, peer] = sources[turn_ % sources.size()];

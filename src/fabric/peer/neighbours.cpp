@@ -66,30 +66,30 @@ void Neighbours::probe_all(std::function<void()> then) {
 
 void Neighbours::probe(const std::string& address, Contact& contact, const std::function<void()>& then) {
   if (contact.is_self || (!then && contact.question_count > 0)) return then ? then() : void();
-  const auto end = [this, address, then](const IdentityPtr& peer, const std::string& standing,
+  const auto end = [this, address, then](const IdentityPtr& peer, const std::string& status,
                                          const std::string& problem) {
-    note(address, peer, standing, problem);
+    note(address, peer, status, problem);
     if (then) then();
   };
   ++contact.question_count;
   const auto client = parts_.dialer.client(address, authorities_);
   if (!client) return end(nullptr, "", client.error().text);
   contact.neighbour.client = *client;
-  Standing own = own_();
+  PeerStatus own = own_();
   own.waits = then != nullptr;
   (*client)->call(kProbePeer, signed_message(encode(own)), std::chrono::seconds(3),
                   [this, end](const net::GrpcAnswer& answer) {
                     if (!answer) return end(nullptr, "", answer.error().message);
-                    open(*answer, nullptr, [end](const IdentityPtr& peer, const std::string& standing) {
-                      end(peer, standing, "it is no peer of the channel, or its clock is wrong");
+                    open(*answer, nullptr, [end](const IdentityPtr& peer, const std::string& status) {
+                      end(peer, status, "it is no peer of the channel, or its clock is wrong");
                     });
                   });
 }
 
-void Neighbours::note(const std::string& address, const IdentityPtr& peer, std::string_view standing,
+void Neighbours::note(const std::string& address, const IdentityPtr& peer, std::string_view status,
                       const std::string& problem) {
   Contact& contact = contacts_.at(address);
-  const Standing told = decode<Standing>(standing).value_or(Standing());
+  const PeerStatus told = decode<PeerStatus>(status).value_or(PeerStatus());
   --contact.question_count;
   contact.is_self = peer && peer->fingerprint == parts_.signer.identity().fingerprint && told.address == parts_.address;
   const bool is_there = peer && !contact.is_self && told.address == address;
@@ -98,20 +98,20 @@ void Neighbours::note(const std::string& address, const IdentityPtr& peer, std::
   if (!peer && contact.problem != problem) log_.warn("the peer at {} is not reached: {}", address, problem);
   contact.problem = peer ? "" : problem;
   contact.neighbour.identity = is_there ? peer : nullptr;
-  contact.neighbour.standing = told;
+  contact.neighbour.status = told;
   if (peer) learn(told.address);
   for (const std::string& other : std::span(told.others).first(std::min(told.others.size(), kOthersMax))) learn(other);
 }
 
-std::string Neighbours::answer(const IdentityPtr& peer, const Standing& told) {
+std::string Neighbours::answer(const IdentityPtr& peer, const PeerStatus& told) {
   learn(told.address);
   if (const auto known = contacts_.find(told.address); known != contacts_.end()) {
     Neighbour& neighbour = known->second.neighbour;
     if (!neighbour.identity) probe(known->first, known->second);
-    else if (neighbour.identity->fingerprint == peer->fingerprint) neighbour.standing = told;
+    else if (neighbour.identity->fingerprint == peer->fingerprint) neighbour.status = told;
   }
-  Standing own = own_();
-  for (const Neighbour& one : alive()) own.others.push_back(one.standing.address);
+  PeerStatus own = own_();
+  for (const Neighbour& one : alive()) own.others.push_back(one.status.address);
   return signed_message(encode(own));
 }
 

@@ -14,7 +14,7 @@ namespace hanse::fabric {
 
 inline constexpr const char* kProbePeer = "/hanse.Peer/Meet";
 
-struct Standing {
+struct PeerStatus {
   std::string address;
   std::uint64_t height = 0;
   std::vector<std::string> chaincodes, others;
@@ -29,19 +29,19 @@ struct Standing {
 
 struct Neighbour {
   IdentityPtr identity;
-  Standing standing;
+  PeerStatus status;
   ClientPtr client;
 };
 
 class Neighbours {
  public:
-  Neighbours(PeerParts& parts, Log log, std::function<Standing()> own)
+  Neighbours(PeerParts& parts, Log log, std::function<PeerStatus()> own)
       : parts_(parts), log_(std::move(log)), own_(std::move(own)) {}
 
   void set_config(ConfigPtr config);
   // `then` comes when all have answered or failed. They answer once they have as many blocks as this peer.
   void probe_all(std::function<void()> then = {});
-  std::string answer(const IdentityPtr& peer, const Standing& told);
+  std::string answer(const IdentityPtr& peer, const PeerStatus& told);
 
   std::vector<Neighbour> alive() const;
   std::string signed_message(std::string data) const;
@@ -62,11 +62,11 @@ class Neighbours {
 
   void learn(const std::string& address);
   void probe(const std::string& address, Contact& contact, const std::function<void()>& then = {});
-  void note(const std::string& address, const IdentityPtr& peer, std::string_view standing, const std::string& problem);
+  void note(const std::string& address, const IdentityPtr& peer, std::string_view status, const std::string& problem);
 
   PeerParts& parts_;
   const Log log_;
-  const std::function<Standing()> own_;
+  const std::function<PeerStatus()> own_;
   ConfigPtr config_;
   std::string authorities_;
   std::set<std::string> seeds_;

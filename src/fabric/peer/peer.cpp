@@ -138,7 +138,7 @@ net::GrpcMethods Peer::methods() {
       {"/protos.Deliver/DeliverWithPrivateData", deliver("event/Block", block_with_private_data)},
       {kProbePeer, for_peers([](PeerChannel& channel, const IdentityPtr& peer, const std::string& data,
                            const GrpcStreamPtr& stream) {
-         const Standing told = decode<Standing>(data).value_or(Standing());
+         const PeerStatus told = decode<PeerStatus>(data).value_or(PeerStatus());
          channel.when_current(told.waits ? told.height : 0, [&channel, peer, told, stream] {
            net::answer(*stream, channel.neighbours().answer(peer, told));
          });

@@ -19,7 +19,7 @@ PeerChannel::PeerChannel(PeerParts& parts, ChannelState state)
       state_(std::move(state)),
       height_gauge_(parts.around.metrics.gauge("ledger_blockchain_height", "Blocks of a Fabric channel at this peer.",
                                                {{"channel", state_.config->id}})),
-      neighbours_(parts, log_, [this] { return standing(); }),
+      neighbours_(parts, log_, [this] { return status(); }),
       committer_(state_, parts.msp_id(), parts.around.signatures.cache(), parts.runtime, routes()),
       private_data_(parts, state_, neighbours_, committer_),
       puller_(parts, state_, neighbours_, committer_, log_) {
@@ -146,8 +146,8 @@ Result<OutcomePtr> PeerChannel::outcome(std::uint64_t number) const {
   return std::make_shared<const BlockOutcome>(std::move(*found));
 }
 
-Standing PeerChannel::standing() const {
-  Standing own{.address = parts_.address, .height = height(), .protocol_version = kProtocolVersion};
+PeerStatus PeerChannel::status() const {
+  PeerStatus own{.address = parts_.address, .height = height(), .protocol_version = kProtocolVersion};
   for (const auto& [name, definition] : state_.definitions->chaincodes)
     if (definition.package_id && parts_.chaincodes.can_run(*definition.package_id)) own.chaincodes.push_back(name);
   return own;

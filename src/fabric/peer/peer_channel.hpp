@@ -22,7 +22,7 @@ class PeerChannel final : public BlockSource {
   Result<std::string> block(std::uint64_t number) const override;
   Result<OutcomePtr> outcome(std::uint64_t number) const;
   const ChannelState& state() const { return state_; }
-  Standing standing() const;
+  PeerStatus status() const;
   std::uint64_t received_height() const { return puller_.received_height(); }
   bool is_served() const { return puller_.is_served(); }
   std::uint64_t earlier_height() const { return heights_.front(); }  // two meetings ago: a peer that has less is behind

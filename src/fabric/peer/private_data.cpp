@@ -82,7 +82,7 @@ void PrivateData::spread(const std::vector<PrivateValue>& values, const Definiti
     const std::string message = peers.empty() ? "" : neighbours_.signed_message(encode(part));
     for (const Neighbour& peer : peers)
       peer.client->call(kKeepPrivate, message, std::chrono::seconds(3),
-                        [all, counts, address = peer.standing.address](const net::GrpcAnswer& answer) {
+                        [all, counts, address = peer.status.address](const net::GrpcAnswer& answer) {
                           if (answer && --counts->first == 0) all->end_one({});
                           if (!answer && --counts->second < 0)
                             all->end_one(fail(Code::unreachable, "Failed disseminating private data to {}: {}", address,

@@ -250,7 +250,7 @@ std::vector<std::string> Service::Impl::outdated_peers(const std::string& channe
   if (!channel) return {};
   std::vector<std::string> addresses;
   for (const Neighbour& one : channel->neighbours().alive())
-    if (one.standing.protocol_version < kProtocolVersion) addresses.push_back(one.standing.address);
+    if (one.status.protocol_version < kProtocolVersion) addresses.push_back(one.status.address);
   return addresses;
 }
 

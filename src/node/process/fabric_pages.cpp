@@ -36,18 +36,18 @@ Json ordering_json(const ChannelConfig& config) {
 }
 
 Json peer_json(PeerChannel& channel, const Peer& peer) {
-  const Standing own = channel.standing();
+  const PeerStatus own = channel.status();
   Json json{{"blocks", own.height},
             {"organisations", Json::array()},
             {"peers", Json::array()},
             {"chaincodes", Json::array()}};
   for (const Organisation& one : channel.config()->peers) json["organisations"].push_back(one.msp_id);
-  const auto add_peer = [&](const std::string& msp_id, const Standing& of) {
+  const auto add_peer = [&](const std::string& msp_id, const PeerStatus& of) {
     json["peers"].push_back(
         {{"address", of.address}, {"organisation", msp_id}, {"blocks", of.height}, {"chaincodes", of.chaincodes}});
   };
   add_peer(peer.parts().msp_id(), own);
-  for (const Neighbour& one : channel.neighbours().alive()) add_peer(one.identity->msp_id, one.standing);
+  for (const Neighbour& one : channel.neighbours().alive()) add_peer(one.identity->msp_id, one.status);
   for (const auto& [name, definition] : channel.state().definitions->chaincodes) {
     Json collections = Json::array();
     for (const auto& [collection, of] : definition.collections)
