@@ -85,10 +85,10 @@ class PlannerHost : public std::enable_shared_from_this<PlannerHost> {
 
   // Gives the planner the local peer, then the peers that are in sync, then the others.
   void report_peers() {
-    std::vector<Neighbour> all = channel_.neighbours().alive();
+    std::vector<RemotePeer> all = channel_.discovery().alive();
     if (!all.empty()) std::ranges::rotate(all, all.begin() + static_cast<std::ptrdiff_t>(rotation_ % all.size()));
     std::ranges::stable_partition(
-        all, [&](const Neighbour& one) { return one.status.height >= channel_.earlier_height(); });
+        all, [&](const RemotePeer& one) { return one.status.height >= channel_.earlier_height(); });
     if (const auto own = channel_.config()->msps->identify(parts_.signer.identity().serialized))
       all.insert(all.begin(), {*own, channel_.status()});
     Planner::PeersFound found;
@@ -106,7 +106,7 @@ class PlannerHost : public std::enable_shared_from_this<PlannerHost> {
   }
 
   void perform(const Planner::RefreshPeers&) {
-    channel_.neighbours().probe_all([self = shared_from_this()] { self->report_peers(); });
+    channel_.discovery().probe_all([self = shared_from_this()] { self->report_peers(); });
   }
 
   void perform(const Planner::SendProposal& send) {

@@ -16,18 +16,18 @@ void BlockPuller::tick() {
   const TimeMs now_ms = parts_.runtime.steady_ms();
   const SourcePtr own = parts_.own_orderer(state_.config->id);
   const bool is_waiting = next_ < state_.view->head.height + kAhead;
-  const auto is_ahead = [this](const Neighbour& one) { return one.status.height > next_; };
-  if (!is_waiting || (own_ && std::ranges::none_of(neighbours_.alive(), is_ahead))) heard_ms_ = now_ms;
+  const auto is_ahead = [this](const RemotePeer& one) { return one.status.height > next_; };
+  if (!is_waiting || (own_ && std::ranges::none_of(discovery_.alive(), is_ahead))) heard_ms_ = now_ms;
   if (own_ && own_ != own) give_up_source("it orders the channel no more");
   else if (stream_ && own && own->height() >= next_ && now_ms - heard_ms_ < kWithheldAfterMs) {
     give_up_source("");
     turn_ = 0;
-  } else if (now_ms - heard_ms_ > kWithheldAfterMs && std::ranges::any_of(neighbours_.alive(), is_ahead))
+  } else if (now_ms - heard_ms_ > kWithheldAfterMs && std::ranges::any_of(discovery_.alive(), is_ahead))
     give_up_source("other peers have later blocks");
   else if (stream_ && awaits_header_ && now_ms - heard_ms_ > kHeaderWithinMs) give_up_source("it does not answer");
   else if (now_ms - heard_ms_ > kSilentAfterMs) give_up_source("");
   const bool has_source = own ? own->height() == next_ : stream_ && !awaits_header_;
-  if (!problem_.empty() && has_source && std::ranges::none_of(neighbours_.alive(), is_ahead))
+  if (!problem_.empty() && has_source && std::ranges::none_of(discovery_.alive(), is_ahead))
     problem_.clear();  // the channel is idle
   if (!own_ && !stream_) choose_source();
   pull();
@@ -49,7 +49,7 @@ void BlockPuller::choose_source() {
   std::vector<std::pair<std::string, ClientPtr>> sources;
   for (const Organisation& one : config.orderers)
     for (const std::string& address : one.addresses) sources.emplace_back(address, nullptr);
-  for (const Neighbour& one : neighbours_.alive())
+  for (const RemotePeer& one : discovery_.alive())
     if (one.status.height > next_) sources.emplace_back(one.status.address, one.client);
   if (failure_count_ >= sources.size()) is_served_ = false;
   if (sources.empty()) return void(problem_ = "the configuration names no orderer's address");

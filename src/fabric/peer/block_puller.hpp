@@ -4,7 +4,7 @@
 // that fails, sends a bad block, or keeps back blocks that other peers have, gives way to the next. Another node is
 // first asked for its newest header, by which it shows that it serves even when no block is due.
 #pragma once
-#include "fabric/peer/neighbours.hpp"
+#include "fabric/peer/discovery.hpp"
 #include "fabric/validator/committer.hpp"
 
 namespace hanse::fabric {
@@ -12,10 +12,10 @@ namespace hanse::fabric {
 class BlockPuller {
  public:
   // All of them outlive it; `state` is the channel's latest.
-  BlockPuller(PeerParts& parts, const ChannelState& state, Neighbours& neighbours, Committer& committer, Log log)
+  BlockPuller(PeerParts& parts, const ChannelState& state, PeerDiscovery& discovery, Committer& committer, Log log)
       : parts_(parts),
         state_(state),
-        neighbours_(neighbours),
+        discovery_(discovery),
         committer_(committer),
         log_(std::move(log)),
         next_(state.view->head.height) {}
@@ -37,7 +37,7 @@ class BlockPuller {
 
   PeerParts& parts_;
   const ChannelState& state_;
-  Neighbours& neighbours_;
+  PeerDiscovery& discovery_;
   Committer& committer_;
   const Log log_;
   SourcePtr own_, followed_;

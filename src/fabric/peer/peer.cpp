@@ -112,7 +112,7 @@ net::GrpcHandler Peer::for_peers(FromPeer handle) {
     const auto payload = envelope ? open_payload(envelope->payload) : pass(envelope);
     PeerChannel* channel = payload ? find(payload->channel.channel_id) : nullptr;
     if (!channel) return stream->finish({GrpcCode::not_found, "it has not joined the channel"});
-    channel->neighbours().open(
+    channel->discovery().open(
         request, &stream->peer().certificate_hash,
         [&handle, channel, stream](const IdentityPtr& peer, const std::string& data) {
           if (peer) handle(*channel, peer, data, stream);
@@ -140,7 +140,7 @@ net::GrpcMethods Peer::methods() {
                            const GrpcStreamPtr& stream) {
          const PeerStatus told = decode<PeerStatus>(data).value_or(PeerStatus());
          channel.when_current(told.waits ? told.height : 0, [&channel, peer, told, stream] {
-           net::answer(*stream, channel.neighbours().answer(peer, told));
+           net::answer(*stream, channel.discovery().answer(peer, told));
          });
        })},
       {kFetchPrivate,

@@ -19,13 +19,13 @@ PeerChannel::PeerChannel(PeerParts& parts, ChannelState state)
       state_(std::move(state)),
       height_gauge_(parts.around.metrics.gauge("ledger_blockchain_height", "Blocks of a Fabric channel at this peer.",
                                                {{"channel", state_.config->id}})),
-      neighbours_(parts, log_, [this] { return status(); }),
+      discovery_(parts, log_, [this] { return status(); }),
       committer_(state_, parts.msp_id(), parts.around.signatures.cache(), parts.runtime, routes()),
-      private_data_(parts, state_, neighbours_, committer_),
-      puller_(parts, state_, neighbours_, committer_, log_) {
+      private_data_(parts, state_, discovery_, committer_),
+      puller_(parts, state_, discovery_, committer_, log_) {
   log_.info("the channel has {} block(s), and is ordered by {}", height(), state_.config->consensus_in_words());
   height_gauge_.set(static_cast<double>(height()));
-  neighbours_.set_config(state_.config);
+  discovery_.set_config(state_.config);
   on_packages_changed();
   puller_.tick();
 }
@@ -52,7 +52,7 @@ void PeerChannel::on_published(ChannelState state, const std::vector<OutcomePtr>
   const ChannelState before = std::exchange(state_, std::move(state));
   height_gauge_.set(static_cast<double>(height()));
   if (before.config != state_.config) {
-    neighbours_.set_config(state_.config);
+    discovery_.set_config(state_.config);
     log_.info("the configuration is at sequence {}", state_.config->tree.sequence);
   }
   if (before.definitions != state_.definitions) on_packages_changed();
@@ -92,7 +92,7 @@ void PeerChannel::on_packages_changed() {
     }
   }
   if (!wanted.indexes.empty()) committer_.push(std::move(wanted));
-  neighbours_.probe_all();
+  discovery_.probe_all();
 }
 
 void PeerChannel::tick() {
@@ -100,7 +100,7 @@ void PeerChannel::tick() {
   release_waiting();
   if (++tick_count_ % kTicksPerProbe == 0) {
     heights_ = {heights_[1], heights_[2], height()};
-    neighbours_.probe_all();
+    discovery_.probe_all();
     std::erase_if(status_streams_, [](const auto& one) { return !one.second->is_open(); });
   }
   if (tick_count_ % kTicksPerReconciliation == 0) private_data_.reconcile();

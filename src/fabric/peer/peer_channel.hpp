@@ -33,8 +33,8 @@ class PeerChannel final : public BlockSource {
   // The stream is answered when the transaction is committed, unless it has ended by then.
   void tell_status(const std::string& tx_id, const GrpcStreamPtr& stream);
 
-  Neighbours& neighbours() { return neighbours_; }
-  const Neighbours& neighbours() const { return neighbours_; }
+  PeerDiscovery& discovery() { return discovery_; }
+  const PeerDiscovery& discovery() const { return discovery_; }
   PrivateData& private_data() { return private_data_; }
 
  private:
@@ -59,7 +59,7 @@ class PeerChannel final : public BlockSource {
   std::array<std::uint64_t, 3> heights_{};
   Gauge& height_gauge_;
   std::map<ValidationCode, Counter*> transaction_counters_;
-  Neighbours neighbours_;
+  PeerDiscovery discovery_;
   Committer committer_;
   PrivateData private_data_;
   BlockPuller puller_;

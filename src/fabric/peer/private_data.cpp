@@ -19,12 +19,12 @@ struct Joined {
 };
 
 // One of each organisation before a second of any.
-std::vector<Neighbour> receivers(std::vector<Neighbour> all, const Collection& collection, std::size_t turn) {
-  std::erase_if(all, [&](const Neighbour& one) { return !collection.admits(one.identity); });
+std::vector<RemotePeer> receivers(std::vector<RemotePeer> all, const Collection& collection, std::size_t turn) {
+  std::erase_if(all, [&](const RemotePeer& one) { return !collection.admits(one.identity); });
   if (!all.empty()) std::ranges::rotate(all, all.begin() + static_cast<std::ptrdiff_t>(turn % all.size()));
   std::set<std::string> seen;
-  std::vector<Neighbour> first, later;
-  for (Neighbour& one : all) (seen.insert(one.identity->msp_id).second ? first : later).push_back(std::move(one));
+  std::vector<RemotePeer> first, later;
+  for (RemotePeer& one : all) (seen.insert(one.identity->msp_id).second ? first : later).push_back(std::move(one));
   std::ranges::move(later, std::back_inserter(first));
   first.resize(std::min<std::size_t>(first.size(), std::max(collection.config.maximum_peer_count, 0)));
   return first;
@@ -68,7 +68,7 @@ void PrivateData::spread(const std::vector<PrivateValue>& values, const Definiti
   for (const auto& [scope, part] : by_scope) {
     const Collection* collection = definitions.find(scope);
     if (!collection) return all->end_one(fail(Code::not_found, "the collection {} is not defined", scope.collection));
-    const std::vector<Neighbour> peers = receivers(neighbours_.alive(), *collection, turn_++);
+    const std::vector<RemotePeer> peers = receivers(discovery_.alive(), *collection, turn_++);
     const std::int64_t required = collection->config.required_peer_count;
     if (std::ssize(peers) < required)
       return all->end_one(fail(Code::unreachable,
@@ -79,8 +79,8 @@ void PrivateData::spread(const std::vector<PrivateValue>& values, const Definiti
     all->left += required > 0 ? 1 : 0;
     const auto counts = std::make_shared<std::pair<std::int64_t, std::int64_t>>(
         required, std::ssize(peers) - required);  // lacking, spare
-    const std::string message = peers.empty() ? "" : neighbours_.signed_message(encode(part));
-    for (const Neighbour& peer : peers)
+    const std::string message = peers.empty() ? "" : discovery_.signed_message(encode(part));
+    for (const RemotePeer& peer : peers)
       peer.client->call(kKeepPrivate, message, std::chrono::seconds(3),
                         [all, counts, address = peer.status.address](const net::GrpcAnswer& answer) {
                           if (answer && --counts->first == 0) all->end_one({});
@@ -115,14 +115,14 @@ std::string PrivateData::give(const IdentityPtr& peer, std::string_view refs) co
   return encode(answer);
 }
 
-void PrivateData::ask(const std::shared_ptr<Search>& search, const Neighbour& neighbour) {
+void PrivateData::ask(const std::shared_ptr<Search>& search, const RemotePeer& remote) {
   PrivateRefs asked;
   for (const auto& [key, ref] : search->open)
-    if (is_member(ref.scope, neighbour.identity->msp_id)) asked.refs.push_back(ref);
+    if (is_member(ref.scope, remote.identity->msp_id)) asked.refs.push_back(ref);
   if (asked.refs.empty()) return;
   ++search->unanswered;
-  neighbour.client->call(
-      kFetchPrivate, neighbours_.signed_message(encode(asked)), std::chrono::seconds(10),
+  remote.client->call(
+      kFetchPrivate, discovery_.signed_message(encode(asked)), std::chrono::seconds(10),
       [search](const net::GrpcAnswer& answer) {
         for (const PrivateValue& value : decode<PrivateValues>(answer.value_or("")).value_or(PrivateValues()).values)
           while (auto wanted = search->open.extract(row_key(RowTag::transient, ref_of(value))))
@@ -139,7 +139,7 @@ void PrivateData::search(std::vector<PrivateRef> refs, std::function<void(Commit
     std::string key = row_key(RowTag::transient, ref);
     search->open.emplace(std::move(key), std::move(ref));
   }
-  for (const Neighbour& neighbour : neighbours_.alive()) ask(search, neighbour);
+  for (const RemotePeer& remote : discovery_.alive()) ask(search, remote);
   search->end_one();
 }
 

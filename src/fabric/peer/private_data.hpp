@@ -4,7 +4,7 @@
 // lacks it at the block asks for it, and what nobody had then is asked for again from time to time. It goes only to
 // peers that satisfy the collection's member policy, and is accepted only if it matches the hashes in the block.
 #pragma once
-#include "fabric/peer/neighbours.hpp"
+#include "fabric/peer/discovery.hpp"
 #include "fabric/validator/committer.hpp"
 
 namespace hanse::fabric {
@@ -27,8 +27,8 @@ class PrivateData {
   using Done = std::move_only_function<void(Result<void>)>;
 
   // All of them outlive it; `state` is the channel's latest.
-  PrivateData(PeerParts& parts, const ChannelState& state, Neighbours& neighbours, Committer& committer)
-      : parts_(parts), state_(state), neighbours_(neighbours), committer_(committer) {}
+  PrivateData(PeerParts& parts, const ChannelState& state, PeerDiscovery& discovery, Committer& committer)
+      : parts_(parts), state_(state), discovery_(discovery), committer_(committer) {}
 
   // Done when it is durable here and at as many other peers as its collections require.
   void spread(const std::vector<PrivateValue>& values, const Definitions& definitions, Done done);
@@ -51,12 +51,12 @@ class PrivateData {
   void look_for_missing(const Scope& scope, RowReader& reader, std::vector<PrivateRef>& refs);
   void store(std::vector<PrivateValue> values, Done done);
   void search(std::vector<PrivateRef> refs, std::function<void(Committer::Reconciled)> then);
-  void ask(const std::shared_ptr<Search>& search, const Neighbour& neighbour);
+  void ask(const std::shared_ptr<Search>& search, const RemotePeer& remote);
   bool is_member(const Scope& scope, const std::string& msp_id) const;
 
   PeerParts& parts_;
   const ChannelState& state_;
-  Neighbours& neighbours_;
+  PeerDiscovery& discovery_;
   Committer& committer_;
   std::map<Scope, Round> rounds_;
   std::map<Scope, std::size_t> missing_counts_;

@@ -29,7 +29,7 @@ std::string why_not_in_step(const OrderedChannel& channel) {
 // Of the other peers; one that boasts does not raise it, unless it is the only one.
 std::uint64_t middle_height(const PeerChannel& channel) {
   std::vector<std::uint64_t> heights;
-  for (const Neighbour& one : channel.neighbours().alive()) heights.push_back(one.status.height);
+  for (const RemotePeer& one : channel.discovery().alive()) heights.push_back(one.status.height);
   std::ranges::sort(heights);
   return heights.empty() ? 0 : heights[(heights.size() - 1) / 2];
 }

@@ -249,7 +249,7 @@ std::vector<std::string> Service::Impl::outdated_peers(const std::string& channe
   const PeerChannel* channel = peer ? peer->find(channel_id) : nullptr;
   if (!channel) return {};
   std::vector<std::string> addresses;
-  for (const Neighbour& one : channel->neighbours().alive())
+  for (const RemotePeer& one : channel->discovery().alive())
     if (one.status.protocol_version < kProtocolVersion) addresses.push_back(one.status.address);
   return addresses;
 }

@@ -27,15 +27,15 @@ struct PeerStatus {
   }
 };
 
-struct Neighbour {
+struct RemotePeer {
   IdentityPtr identity;
   PeerStatus status;
   ClientPtr client;
 };
 
-class Neighbours {
+class PeerDiscovery {
  public:
-  Neighbours(PeerParts& parts, Log log, std::function<PeerStatus()> own)
+  PeerDiscovery(PeerParts& parts, Log log, std::function<PeerStatus()> own)
       : parts_(parts), log_(std::move(log)), own_(std::move(own)) {}
 
   void set_config(ConfigPtr config);
@@ -43,7 +43,7 @@ class Neighbours {
   void probe_all(std::function<void()> then = {});
   std::string answer(const IdentityPtr& peer, const PeerStatus& told);
 
-  std::vector<Neighbour> alive() const;
+  std::vector<RemotePeer> alive() const;
   std::string signed_message(std::string data) const;
 
   // The sender and the data of another peer's message; no sender: it is refused. `shown` is the hash of the certificate
@@ -53,7 +53,7 @@ class Neighbours {
 
  private:
   struct Contact {
-    Neighbour neighbour;          // without an identity while it does not answer
+    RemotePeer remote;          // without an identity while it does not answer
     unsigned question_count = 0;  // that are open
     bool is_self = false;
     TimeMs heard_of_ms = 0;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "fabric/peer/neighbours.hpp"
+#include "fabric/peer/discovery.hpp"
 
 #include <algorithm>
 
@@ -20,20 +20,20 @@ bool is_channel_peer(const ChannelConfig& config, const IdentityPtr& identity) {
 
 }  // namespace
 
-void Neighbours::set_config(ConfigPtr config) {
+void PeerDiscovery::set_config(ConfigPtr config) {
   config_ = std::move(config);
   authorities_ = config_->tls_authorities(config_->peers);
   seeds_ = {parts_.bootstrap.begin(), parts_.bootstrap.end()};
   for (const Organisation& one : config_->peers) seeds_.insert(one.addresses.begin(), one.addresses.end());
   for (auto& [address, contact] : contacts_) {
-    IdentityPtr& known = contact.neighbour.identity;
+    IdentityPtr& known = contact.remote.identity;
     if (known) known = config_->msps->identify(known->serialized).value_or(nullptr);
     if (!is_channel_peer(*config_, known)) known = nullptr;
   }
   for (const std::string& address : seeds_) learn(address);
 }
 
-void Neighbours::learn(const std::string& address) {
+void PeerDiscovery::learn(const std::string& address) {
   if (address == parts_.address || address.size() > kAddressBytesMax ||
       (contacts_.size() >= kContactsMax && !contacts_.contains(address)))
     return;
@@ -42,7 +42,7 @@ void Neighbours::learn(const std::string& address) {
   if (is_new) probe(address, contact->second);
 }
 
-void Neighbours::probe_all(std::function<void()> then) {
+void PeerDiscovery::probe_all(std::function<void()> then) {
   const TimeMs now_ms = parts_.runtime.steady_ms();
   std::erase_if(contacts_, [&](const auto& one) {
     return one.second.question_count == 0 && !seeds_.contains(one.first) &&
@@ -64,7 +64,7 @@ void Neighbours::probe_all(std::function<void()> then) {
   count_down();
 }
 
-void Neighbours::probe(const std::string& address, Contact& contact, const std::function<void()>& then) {
+void PeerDiscovery::probe(const std::string& address, Contact& contact, const std::function<void()>& then) {
   if (contact.is_self || (!then && contact.question_count > 0)) return then ? then() : void();
   const auto end = [this, address, then](const IdentityPtr& peer, const std::string& status,
                                          const std::string& problem) {
@@ -74,7 +74,7 @@ void Neighbours::probe(const std::string& address, Contact& contact, const std::
   ++contact.question_count;
   const auto client = parts_.dialer.client(address, authorities_);
   if (!client) return end(nullptr, "", client.error().text);
-  contact.neighbour.client = *client;
+  contact.remote.client = *client;
   PeerStatus own = own_();
   own.waits = then != nullptr;
   (*client)->call(kProbePeer, signed_message(encode(own)), std::chrono::seconds(3),
@@ -86,43 +86,43 @@ void Neighbours::probe(const std::string& address, Contact& contact, const std::
                   });
 }
 
-void Neighbours::note(const std::string& address, const IdentityPtr& peer, std::string_view status,
+void PeerDiscovery::note(const std::string& address, const IdentityPtr& peer, std::string_view status,
                       const std::string& problem) {
   Contact& contact = contacts_.at(address);
   const PeerStatus told = decode<PeerStatus>(status).value_or(PeerStatus());
   --contact.question_count;
   contact.is_self = peer && peer->fingerprint == parts_.signer.identity().fingerprint && told.address == parts_.address;
   const bool is_there = peer && !contact.is_self && told.address == address;
-  if (is_there && !contact.neighbour.identity)
+  if (is_there && !contact.remote.identity)
     log_.info("the peer {} of {} is at {}", peer->name, peer->msp_id, address);
   if (!peer && contact.problem != problem) log_.warn("the peer at {} is not reached: {}", address, problem);
   contact.problem = peer ? "" : problem;
-  contact.neighbour.identity = is_there ? peer : nullptr;
-  contact.neighbour.status = told;
+  contact.remote.identity = is_there ? peer : nullptr;
+  contact.remote.status = told;
   if (peer) learn(told.address);
   for (const std::string& other : std::span(told.others).first(std::min(told.others.size(), kOthersMax))) learn(other);
 }
 
-std::string Neighbours::answer(const IdentityPtr& peer, const PeerStatus& told) {
+std::string PeerDiscovery::answer(const IdentityPtr& peer, const PeerStatus& told) {
   learn(told.address);
   if (const auto known = contacts_.find(told.address); known != contacts_.end()) {
-    Neighbour& neighbour = known->second.neighbour;
-    if (!neighbour.identity) probe(known->first, known->second);
-    else if (neighbour.identity->fingerprint == peer->fingerprint) neighbour.status = told;
+    RemotePeer& remote = known->second.remote;
+    if (!remote.identity) probe(known->first, known->second);
+    else if (remote.identity->fingerprint == peer->fingerprint) remote.status = told;
   }
   PeerStatus own = own_();
-  for (const Neighbour& one : alive()) own.others.push_back(one.status.address);
+  for (const RemotePeer& one : alive()) own.others.push_back(one.status.address);
   return signed_message(encode(own));
 }
 
-std::vector<Neighbour> Neighbours::alive() const {
-  std::vector<Neighbour> all;
+std::vector<RemotePeer> PeerDiscovery::alive() const {
+  std::vector<RemotePeer> all;
   for (const auto& [address, contact] : contacts_)
-    if (contact.neighbour.identity) all.push_back(contact.neighbour);
+    if (contact.remote.identity) all.push_back(contact.remote);
   return all;
 }
 
-std::string Neighbours::signed_message(std::string data) const {
+std::string PeerDiscovery::signed_message(std::string data) const {
   return encode(parts_.signer.envelope({.type = kPeerMessage,
                                         .timestamp = timestamp_at(wall_ms()),
                                         .channel_id = config_->id,
@@ -130,7 +130,7 @@ std::string Neighbours::signed_message(std::string data) const {
                                        std::move(data)));
 }
 
-void Neighbours::open(std::string_view message, const Hash* shown, Opened then) const {
+void PeerDiscovery::open(std::string_view message, const Hash* shown, Opened then) const {
   const auto envelope = decode<Envelope>(message);
   auto payload = envelope ? open_payload(envelope->payload) : pass(envelope);
   const bool needs_binding = shown && !parts_.dialer.certificate_hash().empty();
