@@ -107,7 +107,7 @@ void Chaincodes::install(std::string bytes, Installed then) {
 
 void Chaincodes::install_next() {
   installer_ = std::jthread([this, bytes = std::move(installs_.front().first)](const std::stop_token& stop) {
-    parts_.loop.post([this, package = store(bytes, stop)] {
+    context_.loop.post([this, package = store(bytes, stop)] {
       Installed then = std::move(installs_.front().second);
       installs_.pop_front();
       if (package) {
@@ -134,7 +134,7 @@ void Chaincodes::invoke(const std::string& package_id, Invocation invocation, Co
   const auto installed = packages_.find(package_id);
   invocation.indexes = installed == packages_.end() ? nullptr : &installed->second.indexes;
   Launch& launched = launches_[package_id];
-  const TimeMs now_ms = parts_.runtime.steady_ms();
+  const TimeMs now_ms = context_.runtime.steady_ms();
   if (launched.session && launched.session->is_open())
     return launched.session->invoke(std::move(invocation), now_ms + settings_.timeout_ms, std::move(completed));
   launched.waiting.push_back({std::move(invocation), now_ms + settings_.timeout_ms, std::move(completed)});
@@ -167,7 +167,7 @@ Result<void> Chaincodes::launch(const Package& package, Launch& into) {
                                                             own.certificate, own.key)
                                      : nullptr;
   if (!tls) return pass(tls);
-  if (!into.client) into.client = std::make_unique<net::GrpcClient>(parts_.loop, *address, *tls);
+  if (!into.client) into.client = std::make_unique<net::GrpcClient>(context_.loop, *address, *tls);
   if (package.type == kSampleType) run_sample(into.client->open(kRegister), into.secret_name);
   else dial(package, into);
   return {};
@@ -199,7 +199,7 @@ void Chaincodes::serve(const GrpcStreamPtr& stream, const std::string& dialled_f
       return stream->finish({GrpcCode::permission_denied,
                              "this peer has not started it, and [chaincode] development is off in fabric.ini"});
     if (!is_dialled) state->package_id = own == launches_.end() ? name : own->first;
-    begin_session(state->package_id, state->session = std::make_shared<Session>(parts_, stream));
+    begin_session(state->package_id, state->session = std::make_shared<Session>(context_, stream));
   };
   stream->on_end = [this, state, is_dialled = !dialled_for.empty()](const GrpcStatus& status) {
     if (state->package_id.empty()) return;
@@ -212,7 +212,7 @@ void Chaincodes::serve(const GrpcStreamPtr& stream, const std::string& dialled_f
       if (launched.waiting.empty()) retire_process(launched);
     }
     if (state->session) state->session->end();
-    else if (parts_.runtime.steady_ms() - launched.began_ms > kDialPatienceMs)
+    else if (context_.runtime.steady_ms() - launched.began_ms > kDialPatienceMs)
       give_up(state->package_id, fmt::format("its service at {} does not answer: {}",
                                              net::to_text(launched.client->address()), status.message));
   };
@@ -238,7 +238,7 @@ void Chaincodes::give_up(const std::string& package_id, const std::string& why) 
 // A failing chaincode may close its stream before it prints the cause, so it gets time to exit before it is killed.
 void Chaincodes::retire_process(Launch& launch) {
   if (!launch.process) return;
-  exiting_.push_back({std::move(*launch.process), parts_.runtime.steady_ms() + kExitTimeoutMs});
+  exiting_.push_back({std::move(*launch.process), context_.runtime.steady_ms() + kExitTimeoutMs});
   launch.process.reset();
 }
 
@@ -255,7 +255,7 @@ void Chaincodes::stop_unused(const std::set<std::string>& used) {
 }
 
 void Chaincodes::tick() {
-  const TimeMs now_ms = parts_.runtime.steady_ms();
+  const TimeMs now_ms = context_.runtime.steady_ms();
   exiting_.remove_if([now_ms](const Exiting& one) { return one.kill_at_ms <= now_ms || one.process.has_ended(); });
   for (auto& [id, launched] : launches_) {
     if (const auto session = launched.session) session->expire(now_ms);

@@ -28,8 +28,8 @@ struct ChaincodeSettings {
 
 class Chaincodes {
  public:
-  Chaincodes(ChaincodeSettings settings, SessionParts parts, Log log)
-      : settings_(std::move(settings)), parts_(std::move(parts)), log_(std::move(log)) {}
+  Chaincodes(ChaincodeSettings settings, SessionContext context, Log log)
+      : settings_(std::move(settings)), context_(std::move(context)), log_(std::move(log)) {}
 
   void load();  // a package that cannot be read is logged
   void tick();
@@ -79,7 +79,7 @@ class Chaincodes {
   void retire_process(Launch& launch);
 
   const ChaincodeSettings settings_;
-  const SessionParts parts_;
+  const SessionContext context_;
   const Log log_;
   std::map<std::string, Package> packages_;
   std::map<std::string, Launch> launches_;

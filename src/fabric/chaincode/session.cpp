@@ -15,7 +15,7 @@ std::unexpected<Error> broken_off(std::string_view why) { return fail(Code::unre
 
 }  // namespace
 
-Session::Session(const SessionParts& parts, GrpcStreamPtr stream) : parts_(parts), stream_(std::move(stream)) {
+Session::Session(const SessionContext& context, GrpcStreamPtr stream) : context_(context), stream_(std::move(stream)) {
   stream_->send(encode(ShimMessage{ShimType::registered}));
   stream_->send(encode(ShimMessage{ShimType::ready, encode(ShimAbilities{true, kBatchMax, true, kBatchMax})}));
 }
@@ -87,13 +87,13 @@ void Session::query(const Key& key, const RunningPtr& running, std::string_view 
     reply(pass(arguments));
     return;
   }
-  parts_.queries.post([&parts = parts_, running = running, view = running->invocation.simulation->view(), page = *page,
+  context_.queries.post([&context = context_, running = running, view = running->invocation.simulation->view(), page = *page,
                        arguments = std::move(*arguments), reply = std::move(reply)]() mutable {
     const auto is_late = [&] {
-      return parts.stop.stop_requested() || parts.runtime.steady_ms() > running->deadline_ms;
+      return context.stop.stop_requested() || context.runtime.steady_ms() > running->deadline_ms;
     };
     auto found = run_query(*view, arguments, is_late);
-    parts.loop.post([running = std::move(running), scope = arguments.scope, page, found = std::move(found),
+    context.loop.post([running = std::move(running), scope = arguments.scope, page, found = std::move(found),
                      reply = std::move(reply)]() mutable {
       if (found) reply(running->requests.finish_rich_query(scope, page, std::move(*found)));
       else reply(pass(found));
@@ -106,7 +106,7 @@ void Session::call_other(const Key& key, const RunningPtr& running, std::string_
   auto spec = decode<ChaincodeSpec>(payload);
   if (!spec || !spec->id || !spec->input)
     return reply(fail(Code::bad_request, "it names no chaincode or no arguments"));
-  parts_.invoke(
+  context_.invoke(
       running->invocation, spec->id->name, std::move(*spec->input),
       [key, reply = std::move(reply)](Result<Completion> ended) mutable {
         if (!ended && ended.error().code == Code::execution_failed)

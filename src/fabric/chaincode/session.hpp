@@ -13,7 +13,7 @@
 
 namespace hanse::fabric {
 
-struct SessionParts {
+struct SessionContext {
   net::IoLoop& loop;
   node::Runtime& runtime;
   node::Jobs& queries;
@@ -24,7 +24,7 @@ struct SessionParts {
 
 class Session : public std::enable_shared_from_this<Session> {
  public:
-  Session(const SessionParts& parts, GrpcStreamPtr stream);  // tells the chaincode that it is registered
+  Session(const SessionContext& context, GrpcStreamPtr stream);  // tells the chaincode that it is registered
 
   bool is_open() const { return stream_->is_open(); }
   bool is_idle() const { return running_.empty(); }
@@ -52,7 +52,7 @@ class Session : public std::enable_shared_from_this<Session> {
   void query(const Key& key, const RunningPtr& running, std::string_view payload);
   void call_other(const Key& key, const RunningPtr& running, std::string_view payload);
 
-  const SessionParts& parts_;
+  const SessionContext& context_;
   const GrpcStreamPtr stream_;
   std::unordered_map<Key, RunningPtr, boost::hash<Key>> running_;
 };

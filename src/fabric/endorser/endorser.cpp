@@ -100,7 +100,7 @@ Result<void> check_init(const Invocation& invocation) {
 
 Endorser::Endorser(Peer& peer)
     : peer_(peer),
-      received_(peer.parts().around.metrics.counter("endorser_proposals_received",
+      received_(peer.context().around.metrics.counter("endorser_proposals_received",
                                                     "Proposals that this Fabric peer was sent.")) {}
 
 net::GrpcMethods Endorser::methods() {
@@ -129,7 +129,7 @@ void Endorser::serve(const GrpcStreamPtr& stream, SignedProposal proposal, std::
 }
 
 void Endorser::process(const ProposalPtr& proposal, std::uint64_t height, Endorsed then) {
-  const Surroundings& around = peer_.parts().around;
+  const Surroundings& around = peer_.context().around;
   const std::string& channel_id = proposal->channel.channel_id;
   received_.add();
   PeerChannel* const channel = peer_.find(channel_id);
@@ -159,7 +159,7 @@ void Endorser::process(const ProposalPtr& proposal, std::uint64_t height, Endors
       msps, proposal->signer.creator, {sent.proposal}, sent.signature,
       [this, proposal, channel, config, &msps, height, name = std::move(*name),
        then = std::move(counted)](const IdentityPtr& creator) mutable {
-        if (const auto good = check_creator(*proposal, msps, creator, peer_.parts().around.log); !good)
+        if (const auto good = check_creator(*proposal, msps, creator, peer_.context().around.log); !good)
           return then(pass(good));
         Invocation invocation{{}, nullptr, proposal, creator, std::move(name), *proposal->spec->input};
         if (!channel) return run(std::move(invocation), std::move(then));
@@ -175,7 +175,7 @@ void Endorser::process(const ProposalPtr& proposal, std::uint64_t height, Endors
 
 void Endorser::run(Invocation invocation, Endorsed then) {
   if (!is_system_chaincode(invocation.chaincode))
-    if (const auto package = package_for(invocation, peer_.parts().chaincodes); !package)
+    if (const auto package = package_for(invocation, peer_.context().chaincodes); !package)
       return then(failure(
           fmt::format("make sure the chaincode {:.200} has been successfully defined on channel {} and try again: {}",
                       printable(invocation.chaincode), invocation.proposal->channel.channel_id, package.error().text)));
@@ -196,7 +196,7 @@ void Endorser::run(Invocation invocation, Endorsed then) {
 void Endorser::invoke(Invocation invocation, Completed completed) {
   if (is_system_chaincode(invocation.chaincode))
     return invoke_system_chaincode(peer_, invocation, std::move(completed));
-  Chaincodes& chaincodes = peer_.parts().chaincodes;
+  Chaincodes& chaincodes = peer_.context().chaincodes;
   const auto package = package_for(invocation, chaincodes);
   const auto may = package ? check_init(invocation)
                            : within(fmt::format("[channel {}] failed to get chaincode container info for {:.200}",
@@ -251,11 +251,11 @@ void Endorser::endorse(const Invocation& invocation, Completion completion, Endo
   if (invocation.simulation && invocation.chaincode != "qscc" && invocation.chaincode != "cscc")
     response.interest = std::move(simulated->interest);
   if (status >= kFailed) return then(std::move(response));
-  const PeerParts& parts = peer_.parts();
-  const Identity& own = parts.signer.identity();
+  const PeerContext& context = peer_.context();
+  const Identity& own = context.signer.identity();
   response.version = 1;
-  response.endorsement = {own.serialized, parts.signer.sign({response.payload, own.serialized})};
-  parts.around.signatures.cache().add({own, {response.payload, own.serialized}, response.endorsement->signature});
+  response.endorsement = {own.serialized, context.signer.sign({response.payload, own.serialized})};
+  context.around.signatures.cache().add({own, {response.payload, own.serialized}, response.endorsement->signature});
   if (simulated->private_values.empty()) return then(std::move(response));
   peer_.find(invocation.channel.config->id)
       ->private_data()

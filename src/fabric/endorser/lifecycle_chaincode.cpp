@@ -36,7 +36,7 @@ InstalledChaincode with_references(const Peer& peer, const Package& package) {
 }
 
 Result<std::string> query_packages(const Peer& peer, std::string_view function, const std::string& package_id) {
-  const Chaincodes& chaincodes = peer.parts().chaincodes;
+  const Chaincodes& chaincodes = peer.context().chaincodes;
   if (function == "QueryInstalledChaincodes") {
     InstalledChaincodes all;
     for (const auto& [id, package] : chaincodes.packages()) all.chaincodes.push_back(with_references(peer, package));
@@ -56,7 +56,7 @@ Result<std::string> query_packages(const Peer& peer, std::string_view function, 
 Result<std::string> call_in_channel(const Peer& peer, const Invocation& invocation, LifecycleFunction& function) {
   if (!invocation.simulation) return fail(Code::bad_request, "the proposal names no channel");
   LifecycleRecords records(*invocation.simulation);
-  auto result = function({invocation.channel, records, peer.parts().msp_id(), invocation.input.args[1]});
+  auto result = function({invocation.channel, records, peer.context().msp_id(), invocation.input.args[1]});
   if (!records.status()) return fail(Code::io, "{}", records.status().error().text);
   return result;
 }
@@ -86,7 +86,7 @@ void call_lifecycle(Peer& peer, const Invocation& invocation, std::move_only_fun
   auto argument = decode<TextValue>(args[1]);
   if (!argument) return end(within("could not decode input arg for " + args[0], argument.error()));
   if (function->name != "InstallChaincode") return end(query_packages(peer, function->name, argument->text));
-  peer.parts().chaincodes.install(std::move(argument->text),
+  peer.context().chaincodes.install(std::move(argument->text),
                                   [&peer, end = std::move(end)](const Result<Package>& package) mutable {
                                     if (!package) return end(fail(Code::bad_request, "{}", package.error().text));
                                     for (const auto& [id, channel] : peer.channels()) channel->on_packages_changed();

@@ -37,7 +37,7 @@ Result<std::string> signed_statement(const Peer& peer, const PeerChannel& channe
   const std::string statement =
       abi_encoded({hash_of(decode<Block>(*genesis)->header), tx_id, place->version.block, (*outcome)->commit_hash,
                    tx.chaincode, action.response.value_or(Response()).payload, event.name, event.payload});
-  const Signer& own = peer.parts().signer;
+  const Signer& own = peer.context().signer;
   return encode(SignedStatement{statement, {own.identity().serialized, own.sign({statement})}, tx.chaincode});
 }
 

@@ -121,7 +121,7 @@ Result<void> check_local(const Peer& peer, const Invocation& invocation, Role ro
     return refuse(
         "Failed deserializing proposal creator during channelless check policy with policy [{}]: [expected MSP ID {}, "
         "received {}]",
-        policy, peer.parts().msp_id(), decode<SerializedIdentity>(invocation.proposal->signer.creator)->msp_id);
+        policy, peer.context().msp_id(), decode<SerializedIdentity>(invocation.proposal->signer.creator)->msp_id);
   if ((*own)->has(role)) return {};
   return refuse(
       "Failed verifying that proposal's creator satisfies local MSP principal during channelless check policy with "

@@ -73,9 +73,9 @@ PeerResponse from_remote_peer(const net::GrpcAnswer& answer) {
 // One call. The callbacks of its pending requests share ownership of it.
 class PlannerHost : public std::enable_shared_from_this<PlannerHost> {
  public:
-  PlannerHost(const PeerParts& parts, Endorser& endorser, PeerChannel& channel, GrpcStreamPtr stream,
+  PlannerHost(const PeerContext& context, Endorser& endorser, PeerChannel& channel, GrpcStreamPtr stream,
               ProposalPtr proposal, Planner::Request request, std::size_t rotation)
-      : parts_(parts),
+      : context_(context),
         endorser_(endorser),
         channel_(channel),
         stream_(std::move(stream)),
@@ -89,7 +89,7 @@ class PlannerHost : public std::enable_shared_from_this<PlannerHost> {
     if (!all.empty()) std::ranges::rotate(all, all.begin() + static_cast<std::ptrdiff_t>(rotation_ % all.size()));
     std::ranges::stable_partition(
         all, [&](const RemotePeer& one) { return one.status.height >= channel_.earlier_height(); });
-    if (const auto own = channel_.config()->msps->identify(parts_.signer.identity().serialized))
+    if (const auto own = channel_.config()->msps->identify(context_.signer.identity().serialized))
       all.insert(all.begin(), {*own, channel_.status()});
     Planner::PeersFound found;
     for (auto& [identity, status, client] : all) {
@@ -112,7 +112,7 @@ class PlannerHost : public std::enable_shared_from_this<PlannerHost> {
   void perform(const Planner::SendProposal& send) {
     if (const ClientPtr client = clients_.at(send.address)) {
       client->call(kEndorseAtHeight, encode(ProposalAtHeight{proposal_->signed_proposal, channel_.height()}),
-                   endorsement_timeout(parts_.chaincodes),
+                   endorsement_timeout(context_.chaincodes),
                    [self = shared_from_this(), peer = send.peer](const net::GrpcAnswer& answer) {
                      self->step(Planner::Responded{peer, from_remote_peer(answer)});
                    });
@@ -127,7 +127,7 @@ class PlannerHost : public std::enable_shared_from_this<PlannerHost> {
   // This also caches the signature, so validation at this peer need not verify it again.
   void perform(const Planner::Verify& verify) {
     const auto& [endorser, signature] = verify.endorsement;
-    parts_.around.signatures.check(*channel_.config()->msps, endorser, {verify.payload, endorser}, signature,
+    context_.around.signatures.check(*channel_.config()->msps, endorser, {verify.payload, endorser}, signature,
                                    [self = shared_from_this(), peer = verify.peer](IdentityPtr signer) {
                                      self->step(Planner::Verified{peer, std::move(signer)});
                                    });
@@ -147,7 +147,7 @@ class PlannerHost : public std::enable_shared_from_this<PlannerHost> {
     stream_->finish(error_status(failure.code, failure.message, failure.details, stream_->status_bytes_max()));
   }
 
-  const PeerParts& parts_;
+  const PeerContext& context_;
   Endorser& endorser_;
   PeerChannel& channel_;
   const GrpcStreamPtr stream_;
@@ -179,11 +179,11 @@ void Gateway::endorse(const GrpcStreamPtr& stream, ProposalRequest request, bool
                      printable(opened->channel.channel_id))});
   Planner::Request call{.channel_id = channel->config()->id,
                         .chaincode = opened->spec && opened->spec->id ? opened->spec->id->name : "",
-                        .own_msp_id = peer_.parts().msp_id(),
+                        .own_msp_id = peer_.context().msp_id(),
                         .organisations = std::move(request.organisations),
                         .has_transient = opened->has_transient,
                         .only_evaluates = only_evaluates};
-  std::make_shared<PlannerHost>(peer_.parts(), endorser_, *channel, stream,
+  std::make_shared<PlannerHost>(peer_.context(), endorser_, *channel, stream,
                                 std::make_shared<const OpenedProposal>(std::move(*opened)), std::move(call), turn_++)
       ->report_peers();
 }

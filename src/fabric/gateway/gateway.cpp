@@ -106,7 +106,7 @@ void Gateway::submit(const GrpcStreamPtr& stream, SubmitRequest request) {
   if (!left.empty()) std::ranges::rotate(left, left.begin() + static_cast<std::ptrdiff_t>(turn_++ % left.size()));
   if (config.consensus != ConsensusKind::raft)
     submission->lacking += faulty_weight_max(config.consensus, config.consenters.size());
-  if (peer_.parts().own_orderer(config.id)) left.push_back({});
+  if (peer_.context().own_orderer(config.id)) left.push_back({});
   submit_to_next(submission);
 }
 
@@ -131,7 +131,7 @@ void Gateway::submit_to_next(const std::shared_ptr<Submission>& submission) {
   };
   if (is_own) return to_own_orderer_(submission->envelope, std::move(then));
   const auto client =
-      peer_.parts().dialer.client(orderer.address, submission->config->tls_authorities(submission->config->orderers));
+      peer_.context().dialer.client(orderer.address, submission->config->tls_authorities(submission->config->orderers));
   if (client) broadcast_to(**client, submission->envelope, std::move(then));
   else then({Status::service_unavailable, client.error().text});
 }
@@ -143,7 +143,7 @@ void Gateway::authorise(const GrpcStreamPtr& stream, const SignedRequest& reques
   if (!channel)
     return stream->finish({GrpcCode::permission_denied,
                            fmt::format("Failed to get policy manager for channel [{:.300}]", printable(channel_id))});
-  peer_.parts().around.signatures.check(
+  peer_.context().around.signatures.check(
       *channel->config()->msps, identity, {request.request}, request.signature,
       [stream, channel, resource, then = std::move(then)](const IdentityPtr& signer) mutable {
         const auto may = channel->config()->check_access(resource, kReaders, signer);
@@ -182,7 +182,7 @@ void Gateway::chaincode_events(const GrpcStreamPtr& stream, const SignedRequest&
               const std::uint64_t first = after                   ? after->version.block
                                           : asked.start.specified ? asked.start.specified->number
                                                                   : channel.height();
-              feed(peer_.parts().around.loop, stream, channel,
+              feed(peer_.context().around.loop, stream, channel,
                    [events = EventFeed{channel, *stream, channel.config(), asked, first}]() mutable {
                      return events.send_next();
                    });

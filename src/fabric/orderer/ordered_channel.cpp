@@ -16,14 +16,14 @@ constexpr TimeMs kHangsAfterMs = 8'000;  // consenters tell how far they are als
 
 }  // namespace
 
-OrderedChannel::OrderedChannel(OrdererParts& parts, std::string id)
-    : parts_(parts),
+OrderedChannel::OrderedChannel(OrdererContext& context, std::string id)
+    : context_(context),
       id_(std::move(id)),
-      log_(parts.around.log.with("orderer", id_)),
-      clock_(parts.runtime.steady_ms(), parts.runtime.wall_ms()) {}
+      log_(context.around.log.with("orderer", id_)),
+      clock_(context.runtime.steady_ms(), context.runtime.wall_ms()) {}
 
 Result<void> OrderedChannel::open(const Block* joined_with) {
-  auto store = open_channel_store(parts_.folder, id_);
+  auto store = open_channel_store(context_.folder, id_);
   if (!store) return pass(store);
   store_ = std::move(*store);
   kv::WriteBatch batch;
@@ -39,7 +39,7 @@ Result<void> OrderedChannel::open(const Block* joined_with) {
   joined_with_ = *block;
   joined_config_ = *config;
   if (!*has_begun && block->header.number > 0) return {};
-  const auto begun = *has_begun ? Result<void>() : OrderedBlocks::begin(*store_, *block, parts_.runtime.wall_ms());
+  const auto begun = *has_begun ? Result<void>() : OrderedBlocks::begin(*store_, *block, context_.runtime.wall_ms());
   return begun ? start_consenter() : begun;
 }
 
@@ -47,15 +47,15 @@ Result<void> OrderedChannel::start_consenter() {
   const ConsenterRoutes routes{
       [this](const std::optional<NodeId>& to, BytesView message) { links_->send(to, message); },
       [this](SyncPoint point) { syncs_->push_answer(SyncPoint(point)); }, [this] { wake_followers(); }};
-  auto opened = Consenter::open(*store_, parts_.keys, parts_.around.signatures.cache(), {}, routes, log_);
+  auto opened = Consenter::open(*store_, context_.keys, context_.around.signatures.cache(), {}, routes, log_);
   if (!opened) return pass(opened);
   consenter_ = std::move(*opened);
-  links_.emplace(parts_.dialer, log_, [this](const NodeId& peer, bool is_connected) {
-    if (is_connected) heard_ms_[peer] = parts_.runtime.steady_ms();
+  links_.emplace(context_.dialer, log_, [this](const NodeId& peer, bool is_connected) {
+    if (is_connected) heard_ms_[peer] = context_.runtime.steady_ms();
     consenter_->on_peer(peer, is_connected);
   });
-  syncs_.emplace(0).start(parts_.runtime, node::StrandKind::sync, [this] { return sync_turn(); });
-  had_quorum_ms_ = parts_.runtime.steady_ms();
+  syncs_.emplace(0).start(context_.runtime, node::StrandKind::sync, [this] { return sync_turn(); });
+  had_quorum_ms_ = context_.runtime.steady_ms();
   log_.info("the channel has {} block(s), and is ordered by {}", height(), config()->consensus_in_words());
   consenter_->start();
   tick();
@@ -83,14 +83,14 @@ void OrderedChannel::fail_with(const Error& error) {
     log_.error("the channel stops, and is tried again: {}", error.text);
   is_disk_failing_ = error.code == Code::io;
   close();
-  due_ms_ = parts_.runtime.steady_ms() + kOpenAgainMs;
+  due_ms_ = context_.runtime.steady_ms() + kOpenAgainMs;
 }
 
 std::chrono::milliseconds OrderedChannel::sync_turn() {
   std::vector<SyncPoint> points;
   syncs_->take_all(points);
   if (points.empty()) return node::kUntilWoken;
-  parts_.around.loop.post(
+  context_.around.loop.post(
       [weak = weak_from_this(), life = life_, point = points.back(), synced = store_->write({}, true)] {
         const auto self = weak.lock();
         if (self && self->life_ == life) synced ? self->consenter_->on_synced(point) : self->fail_with(synced.error());
@@ -99,7 +99,7 @@ std::chrono::milliseconds OrderedChannel::sync_turn() {
 }
 
 void OrderedChannel::tick() {
-  const TimeMs steady_ms = parts_.runtime.steady_ms();
+  const TimeMs steady_ms = context_.runtime.steady_ms();
   if (!consenter_) {
     if (steady_ms < due_ms_) return;
     due_ms_ = steady_ms + kAskAgainMs;
@@ -122,16 +122,16 @@ void OrderedChannel::tick() {
   links_->keep(configs, consenter_->self(), steady_ms);
   if (links_->connected_count() + 1 >= quorum_weight(config()->consensus, config()->consenters.size()))
     had_quorum_ms_ = steady_ms;
-  const TimeMs now_ms = clock_.now(steady_ms, parts_.runtime.wall_ms());
+  const TimeMs now_ms = clock_.now(steady_ms, context_.runtime.wall_ms());
   consenter_->on_tick(now_ms, clock_.overshoot());
 }
 
 void OrderedChannel::ask_for_genesis() {
   const auto& consenters = joined_config_->consenters;
   const std::string& address = consenters[genesis_tries_++ % consenters.size()].address;
-  const auto client = parts_.dialer.client(address, joined_config_->tls_authorities(joined_config_->orderers));
+  const auto client = context_.dialer.client(address, joined_config_->tls_authorities(joined_config_->orderers));
   if (!client) return void(failure_ = client.error().text);
-  const Envelope seek = seek_envelope(parts_.keys.identity, id_, parts_.dialer.certificate_hash(), seek_blocks(0, 0));
+  const Envelope seek = seek_envelope(context_.keys.identity, id_, context_.dialer.certificate_hash(), seek_blocks(0, 0));
   (*client)->call(kOrdererDeliver, encode(seek), std::chrono::seconds(10),
                   [weak = weak_from_this(), life = life_, address](const net::GrpcAnswer& answer) {
                     const auto self = weak.lock();
@@ -144,7 +144,7 @@ void OrderedChannel::ask_for_genesis() {
                       return void(self->failure_ = fmt::format(
                                       "{} does not give block 0: {}", address,
                                       response ? name_of(response->status.value_or(Status())) : response.error().text));
-                    auto begun = OrderedBlocks::begin(*self->store_, *genesis, self->parts_.runtime.wall_ms());
+                    auto begun = OrderedBlocks::begin(*self->store_, *genesis, self->context_.runtime.wall_ms());
                     if (begun) begun = self->start_consenter();
                     if (!begun) self->fail_with(begun.error());
                   });
@@ -161,19 +161,19 @@ Result<Block> OrderedChannel::opened_block(std::uint64_t number) const {
 
 bool OrderedChannel::has_heard(const NodeId& consenter) const {
   const auto heard = heard_ms_.find(consenter);
-  return heard != heard_ms_.end() && parts_.runtime.steady_ms() - heard->second < kHangsAfterMs;
+  return heard != heard_ms_.end() && context_.runtime.steady_ms() - heard->second < kHangsAfterMs;
 }
 
 // Other consenters know it by that alone.
 bool OrderedChannel::has_named_tls_key() const {
   const auto& consenters = config()->consenters;
   return consenters.size() == 1 ||
-         std::ranges::count(consenters, parts_.keys.tls.identity().key_id, &ConsenterEntry::tls_key) > 0;
+         std::ranges::count(consenters, context_.keys.tls.identity().key_id, &ConsenterEntry::tls_key) > 0;
 }
 
 bool OrderedChannel::is_ordering() const {
-  return consenter_ && !joined_config_ && parts_.runtime.steady_ms() - had_quorum_ms_ < kNoQuorumPatienceMs &&
-         parts_.keys.votes_in(*config()) && has_named_tls_key();
+  return consenter_ && !joined_config_ && context_.runtime.steady_ms() - had_quorum_ms_ < kNoQuorumPatienceMs &&
+         context_.keys.votes_in(*config()) && has_named_tls_key();
 }
 
 std::vector<NodeId> OrderedChannel::voters() const {
@@ -190,10 +190,10 @@ std::vector<NodeId> OrderedChannel::voters() const {
 }
 
 std::vector<std::string> OrderedChannel::outdated_nodes(const ChannelConfig& next) const {
-  std::vector<std::string> addresses = parts_.outdated_peers(id_);
+  std::vector<std::string> addresses = context_.outdated_peers(id_);
   for (const ConsenterEntry& one : next.consenters) {
     // An older version does not order with a TLS key that is not P-256.
-    if (is_hashed_key_id(one.tls_key) || one.tls_key == parts_.keys.tls.identity().key_id) continue;
+    if (is_hashed_key_id(one.tls_key) || one.tls_key == context_.keys.tls.identity().key_id) continue;
     if (!links_ || links_->protocol_version(one.vote_key) < kProtocolVersion) addresses.push_back(one.address);
   }
   return addresses;
@@ -202,7 +202,7 @@ std::vector<std::string> OrderedChannel::outdated_nodes(const ChannelConfig& nex
 OrderingStatus OrderedChannel::status() const {
   const ConfigPtr known = joined_config_ ? joined_config_ : config();
   if (!known) return {"other", "failed", failure_, is_disk_failing_};
-  const bool is_consenter = parts_.keys.votes_in(*known);
+  const bool is_consenter = context_.keys.votes_in(*known);
   const std::string relation = is_consenter ? "consenter" : "follower";
   if (!store_) return {relation, "failed", failure_, is_disk_failing_};
   if (!is_consenter)
@@ -221,7 +221,7 @@ OrderingStatus OrderedChannel::status() const {
 void OrderedChannel::submit(Consenter::Submission submission) {
   submissions_.push_back(std::move(submission));
   if (submissions_.size() > 1) return;
-  parts_.around.loop.post([self = shared_from_this()] {
+  context_.around.loop.post([self = shared_from_this()] {
     auto all = std::exchange(self->submissions_, {});
     if (self->is_ordering()) return self->consenter_->submit(std::move(all));
     const OrderingStatus status = self->status();
@@ -239,13 +239,13 @@ void OrderedChannel::take_link(const GrpcStreamPtr& stream) {
   std::erase_if(incoming_, [](const auto& one) { return one.expired(); });
   incoming_.push_back(stream);
   stream->send(encode(NumberValue{kProtocolVersion}));
-  parts_.around.loop.post([weak = weak_from_this(), stream] {
+  context_.around.loop.post([weak = weak_from_this(), stream] {
     if (!stream->is_open()) return;
     stream->on_message = [weak, stream](const std::string& message) {
       const auto self = weak.lock();
       const auto sender = self && self->links_ ? self->links_->consenter_with(stream->peer()) : std::nullopt;
       if (!sender) return stream->finish({GrpcCode::permission_denied, "it knows this orderer as a consenter no more"});
-      self->heard_ms_[*sender] = self->parts_.runtime.steady_ms();
+      self->heard_ms_[*sender] = self->context_.runtime.steady_ms();
       self->consenter_->on_message(*sender, as_bytes(message));
     };
   });

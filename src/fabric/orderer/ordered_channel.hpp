@@ -14,7 +14,7 @@
 
 namespace hanse::fabric {
 
-struct OrdererParts {
+struct OrdererContext {
   const Surroundings& around;
   node::Runtime& runtime;
   Dialer& dialer;
@@ -34,7 +34,7 @@ struct OrderingStatus {
 
 class OrderedChannel final : public BlockSource, public std::enable_shared_from_this<OrderedChannel> {
  public:
-  OrderedChannel(OrdererParts& parts, std::string id);
+  OrderedChannel(OrdererContext& context, std::string id);
   ~OrderedChannel() override { close(); }
 
   Result<void> open(const Block* joined_with);  // null: it has joined before
@@ -68,7 +68,7 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   void fail_with(const Error& error);
   std::chrono::milliseconds sync_turn();
 
-  OrdererParts& parts_;
+  OrdererContext& context_;
   const std::string id_;
   const Log log_;
   node::NodeClock clock_;

@@ -56,7 +56,7 @@ Orderer::~Orderer() {
 }
 
 void Orderer::start() {
-  for (const std::string& id : channels_in(parts_.folder)) channels_[id] = std::make_shared<OrderedChannel>(parts_, id);
+  for (const std::string& id : channels_in(context_.folder)) channels_[id] = std::make_shared<OrderedChannel>(context_, id);
   tick();
 }
 
@@ -67,7 +67,7 @@ void Orderer::tick() {
     waiting_count_ += channel->waiting_count();
   }
   is_ticking_ = !channels_.empty();
-  if (is_ticking_) parts_.around.loop.after(kTickEvery, [this] { tick(); });
+  if (is_ticking_) context_.around.loop.after(kTickEvery, [this] { tick(); });
 }
 
 Result<void> Orderer::join(const Block& config_block) {
@@ -76,10 +76,10 @@ Result<void> Orderer::join(const Block& config_block) {
   const std::string& id = (*config)->id;
   if (channels_.contains(id)) return fail(Code::in_use, "channel already exists");
   if (config_block.metadata.slots.empty()) return fail(Code::bad_config, "invalid block: does not have metadata");
-  const auto channel = std::make_shared<OrderedChannel>(parts_, id);
+  const auto channel = std::make_shared<OrderedChannel>(context_, id);
   if (auto opened = channel->open(&config_block); !opened) {
     channel->close();
-    std::ignore = remove_channel_store(parts_.folder, id);
+    std::ignore = remove_channel_store(context_.folder, id);
     return opened;
   }
   channels_[id] = channel;
@@ -91,8 +91,8 @@ Result<void> Orderer::remove(const std::string& channel_id) {
   const auto channel = channels_.extract(channel_id);
   if (!channel) return fail(Code::not_found, "channel does not exist");
   channel.mapped()->close();
-  parts_.around.log.with("orderer", channel_id).info("the channel is removed");
-  return remove_channel_store(parts_.folder, channel_id);
+  context_.around.log.with("orderer", channel_id).info("the channel is removed");
+  return remove_channel_store(context_.folder, channel_id);
 }
 
 std::shared_ptr<OrderedChannel> Orderer::find(const std::string& channel_id) const {
@@ -116,14 +116,14 @@ Result<std::string> Orderer::admit(const ChannelConfig& config, const Envelope& 
     return may ? Result<std::string>(encode(envelope)) : pass(may);
   }
   if (!may) return within("config update for existing channel did not pass initial checks", may.error());
-  const auto next = apply_update(config, envelope, parts_.around.signatures.cache());
+  const auto next = apply_update(config, envelope, context_.around.signatures.cache());
   const auto admissible = next ? check_update_admission(config, **next, wall_ms()) : pass(next);
   if (!admissible)
     return fail(Code::bad_request, "error applying config update to existing channel '{}': {}", config.id,
                 admissible.error().text);
   if (const auto supported = check_node_versions(find(config.id).get(), config, **next); !supported)
     return pass(supported);
-  const Signer& own = parts_.keys.identity;
+  const Signer& own = context_.keys.identity;
   const Envelope made = own.envelope({HeaderType::config, 0, timestamp_at(wall_ms()), config.id},
                                      encode(ConfigEnvelope{(*next)->tree, envelope}));
   if (const auto fits = check_writer(config, made, config.msps->identify(own.identity().serialized).value_or(nullptr));
@@ -142,7 +142,7 @@ void Orderer::broadcast(Envelope envelope, std::move_only_function<void(Broadcas
     return reply(
         {Status::service_unavailable, "the channel does not run at this orderer: " + channel->status().problem});
   const auto opened = std::make_shared<std::pair<Envelope, OpenedPayload>>(std::move(envelope), std::move(*payload));
-  parts_.around.signatures.check(
+  context_.around.signatures.check(
       *config->msps, opened->second.signer.creator, {opened->first.payload}, opened->first.signature,
       [this, channel, config, opened, reply = std::move(reply)](const IdentityPtr& writer) mutable {
         auto admitted = admit(*config, opened->first, opened->second, writer);
@@ -191,14 +191,14 @@ void Orderer::serve_voters(const GrpcStreamPtr& stream, const std::string& reque
     stream->finish({GrpcCode::not_found, "the channel does not run at this orderer"});
     return;
   }
-  const IdentityPtr reader = signer_of(*config, parts_.around.signatures.cache(), payload->signer.creator,
+  const IdentityPtr reader = signer_of(*config, context_.around.signatures.cache(), payload->signer.creator,
                                        {envelope->payload}, envelope->signature);
-  if (!reader || reader->has_expired(wall_ms()) || !parts_.around.is_timely(payload->channel) ||
+  if (!reader || reader->has_expired(wall_ms()) || !context_.around.is_timely(payload->channel) ||
       !config->check("/Channel/Readers", reader)) {
     stream->finish({GrpcCode::permission_denied, "the client may not read the channel, or the clocks differ"});
     return;
   }
-  VotersResponse response{.identity = parts_.keys.identity.identity().serialized};
+  VotersResponse response{.identity = context_.keys.identity.identity().serialized};
   for (const NodeId& voter : channel->voters()) response.vote_keys.emplace_back(as_text(voter));
   net::answer(*stream, encode(response));
 }
@@ -215,8 +215,8 @@ net::GrpcMethods Orderer::methods() {
     return config.check(config.is_in_maintenance ? "/Channel/Orderer/Readers" : "/Channel/Readers", reader);
   };
   return {{kBroadcast, [this](const GrpcStreamPtr& stream) { serve_broadcast(stream); }},
-          {kOrdererDeliver, deliver_method(parts_.around, {[this](const std::string& id) { return find(id); }, admits,
-                                                           nullptr, parts_.requires_client_auth})},
+          {kOrdererDeliver, deliver_method(context_.around, {[this](const std::string& id) { return find(id); }, admits,
+                                                           nullptr, context_.requires_client_auth})},
           {kGetVoters, net::with_request(std::bind_front(&Orderer::serve_voters, this))},
           {kStep, serve_step}};
 }

@@ -12,7 +12,7 @@ class Orderer {
  public:
   using Channels = std::map<std::string, std::shared_ptr<OrderedChannel>>;
 
-  explicit Orderer(OrdererParts parts) : parts_(std::move(parts)) {}
+  explicit Orderer(OrdererContext context) : context_(std::move(context)) {}
   ~Orderer();
 
   void start();  // a channel that does not open is tried again, and holds up no other
@@ -23,7 +23,7 @@ class Orderer {
   std::shared_ptr<OrderedChannel> find(const std::string& channel_id) const;
   const Channels& channels() const { return channels_; }
   std::size_t waiting_count() const { return waiting_count_; }  // envelopes in no block, at the last tick
-  const OrdererKeys& keys() const { return parts_.keys; }
+  const OrdererKeys& keys() const { return context_.keys; }
 
   void broadcast(Envelope envelope, std::move_only_function<void(BroadcastResponse)> reply);
 
@@ -34,7 +34,7 @@ class Orderer {
   void serve_broadcast(const GrpcStreamPtr& stream);
   void serve_voters(const GrpcStreamPtr& stream, const std::string& request);
 
-  OrdererParts parts_;
+  OrdererContext context_;
   Channels channels_;
   std::size_t waiting_count_ = 0;
   bool is_ticking_ = false;

@@ -13,8 +13,8 @@ constexpr TimeMs kWithheldAfterMs = 3'000, kHeaderWithinMs = 10'000, kSilentAfte
 }  // namespace
 
 void BlockPuller::tick() {
-  const TimeMs now_ms = parts_.runtime.steady_ms();
-  const SourcePtr own = parts_.own_orderer(state_.config->id);
+  const TimeMs now_ms = context_.runtime.steady_ms();
+  const SourcePtr own = context_.own_orderer(state_.config->id);
   const bool is_waiting = next_ < state_.view->head.height + kAhead;
   const auto is_ahead = [this](const RemotePeer& one) { return one.status.height > next_; };
   if (!is_waiting || (own_ && std::ranges::none_of(discovery_.alive(), is_ahead))) heard_ms_ = now_ms;
@@ -35,8 +35,8 @@ void BlockPuller::tick() {
 
 void BlockPuller::choose_source() {
   const ChannelConfig& config = *state_.config;
-  heard_ms_ = parts_.runtime.steady_ms();
-  if (SourcePtr own = parts_.own_orderer(config.id); own && (turn_ == 0 || own->height() > next_)) {
+  heard_ms_ = context_.runtime.steady_ms();
+  if (SourcePtr own = context_.own_orderer(config.id); own && (turn_ == 0 || own->height() > next_)) {
     own_ = std::move(own);
     source_ = "the orderer of this node";
     if (std::exchange(followed_, own_) != own_)
@@ -54,7 +54,7 @@ void BlockPuller::choose_source() {
   if (failure_count_ >= sources.size()) is_served_ = false;
   if (sources.empty()) return void(problem_ = "the configuration names no orderer's address");
   const auto& [address, peer] = sources[turn_ % sources.size()];
-  const auto client = peer ? peer : parts_.dialer.client(address, config.tls_authorities(config.orderers));
+  const auto client = peer ? peer : context_.dialer.client(address, config.tls_authorities(config.orderers));
   source_ = address;
   if (!client) return give_up_source(client.error().text);
   client_ = *client;
@@ -71,7 +71,7 @@ void BlockPuller::choose_source() {
 }
 
 void BlockPuller::ask(const SeekInfo& seek) {
-  stream_->send(encode(seek_envelope(parts_.signer, state_.config->id, parts_.dialer.certificate_hash(), seek)));
+  stream_->send(encode(seek_envelope(context_.signer, state_.config->id, context_.dialer.certificate_hash(), seek)));
 }
 
 void BlockPuller::on_response(const DeliverResponse& response) {
@@ -113,7 +113,7 @@ void BlockPuller::take(Result<Block> block, bool is_trusted) {
   if (!block || !block->data || block->header.number != next_)
     return give_up_source(fmt::format("it sends something else than block {}", next_));
   ++next_;
-  heard_ms_ = parts_.runtime.steady_ms();
+  heard_ms_ = context_.runtime.steady_ms();
   problem_.clear();
   committer_.push(Committer::NextBlock{std::move(*block), is_trusted});
 }

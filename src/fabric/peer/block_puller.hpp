@@ -12,8 +12,8 @@ namespace hanse::fabric {
 class BlockPuller {
  public:
   // All of them outlive it; `state` is the channel's latest.
-  BlockPuller(PeerParts& parts, const ChannelState& state, PeerDiscovery& discovery, Committer& committer, Log log)
-      : parts_(parts),
+  BlockPuller(PeerContext& context, const ChannelState& state, PeerDiscovery& discovery, Committer& committer, Log log)
+      : context_(context),
         state_(state),
         discovery_(discovery),
         committer_(committer),
@@ -35,7 +35,7 @@ class BlockPuller {
   void on_response(const DeliverResponse& response);
   void take(Result<Block> block, bool is_trusted);
 
-  PeerParts& parts_;
+  PeerContext& context_;
   const ChannelState& state_;
   PeerDiscovery& discovery_;
   Committer& committer_;

@@ -23,7 +23,7 @@ bool is_channel_peer(const ChannelConfig& config, const IdentityPtr& identity) {
 void PeerDiscovery::set_config(ConfigPtr config) {
   config_ = std::move(config);
   authorities_ = config_->tls_authorities(config_->peers);
-  seeds_ = {parts_.bootstrap.begin(), parts_.bootstrap.end()};
+  seeds_ = {context_.bootstrap.begin(), context_.bootstrap.end()};
   for (const Organisation& one : config_->peers) seeds_.insert(one.addresses.begin(), one.addresses.end());
   for (auto& [address, contact] : contacts_) {
     IdentityPtr& known = contact.remote.identity;
@@ -34,16 +34,16 @@ void PeerDiscovery::set_config(ConfigPtr config) {
 }
 
 void PeerDiscovery::learn(const std::string& address) {
-  if (address == parts_.address || address.size() > kAddressBytesMax ||
+  if (address == context_.address || address.size() > kAddressBytesMax ||
       (contacts_.size() >= kContactsMax && !contacts_.contains(address)))
     return;
   const auto [contact, is_new] = contacts_.try_emplace(address);
-  contact->second.heard_of_ms = parts_.runtime.steady_ms();
+  contact->second.heard_of_ms = context_.runtime.steady_ms();
   if (is_new) probe(address, contact->second);
 }
 
 void PeerDiscovery::probe_all(std::function<void()> then) {
-  const TimeMs now_ms = parts_.runtime.steady_ms();
+  const TimeMs now_ms = context_.runtime.steady_ms();
   std::erase_if(contacts_, [&](const auto& one) {
     return one.second.question_count == 0 && !seeds_.contains(one.first) &&
            now_ms - one.second.heard_of_ms > kForgetAfterMs;
@@ -72,7 +72,7 @@ void PeerDiscovery::probe(const std::string& address, Contact& contact, const st
     if (then) then();
   };
   ++contact.question_count;
-  const auto client = parts_.dialer.client(address, authorities_);
+  const auto client = context_.dialer.client(address, authorities_);
   if (!client) return end(nullptr, "", client.error().text);
   contact.remote.client = *client;
   PeerStatus own = own_();
@@ -91,7 +91,7 @@ void PeerDiscovery::note(const std::string& address, const IdentityPtr& peer, st
   Contact& contact = contacts_.at(address);
   const PeerStatus told = decode<PeerStatus>(status).value_or(PeerStatus());
   --contact.question_count;
-  contact.is_self = peer && peer->fingerprint == parts_.signer.identity().fingerprint && told.address == parts_.address;
+  contact.is_self = peer && peer->fingerprint == context_.signer.identity().fingerprint && told.address == context_.address;
   const bool is_there = peer && !contact.is_self && told.address == address;
   if (is_there && !contact.remote.identity)
     log_.info("the peer {} of {} is at {}", peer->name, peer->msp_id, address);
@@ -123,22 +123,22 @@ std::vector<RemotePeer> PeerDiscovery::alive() const {
 }
 
 std::string PeerDiscovery::signed_message(std::string data) const {
-  return encode(parts_.signer.envelope({.type = kPeerMessage,
+  return encode(context_.signer.envelope({.type = kPeerMessage,
                                         .timestamp = timestamp_at(wall_ms()),
                                         .channel_id = config_->id,
-                                        .tls_cert_hash = parts_.dialer.certificate_hash()},
+                                        .tls_cert_hash = context_.dialer.certificate_hash()},
                                        std::move(data)));
 }
 
 void PeerDiscovery::open(std::string_view message, const Hash* shown, Opened then) const {
   const auto envelope = decode<Envelope>(message);
   auto payload = envelope ? open_payload(envelope->payload) : pass(envelope);
-  const bool needs_binding = shown && !parts_.dialer.certificate_hash().empty();
+  const bool needs_binding = shown && !context_.dialer.certificate_hash().empty();
   if (!payload || payload->channel.type != kPeerMessage || payload->channel.channel_id != config_->id ||
-      !parts_.around.is_timely(payload->channel) ||
+      !context_.around.is_timely(payload->channel) ||
       (needs_binding && payload->channel.tls_cert_hash != as_text(*shown)) || (needs_binding && shown->is_zero()))
     return then(nullptr, "");
-  parts_.around.signatures.check(
+  context_.around.signatures.check(
       *config_->msps, payload->signer.creator, {envelope->payload}, envelope->signature,
       [config = config_, data = std::move(payload->data), then = std::move(then)](const IdentityPtr& sender) mutable {
         if (is_channel_peer(*config, sender)) then(sender, std::move(data));

@@ -8,7 +8,7 @@
 #pragma once
 #include <set>
 
-#include "fabric/peer/peer_parts.hpp"
+#include "fabric/peer/peer_context.hpp"
 
 namespace hanse::fabric {
 
@@ -35,8 +35,8 @@ struct RemotePeer {
 
 class PeerDiscovery {
  public:
-  PeerDiscovery(PeerParts& parts, Log log, std::function<PeerStatus()> own)
-      : parts_(parts), log_(std::move(log)), own_(std::move(own)) {}
+  PeerDiscovery(PeerContext& context, Log log, std::function<PeerStatus()> own)
+      : context_(context), log_(std::move(log)), own_(std::move(own)) {}
 
   void set_config(ConfigPtr config);
   // `then` comes when all have answered or failed. They answer once they have as many blocks as this peer.
@@ -64,7 +64,7 @@ class PeerDiscovery {
   void probe(const std::string& address, Contact& contact, const std::function<void()>& then = {});
   void note(const std::string& address, const IdentityPtr& peer, std::string_view status, const std::string& problem);
 
-  PeerParts& parts_;
+  PeerContext& context_;
   const Log log_;
   const std::function<PeerStatus()> own_;
   ConfigPtr config_;

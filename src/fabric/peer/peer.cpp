@@ -59,34 +59,34 @@ Result<DeliverResponse> block_with_private_data(const BlockSource& source, std::
 
 }  // namespace
 
-Peer::Peer(PeerParts parts, Msp own_msp) : parts_(std::move(parts)), own_msp_(alone(std::move(own_msp)), true) {}
+Peer::Peer(PeerContext context, Msp own_msp) : context_(std::move(context)), own_msp_(alone(std::move(own_msp)), true) {}
 
 Peer::~Peer() {
   for (const auto& [id, channel] : channels_) channel->stop();
 }
 
 void Peer::start() {
-  for (const std::string& id : channels_in(parts_.folder))
+  for (const std::string& id : channels_in(context_.folder))
     if (const auto opened = open(id, nullptr); !opened)
-      parts_.around.log.with("peer", id).error("the channel does not open: {}", unopened_[id] = opened.error().text);
+      context_.around.log.with("peer", id).error("the channel does not open: {}", unopened_[id] = opened.error().text);
   tick();
 }
 
 Result<void> Peer::open(const std::string& channel_id, const Block* genesis) {
-  const auto store = open_channel_store(parts_.folder, channel_id);
-  auto state = store ? Committer::open(*store, genesis, parts_.msp_id()) : pass(store);
+  const auto store = open_channel_store(context_.folder, channel_id);
+  auto state = store ? Committer::open(*store, genesis, context_.msp_id()) : pass(store);
   if (!state) return pass(state);
   if (auto named = check_store_name(channel_id, state->config->id); !named) return named;
-  channels_[channel_id] = std::make_shared<PeerChannel>(parts_, std::move(*state));
+  channels_[channel_id] = std::make_shared<PeerChannel>(context_, std::move(*state));
   unopened_.erase(channel_id);
   return {};
 }
 
 void Peer::tick() {
-  parts_.chaincodes.tick();
-  parts_.chaincodes.stop_unused(packages_in_use(channels_));
+  context_.chaincodes.tick();
+  context_.chaincodes.stop_unused(packages_in_use(channels_));
   for (const auto& [id, channel] : channels_) channel->tick();
-  parts_.around.loop.after(std::chrono::milliseconds(250), [this] { tick(); });
+  context_.around.loop.after(std::chrono::milliseconds(250), [this] { tick(); });
 }
 
 Result<void> Peer::join(const Block& genesis) {
@@ -126,11 +126,11 @@ net::GrpcHandler Peer::for_peers(FromPeer handle) {
 net::GrpcMethods Peer::methods() {
   const auto deliver = [this](const std::string& resource, decltype(DeliverRules::render) render) {
     return deliver_method(
-        parts_.around, {[this](const std::string& id) { return channels_.contains(id) ? channels_.at(id) : nullptr; },
+        context_.around, {[this](const std::string& id) { return channels_.contains(id) ? channels_.at(id) : nullptr; },
                         [resource](const ChannelConfig& config, const IdentityPtr& reader) {
                           return config.check_access(resource, kReaders, reader);
                         },
-                        std::move(render), parts_.requires_client_auth});
+                        std::move(render), context_.requires_client_auth});
   };
   return {
       {kPeerDeliver, deliver("event/Block", nullptr)},

@@ -10,7 +10,7 @@ class Peer {
  public:
   using Channels = std::map<std::string, std::shared_ptr<PeerChannel>>;
 
-  Peer(PeerParts parts, Msp own_msp);
+  Peer(PeerContext context, Msp own_msp);
   ~Peer();
 
   void start();  // a channel that does not open is logged, and holds up no other
@@ -21,7 +21,7 @@ class Peer {
   const Channels& channels() const { return channels_; }
   const std::map<std::string, std::string>& unopened() const { return unopened_; }  // channels, and why
 
-  const PeerParts& parts() const { return parts_; }
+  const PeerContext& context() const { return context_; }
   const MspSet& own_msp() const { return own_msp_; }
 
  private:
@@ -32,7 +32,7 @@ class Peer {
   void tick();
   net::GrpcHandler for_peers(FromPeer handle);
 
-  PeerParts parts_;
+  PeerContext context_;
   const MspSet own_msp_;
   Channels channels_;
   std::map<std::string, std::string> unopened_;

@@ -13,16 +13,16 @@ constexpr TimeMs kWaitMsMax = 2'000;
 
 }  // namespace
 
-PeerChannel::PeerChannel(PeerParts& parts, ChannelState state)
-    : parts_(parts),
-      log_(parts.around.log.with("peer", state.config->id)),
+PeerChannel::PeerChannel(PeerContext& context, ChannelState state)
+    : context_(context),
+      log_(context.around.log.with("peer", state.config->id)),
       state_(std::move(state)),
-      height_gauge_(parts.around.metrics.gauge("ledger_blockchain_height", "Blocks of a Fabric channel at this peer.",
+      height_gauge_(context.around.metrics.gauge("ledger_blockchain_height", "Blocks of a Fabric channel at this peer.",
                                                {{"channel", state_.config->id}})),
-      discovery_(parts, log_, [this] { return status(); }),
-      committer_(state_, parts.msp_id(), parts.around.signatures.cache(), parts.runtime, routes()),
-      private_data_(parts, state_, discovery_, committer_),
-      puller_(parts, state_, discovery_, committer_, log_) {
+      discovery_(context, log_, [this] { return status(); }),
+      committer_(state_, context.msp_id(), context.around.signatures.cache(), context.runtime, routes()),
+      private_data_(context, state_, discovery_, committer_),
+      puller_(context, state_, discovery_, committer_, log_) {
   log_.info("the channel has {} block(s), and is ordered by {}", height(), state_.config->consensus_in_words());
   height_gauge_.set(static_cast<double>(height()));
   discovery_.set_config(state_.config);
@@ -31,7 +31,7 @@ PeerChannel::PeerChannel(PeerParts& parts, ChannelState state)
 }
 
 CommitterRoutes PeerChannel::routes() {
-  net::IoLoop* const loop = &parts_.around.loop;
+  net::IoLoop* const loop = &context_.around.loop;
   return {
       [this, loop](ChannelState state, std::vector<OutcomePtr> outcomes) {
         loop->post([this, state = std::move(state), outcomes = std::move(outcomes)] { on_published(state, outcomes); });
@@ -62,7 +62,7 @@ void PeerChannel::on_published(ChannelState state, const std::vector<OutcomePtr>
     for (const TxOutcome& tx : outcome->transactions) {
       Counter*& counter = transaction_counters_[tx.code];
       if (!counter)
-        counter = &parts_.around.metrics.counter(
+        counter = &context_.around.metrics.counter(
             "ledger_transaction_count", "Transactions of a Fabric channel that this peer has committed.",
             {{"channel", state_.config->id}, {"validation_code", std::string(name_of(tx.code))}});
       counter->add();
@@ -84,8 +84,8 @@ void PeerChannel::on_published(ChannelState state, const std::vector<OutcomePtr>
 void PeerChannel::on_packages_changed() {
   Committer::WantedIndexes wanted;
   for (const auto& [name, definition] : state_.definitions->chaincodes) {
-    const auto package = parts_.chaincodes.packages().find(definition.package_id.value_or(""));
-    if (package == parts_.chaincodes.packages().end()) continue;
+    const auto package = context_.chaincodes.packages().find(definition.package_id.value_or(""));
+    if (package == context_.chaincodes.packages().end()) continue;
     for (Index index : package->second.indexes) {
       index.scope.chaincode = name;
       wanted.indexes.push_back(std::move(index));
@@ -109,11 +109,11 @@ void PeerChannel::tick() {
 void PeerChannel::when_current(std::uint64_t wanted, std::move_only_function<void()> then) {
   if (puller_.received_height() <= height() + kWorthWaitingFor) wanted = std::max(wanted, puller_.received_height());
   if (wanted <= height() || !store_problem_.empty()) return then();
-  waiting_.push_back({wanted, parts_.runtime.steady_ms() + kWaitMsMax, std::move(then)});
+  waiting_.push_back({wanted, context_.runtime.steady_ms() + kWaitMsMax, std::move(then)});
 }
 
 void PeerChannel::release_waiting() {
-  const TimeMs now_ms = parts_.runtime.steady_ms();
+  const TimeMs now_ms = context_.runtime.steady_ms();
   for (Waiting& one : std::exchange(waiting_, {})) {
     if (one.height <= height() || one.until_ms < now_ms) one.then();
     else waiting_.push_back(std::move(one));
@@ -147,9 +147,9 @@ Result<OutcomePtr> PeerChannel::outcome(std::uint64_t number) const {
 }
 
 PeerStatus PeerChannel::status() const {
-  PeerStatus own{.address = parts_.address, .height = height(), .protocol_version = kProtocolVersion};
+  PeerStatus own{.address = context_.address, .height = height(), .protocol_version = kProtocolVersion};
   for (const auto& [name, definition] : state_.definitions->chaincodes)
-    if (definition.package_id && parts_.chaincodes.can_run(*definition.package_id)) own.chaincodes.push_back(name);
+    if (definition.package_id && context_.chaincodes.can_run(*definition.package_id)) own.chaincodes.push_back(name);
   return own;
 }
 

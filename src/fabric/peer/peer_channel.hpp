@@ -11,7 +11,7 @@ namespace hanse::fabric {
 
 class PeerChannel final : public BlockSource {
  public:
-  PeerChannel(PeerParts& parts, ChannelState state);
+  PeerChannel(PeerContext& context, ChannelState state);
 
   void tick();  // four times a second
   void stop() { committer_.stop(); }
@@ -48,7 +48,7 @@ class PeerChannel final : public BlockSource {
   void on_published(ChannelState state, const std::vector<OutcomePtr>& outcomes);
   void release_waiting();
 
-  PeerParts& parts_;
+  PeerContext& context_;
   const Log log_;
   ChannelState state_;
   std::deque<OutcomePtr> recent_;

@@ -56,7 +56,7 @@ bool PrivateData::is_member(const Scope& scope, const std::string& msp_id) const
 
 void PrivateData::store(std::vector<PrivateValue> values, Done done) {
   committer_.push(Committer::Transient{
-      std::move(values), [&loop = parts_.around.loop, done = std::move(done)](const Result<void>& stored) mutable {
+      std::move(values), [&loop = context_.around.loop, done = std::move(done)](const Result<void>& stored) mutable {
         loop.post([stored, done = std::move(done)]() mutable { done(stored); });
       }});
 }
@@ -96,7 +96,7 @@ void PrivateData::keep(std::string_view values, Done done) {
   auto told = decode<PrivateValues>(values);
   if (!told) return done(pass(told));
   if (!std::ranges::all_of(told->values,
-                           [this](const PrivateValue& one) { return is_member(one.scope, parts_.msp_id()); }))
+                           [this](const PrivateValue& one) { return is_member(one.scope, context_.msp_id()); }))
     return done(fail(Code::refused, "this peer's organisation is no member of the collection"));
   store(std::move(told->values), std::move(done));
 }
@@ -177,8 +177,8 @@ void PrivateData::look_for_missing(const Scope& scope, RowReader& reader, std::v
 
 void PrivateData::reconcile() {
   if (is_reconciling_) return;
-  const auto own = state_.config->msps->identify(parts_.signer.identity().serialized);
-  std::vector<Scope> scopes{implicit_scope(parts_.msp_id())};
+  const auto own = state_.config->msps->identify(context_.signer.identity().serialized);
+  std::vector<Scope> scopes{implicit_scope(context_.msp_id())};
   for (const auto& [name, definition] : state_.definitions->chaincodes) {
     scopes.push_back({name, scopes.front().collection});
     for (const auto& [collection, of] : definition.collections)

@@ -27,8 +27,8 @@ class PrivateData {
   using Done = std::move_only_function<void(Result<void>)>;
 
   // All of them outlive it; `state` is the channel's latest.
-  PrivateData(PeerParts& parts, const ChannelState& state, PeerDiscovery& discovery, Committer& committer)
-      : parts_(parts), state_(state), discovery_(discovery), committer_(committer) {}
+  PrivateData(PeerContext& context, const ChannelState& state, PeerDiscovery& discovery, Committer& committer)
+      : context_(context), state_(state), discovery_(discovery), committer_(committer) {}
 
   // Done when it is durable here and at as many other peers as its collections require.
   void spread(const std::vector<PrivateValue>& values, const Definitions& definitions, Done done);
@@ -54,7 +54,7 @@ class PrivateData {
   void ask(const std::shared_ptr<Search>& search, const RemotePeer& remote);
   bool is_member(const Scope& scope, const std::string& msp_id) const;
 
-  PeerParts& parts_;
+  PeerContext& context_;
   const ChannelState& state_;
   PeerDiscovery& discovery_;
   Committer& committer_;

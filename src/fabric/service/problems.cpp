@@ -84,10 +84,10 @@ std::vector<Problem> problems_of(const OrderedChannel& channel) {
 std::vector<Problem> problems_of(const PeerChannel& channel, const Peer& peer) {
   std::vector<Problem> out = channel.problems();
   const ConfigPtr config = channel.config();
-  const auto own = config->msps->identify(peer.parts().signer.identity().serialized);
-  if (!config->organisation(peer.parts().msp_id()))
+  const auto own = config->msps->identify(peer.context().signer.identity().serialized);
+  if (!config->organisation(peer.context().msp_id()))
     out.push_back({ProblemKind::not_member, Severity::error,
-                   "the configuration has no organisation of peers named " + peer.parts().msp_id(),
+                   "the configuration has no organisation of peers named " + peer.context().msp_id(),
                    "put [peer] msp_id right, or have it added: `hanse channel update --add-org`"});
   else if (!own || !(*own)->is_valid())
     out.push_back({ProblemKind::not_member, Severity::error,

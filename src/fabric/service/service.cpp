@@ -118,7 +118,7 @@ Result<void> Service::Impl::start_orderer() {
   const auto own = read_orderer_credentials(settings);
   if (!own) return pass(own);
   orderer_dialer.emplace(loop, own->tls, settings.reached_at);
-  orderer.emplace(OrdererParts{around,
+  orderer.emplace(OrdererContext{around,
                                runtime,
                                *orderer_dialer,
                                {own->signer, own->by_tls},
@@ -159,11 +159,11 @@ Result<void> Service::Impl::start_peer() {
       ChaincodeSettings{fs::absolute(settings.files.packages_folder()), settings.peer->msp_id,
                         fmt::format("{}:{}", kChaincodeHost, settings.chaincode_port), own->tls, settings.variables,
                         settings.builds_chaincode, settings.is_development, settings.chaincode_timeout_ms},
-      SessionParts{loop, runtime, *queries, queries_stop.get_token(), invoke}, around.log.with("chaincode"));
+      SessionContext{loop, runtime, *queries, queries_stop.get_token(), invoke}, around.log.with("chaincode"));
   chaincodes->load();
   peer_dialer.emplace(loop, own->tls, settings.reached_at);
   peer.emplace(
-      PeerParts{around, runtime, *peer_dialer, *chaincodes, own->signer, settings.files.role_folder(node::kPeerRole),
+      PeerContext{around, runtime, *peer_dialer, *chaincodes, own->signer, settings.files.role_folder(node::kPeerRole),
                 settings.peer_address, settings.bootstrap, own_orderer, settings.peer->requires_client_auth},
       std::move(own->msp));
   endorser.emplace(*peer);

@@ -22,7 +22,7 @@ void WaitingPackages::install_next() {
   waiting_.pop_back();
   std::ifstream file(path, std::ios::binary);
   std::string bytes(std::istreambuf_iterator<char>(file), {});
-  peer_.parts().chaincodes.install(std::move(bytes), [this, path](const Result<Package>& package) {
+  peer_.context().chaincodes.install(std::move(bytes), [this, path](const Result<Package>& package) {
     std::error_code ignored;
     if (package || package.error().code == Code::in_use) fs::remove(path, ignored);
     else failures_.push_back(fmt::format("{} is not installed: {}", path.string(), package.error().text));

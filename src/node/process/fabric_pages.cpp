@@ -46,7 +46,7 @@ Json peer_json(PeerChannel& channel, const Peer& peer) {
     json["peers"].push_back(
         {{"address", of.address}, {"organisation", msp_id}, {"blocks", of.height}, {"chaincodes", of.chaincodes}});
   };
-  add_peer(peer.parts().msp_id(), own);
+  add_peer(peer.context().msp_id(), own);
   for (const RemotePeer& one : channel.discovery().alive()) add_peer(one.identity->msp_id, one.status);
   for (const auto& [name, definition] : channel.state().definitions->chaincodes) {
     Json collections = Json::array();

@@ -7,7 +7,7 @@
 
 namespace hanse::fabric {
 
-struct PeerParts {
+struct PeerContext {
   const Surroundings& around;
   node::Runtime& runtime;
   Dialer& dialer;
