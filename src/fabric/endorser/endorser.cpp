@@ -100,7 +100,7 @@ Result<void> check_init(const Invocation& invocation) {
 
 Endorser::Endorser(Peer& peer)
     : peer_(peer),
-      received_(peer.context().around.metrics.counter("endorser_proposals_received",
+      received_(peer.context().service.metrics.counter("endorser_proposals_received",
                                                     "Proposals that this Fabric peer was sent.")) {}
 
 net::GrpcMethods Endorser::methods() {
@@ -129,7 +129,7 @@ void Endorser::serve(const GrpcStreamPtr& stream, SignedProposal proposal, std::
 }
 
 void Endorser::process(const ProposalPtr& proposal, std::uint64_t height, Endorsed then) {
-  const Surroundings& around = peer_.context().around;
+  const ServiceContext& service = peer_.context().service;
   const std::string& channel_id = proposal->channel.channel_id;
   received_.add();
   PeerChannel* const channel = peer_.find(channel_id);
@@ -137,11 +137,11 @@ void Endorser::process(const ProposalPtr& proposal, std::uint64_t height, Endors
   const MspSet& msps = config ? *config->msps : peer_.own_msp();
   if (const auto named = msps.identify(proposal->signer.creator); named && (*named)->has_expired(wall_ms()))
     return then(fail(Code::timeout, "proposal client identity expired"));
-  if (!around.is_timely(proposal->channel))
+  if (!service.is_timely(proposal->channel))
     return then(fail(
         Code::timeout,
         "request unauthorized due to incorrect timestamp {}, peer time {}, time_window_s {}: compare the clocks",
-        proposal->channel.timestamp.value_or(Timestamp()).seconds, wall_ms() / 1000, around.time_window_ms / 1000));
+        proposal->channel.timestamp.value_or(Timestamp()).seconds, wall_ms() / 1000, service.time_window_ms / 1000));
   auto name = chaincode_of(*proposal);
   if (!name) return then(pass(name));
   if (!channel && !channel_id.empty())
@@ -155,11 +155,11 @@ void Endorser::process(const ProposalPtr& proposal, std::uint64_t height, Endors
     then(std::move(response));
   };
   const SignedProposal& sent = proposal->signed_proposal;
-  around.signatures.check(
+  service.signatures.check(
       msps, proposal->signer.creator, {sent.proposal}, sent.signature,
       [this, proposal, channel, config, &msps, height, name = std::move(*name),
        then = std::move(counted)](const IdentityPtr& creator) mutable {
-        if (const auto good = check_creator(*proposal, msps, creator, peer_.context().around.log); !good)
+        if (const auto good = check_creator(*proposal, msps, creator, peer_.context().service.log); !good)
           return then(pass(good));
         Invocation invocation{{}, nullptr, proposal, creator, std::move(name), *proposal->spec->input};
         if (!channel) return run(std::move(invocation), std::move(then));
@@ -255,7 +255,7 @@ void Endorser::endorse(const Invocation& invocation, Completion completion, Endo
   const Identity& own = context.signer.identity();
   response.version = 1;
   response.endorsement = {own.serialized, context.signer.sign({response.payload, own.serialized})};
-  context.around.signatures.cache().add({own, {response.payload, own.serialized}, response.endorsement->signature});
+  context.service.signatures.cache().add({own, {response.payload, own.serialized}, response.endorsement->signature});
   if (simulated->private_values.empty()) return then(std::move(response));
   peer_.find(invocation.channel.config->id)
       ->private_data()

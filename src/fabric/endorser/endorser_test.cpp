@@ -66,7 +66,7 @@ class Endorsements : public testing::Test {
   SignatureCache cache_;
   net::IoLoop loop_;
   SignatureQueue signatures_{loop_, cache_};
-  const Surroundings node_{loop_, signatures_, metrics_};
+  const ServiceContext node_{loop_, signatures_, metrics_};
   Dialer dialer_{loop_, {}, {{"localhost:1", ""}}};  // The orderer has no address, so the peer opens no connection.
   Chaincodes chaincodes_{{}, {loop_, threads_, *jobs_}, {}};
   Peer peer_{{node_, threads_, dialer_, chaincodes_, network_.signers.at('a'), directory_.path().string(), "", {},

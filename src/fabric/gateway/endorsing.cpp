@@ -127,7 +127,7 @@ class PlannerHost : public std::enable_shared_from_this<PlannerHost> {
   // This also caches the signature, so validation at this peer need not verify it again.
   void perform(const Planner::Verify& verify) {
     const auto& [endorser, signature] = verify.endorsement;
-    context_.around.signatures.check(*channel_.config()->msps, endorser, {verify.payload, endorser}, signature,
+    context_.service.signatures.check(*channel_.config()->msps, endorser, {verify.payload, endorser}, signature,
                                    [self = shared_from_this(), peer = verify.peer](IdentityPtr signer) {
                                      self->step(Planner::Verified{peer, std::move(signer)});
                                    });

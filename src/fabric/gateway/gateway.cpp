@@ -143,7 +143,7 @@ void Gateway::authorise(const GrpcStreamPtr& stream, const SignedRequest& reques
   if (!channel)
     return stream->finish({GrpcCode::permission_denied,
                            fmt::format("Failed to get policy manager for channel [{:.300}]", printable(channel_id))});
-  peer_.context().around.signatures.check(
+  peer_.context().service.signatures.check(
       *channel->config()->msps, identity, {request.request}, request.signature,
       [stream, channel, resource, then = std::move(then)](const IdentityPtr& signer) mutable {
         const auto may = channel->config()->check_access(resource, kReaders, signer);
@@ -182,7 +182,7 @@ void Gateway::chaincode_events(const GrpcStreamPtr& stream, const SignedRequest&
               const std::uint64_t first = after                   ? after->version.block
                                           : asked.start.specified ? asked.start.specified->number
                                                                   : channel.height();
-              feed(peer_.context().around.loop, stream, channel,
+              feed(peer_.context().service.loop, stream, channel,
                    [events = EventFeed{channel, *stream, channel.config(), asked, first}]() mutable {
                      return events.send_next();
                    });

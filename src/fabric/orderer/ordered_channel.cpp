@@ -19,7 +19,7 @@ constexpr TimeMs kHangsAfterMs = 8'000;  // consenters tell how far they are als
 OrderedChannel::OrderedChannel(OrdererContext& context, std::string id)
     : context_(context),
       id_(std::move(id)),
-      log_(context.around.log.with("orderer", id_)),
+      log_(context.service.log.with("orderer", id_)),
       clock_(context.runtime.steady_ms(), context.runtime.wall_ms()) {}
 
 Result<void> OrderedChannel::open(const Block* joined_with) {
@@ -47,7 +47,7 @@ Result<void> OrderedChannel::start_consenter() {
   const ConsenterRoutes routes{
       [this](const std::optional<NodeId>& to, BytesView message) { links_->send(to, message); },
       [this](SyncPoint point) { syncs_->push_answer(SyncPoint(point)); }, [this] { wake_followers(); }};
-  auto opened = Consenter::open(*store_, context_.keys, context_.around.signatures.cache(), {}, routes, log_);
+  auto opened = Consenter::open(*store_, context_.keys, context_.service.signatures.cache(), {}, routes, log_);
   if (!opened) return pass(opened);
   consenter_ = std::move(*opened);
   links_.emplace(context_.dialer, log_, [this](const NodeId& peer, bool is_connected) {
@@ -90,7 +90,7 @@ std::chrono::milliseconds OrderedChannel::sync_turn() {
   std::vector<SyncPoint> points;
   syncs_->take_all(points);
   if (points.empty()) return node::kUntilWoken;
-  context_.around.loop.post(
+  context_.service.loop.post(
       [weak = weak_from_this(), life = life_, point = points.back(), synced = store_->write({}, true)] {
         const auto self = weak.lock();
         if (self && self->life_ == life) synced ? self->consenter_->on_synced(point) : self->fail_with(synced.error());
@@ -221,7 +221,7 @@ OrderingStatus OrderedChannel::status() const {
 void OrderedChannel::submit(Consenter::Submission submission) {
   submissions_.push_back(std::move(submission));
   if (submissions_.size() > 1) return;
-  context_.around.loop.post([self = shared_from_this()] {
+  context_.service.loop.post([self = shared_from_this()] {
     auto all = std::exchange(self->submissions_, {});
     if (self->is_ordering()) return self->consenter_->submit(std::move(all));
     const OrderingStatus status = self->status();
@@ -239,7 +239,7 @@ void OrderedChannel::take_link(const GrpcStreamPtr& stream) {
   std::erase_if(incoming_, [](const auto& one) { return one.expired(); });
   incoming_.push_back(stream);
   stream->send(encode(NumberValue{kProtocolVersion}));
-  context_.around.loop.post([weak = weak_from_this(), stream] {
+  context_.service.loop.post([weak = weak_from_this(), stream] {
     if (!stream->is_open()) return;
     stream->on_message = [weak, stream](const std::string& message) {
       const auto self = weak.lock();

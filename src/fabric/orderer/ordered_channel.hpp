@@ -15,7 +15,7 @@
 namespace hanse::fabric {
 
 struct OrdererContext {
-  const Surroundings& around;
+  const ServiceContext& service;
   node::Runtime& runtime;
   Dialer& dialer;
   OrdererKeys keys;

@@ -67,7 +67,7 @@ void Orderer::tick() {
     waiting_count_ += channel->waiting_count();
   }
   is_ticking_ = !channels_.empty();
-  if (is_ticking_) context_.around.loop.after(kTickEvery, [this] { tick(); });
+  if (is_ticking_) context_.service.loop.after(kTickEvery, [this] { tick(); });
 }
 
 Result<void> Orderer::join(const Block& config_block) {
@@ -91,7 +91,7 @@ Result<void> Orderer::remove(const std::string& channel_id) {
   const auto channel = channels_.extract(channel_id);
   if (!channel) return fail(Code::not_found, "channel does not exist");
   channel.mapped()->close();
-  context_.around.log.with("orderer", channel_id).info("the channel is removed");
+  context_.service.log.with("orderer", channel_id).info("the channel is removed");
   return remove_channel_store(context_.folder, channel_id);
 }
 
@@ -116,7 +116,7 @@ Result<std::string> Orderer::admit(const ChannelConfig& config, const Envelope& 
     return may ? Result<std::string>(encode(envelope)) : pass(may);
   }
   if (!may) return within("config update for existing channel did not pass initial checks", may.error());
-  const auto next = apply_update(config, envelope, context_.around.signatures.cache());
+  const auto next = apply_update(config, envelope, context_.service.signatures.cache());
   const auto admissible = next ? check_update_admission(config, **next, wall_ms()) : pass(next);
   if (!admissible)
     return fail(Code::bad_request, "error applying config update to existing channel '{}': {}", config.id,
@@ -142,7 +142,7 @@ void Orderer::broadcast(Envelope envelope, std::move_only_function<void(Broadcas
     return reply(
         {Status::service_unavailable, "the channel does not run at this orderer: " + channel->status().problem});
   const auto opened = std::make_shared<std::pair<Envelope, OpenedPayload>>(std::move(envelope), std::move(*payload));
-  context_.around.signatures.check(
+  context_.service.signatures.check(
       *config->msps, opened->second.signer.creator, {opened->first.payload}, opened->first.signature,
       [this, channel, config, opened, reply = std::move(reply)](const IdentityPtr& writer) mutable {
         auto admitted = admit(*config, opened->first, opened->second, writer);
@@ -191,9 +191,9 @@ void Orderer::serve_voters(const GrpcStreamPtr& stream, const std::string& reque
     stream->finish({GrpcCode::not_found, "the channel does not run at this orderer"});
     return;
   }
-  const IdentityPtr reader = signer_of(*config, context_.around.signatures.cache(), payload->signer.creator,
+  const IdentityPtr reader = signer_of(*config, context_.service.signatures.cache(), payload->signer.creator,
                                        {envelope->payload}, envelope->signature);
-  if (!reader || reader->has_expired(wall_ms()) || !context_.around.is_timely(payload->channel) ||
+  if (!reader || reader->has_expired(wall_ms()) || !context_.service.is_timely(payload->channel) ||
       !config->check("/Channel/Readers", reader)) {
     stream->finish({GrpcCode::permission_denied, "the client may not read the channel, or the clocks differ"});
     return;
@@ -215,7 +215,7 @@ net::GrpcMethods Orderer::methods() {
     return config.check(config.is_in_maintenance ? "/Channel/Orderer/Readers" : "/Channel/Readers", reader);
   };
   return {{kBroadcast, [this](const GrpcStreamPtr& stream) { serve_broadcast(stream); }},
-          {kOrdererDeliver, deliver_method(context_.around, {[this](const std::string& id) { return find(id); }, admits,
+          {kOrdererDeliver, deliver_method(context_.service, {[this](const std::string& id) { return find(id); }, admits,
                                                            nullptr, context_.requires_client_auth})},
           {kGetVoters, net::with_request(std::bind_front(&Orderer::serve_voters, this))},
           {kStep, serve_step}};

@@ -135,10 +135,10 @@ void PeerDiscovery::open(std::string_view message, const Hash* shown, Opened the
   auto payload = envelope ? open_payload(envelope->payload) : pass(envelope);
   const bool needs_binding = shown && !context_.dialer.certificate_hash().empty();
   if (!payload || payload->channel.type != kPeerMessage || payload->channel.channel_id != config_->id ||
-      !context_.around.is_timely(payload->channel) ||
+      !context_.service.is_timely(payload->channel) ||
       (needs_binding && payload->channel.tls_cert_hash != as_text(*shown)) || (needs_binding && shown->is_zero()))
     return then(nullptr, "");
-  context_.around.signatures.check(
+  context_.service.signatures.check(
       *config_->msps, payload->signer.creator, {envelope->payload}, envelope->signature,
       [config = config_, data = std::move(payload->data), then = std::move(then)](const IdentityPtr& sender) mutable {
         if (is_channel_peer(*config, sender)) then(sender, std::move(data));

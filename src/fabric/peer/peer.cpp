@@ -68,7 +68,7 @@ Peer::~Peer() {
 void Peer::start() {
   for (const std::string& id : channels_in(context_.folder))
     if (const auto opened = open(id, nullptr); !opened)
-      context_.around.log.with("peer", id).error("the channel does not open: {}", unopened_[id] = opened.error().text);
+      context_.service.log.with("peer", id).error("the channel does not open: {}", unopened_[id] = opened.error().text);
   tick();
 }
 
@@ -86,7 +86,7 @@ void Peer::tick() {
   context_.chaincodes.tick();
   context_.chaincodes.stop_unused(packages_in_use(channels_));
   for (const auto& [id, channel] : channels_) channel->tick();
-  context_.around.loop.after(std::chrono::milliseconds(250), [this] { tick(); });
+  context_.service.loop.after(std::chrono::milliseconds(250), [this] { tick(); });
 }
 
 Result<void> Peer::join(const Block& genesis) {
@@ -126,7 +126,7 @@ net::GrpcHandler Peer::for_peers(FromPeer handle) {
 net::GrpcMethods Peer::methods() {
   const auto deliver = [this](const std::string& resource, decltype(DeliverRules::render) render) {
     return deliver_method(
-        context_.around, {[this](const std::string& id) { return channels_.contains(id) ? channels_.at(id) : nullptr; },
+        context_.service, {[this](const std::string& id) { return channels_.contains(id) ? channels_.at(id) : nullptr; },
                         [resource](const ChannelConfig& config, const IdentityPtr& reader) {
                           return config.check_access(resource, kReaders, reader);
                         },

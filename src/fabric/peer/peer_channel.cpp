@@ -15,12 +15,12 @@ constexpr TimeMs kWaitMsMax = 2'000;
 
 PeerChannel::PeerChannel(PeerContext& context, ChannelState state)
     : context_(context),
-      log_(context.around.log.with("peer", state.config->id)),
+      log_(context.service.log.with("peer", state.config->id)),
       state_(std::move(state)),
-      height_gauge_(context.around.metrics.gauge("ledger_blockchain_height", "Blocks of a Fabric channel at this peer.",
+      height_gauge_(context.service.metrics.gauge("ledger_blockchain_height", "Blocks of a Fabric channel at this peer.",
                                                {{"channel", state_.config->id}})),
       discovery_(context, log_, [this] { return status(); }),
-      committer_(state_, context.msp_id(), context.around.signatures.cache(), context.runtime, routes()),
+      committer_(state_, context.msp_id(), context.service.signatures.cache(), context.runtime, routes()),
       private_data_(context, state_, discovery_, committer_),
       puller_(context, state_, discovery_, committer_, log_) {
   log_.info("the channel has {} block(s), and is ordered by {}", height(), state_.config->consensus_in_words());
@@ -31,7 +31,7 @@ PeerChannel::PeerChannel(PeerContext& context, ChannelState state)
 }
 
 CommitterRoutes PeerChannel::routes() {
-  net::IoLoop* const loop = &context_.around.loop;
+  net::IoLoop* const loop = &context_.service.loop;
   return {
       [this, loop](ChannelState state, std::vector<OutcomePtr> outcomes) {
         loop->post([this, state = std::move(state), outcomes = std::move(outcomes)] { on_published(state, outcomes); });
@@ -62,7 +62,7 @@ void PeerChannel::on_published(ChannelState state, const std::vector<OutcomePtr>
     for (const TxOutcome& tx : outcome->transactions) {
       Counter*& counter = transaction_counters_[tx.code];
       if (!counter)
-        counter = &context_.around.metrics.counter(
+        counter = &context_.service.metrics.counter(
             "ledger_transaction_count", "Transactions of a Fabric channel that this peer has committed.",
             {{"channel", state_.config->id}, {"validation_code", std::string(name_of(tx.code))}});
       counter->add();

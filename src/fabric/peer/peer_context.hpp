@@ -8,7 +8,7 @@
 namespace hanse::fabric {
 
 struct PeerContext {
-  const Surroundings& around;
+  const ServiceContext& service;
   node::Runtime& runtime;
   Dialer& dialer;
   Chaincodes& chaincodes;

@@ -56,7 +56,7 @@ bool PrivateData::is_member(const Scope& scope, const std::string& msp_id) const
 
 void PrivateData::store(std::vector<PrivateValue> values, Done done) {
   committer_.push(Committer::Transient{
-      std::move(values), [&loop = context_.around.loop, done = std::move(done)](const Result<void>& stored) mutable {
+      std::move(values), [&loop = context_.service.loop, done = std::move(done)](const Result<void>& stored) mutable {
         loop.post([stored, done = std::move(done)]() mutable { done(stored); });
       }});
 }

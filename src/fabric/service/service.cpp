@@ -40,7 +40,7 @@ struct Service::Impl {
   Impl(Settings read, node::Runtime& runtime, Registry& metrics, const Log& log)
       : settings(std::move(read)),
         runtime(runtime),
-        around{loop, signatures, metrics, log, settings.time_window_s * 1000} {}
+        service{loop, signatures, metrics, log, settings.time_window_s * 1000} {}
 
   // Nothing of the loop runs once it has stopped, so the rest may go from this thread.
   ~Impl() {
@@ -76,7 +76,7 @@ struct Service::Impl {
   net::IoPool io{1, [this] { return rest(); }};
   net::IoLoop& loop = io.at(0);
   SignatureQueue signatures{loop, cache};
-  const Surroundings around;
+  const ServiceContext service;
   std::optional<Dialer> orderer_dialer, peer_dialer;
   std::optional<Orderer> orderer;
   std::stop_source queries_stop;
@@ -92,7 +92,7 @@ struct Service::Impl {
   const std::vector<CertificateLife> certificates = certificate_lives(settings);
   Marks marks{settings.files};
   std::vector<port::Problem> refusals;  // in the folder of blocks to join
-  ProblemReport report{around.metrics, around.log};
+  ProblemReport report{service.metrics, service.log};
   Readiness readiness{certificates};
   mutable std::mutex problems_mutex;
   std::vector<port::Problem> problems;
@@ -118,7 +118,7 @@ Result<void> Service::Impl::start_orderer() {
   const auto own = read_orderer_credentials(settings);
   if (!own) return pass(own);
   orderer_dialer.emplace(loop, own->tls, settings.reached_at);
-  orderer.emplace(OrdererContext{around,
+  orderer.emplace(OrdererContext{service,
                                runtime,
                                *orderer_dialer,
                                {own->signer, own->by_tls},
@@ -128,7 +128,7 @@ Result<void> Service::Impl::start_orderer() {
   if (auto listens = listen({settings.listen_host, settings.orderer->port}, own->server_tls, orderer->methods());
       !listens)
     return listens;
-  if (settings.orderer->requires_client_auth) orderer_trust.emplace(*servers.back(), *own, around.log);
+  if (settings.orderer->requires_client_auth) orderer_trust.emplace(*servers.back(), *own, service.log);
   auto server = net::HttpServer::start(
       io, {.host = settings.listen_host, .port = settings.admin_port, .tls = own->admin_tls, .plain = net::Plain::none},
       [this](const net::HttpRequest& request, net::HttpReply reply) {
@@ -138,7 +138,7 @@ Result<void> Service::Impl::start_orderer() {
   if (!server) return pass(server);
   admin_server = std::move(*server);
   orderer->start();
-  around.log.info("the Fabric orderer of {} serves on port {}, and osnadmin on {}", own->msp.id(),
+  service.log.info("the Fabric orderer of {} serves on port {}, and osnadmin on {}", own->msp.id(),
                   settings.orderer->port, settings.admin_port);
   return {};
 }
@@ -159,11 +159,11 @@ Result<void> Service::Impl::start_peer() {
       ChaincodeSettings{fs::absolute(settings.files.packages_folder()), settings.peer->msp_id,
                         fmt::format("{}:{}", kChaincodeHost, settings.chaincode_port), own->tls, settings.variables,
                         settings.builds_chaincode, settings.is_development, settings.chaincode_timeout_ms},
-      SessionContext{loop, runtime, *queries, queries_stop.get_token(), invoke}, around.log.with("chaincode"));
+      SessionContext{loop, runtime, *queries, queries_stop.get_token(), invoke}, service.log.with("chaincode"));
   chaincodes->load();
   peer_dialer.emplace(loop, own->tls, settings.reached_at);
   peer.emplace(
-      PeerContext{around, runtime, *peer_dialer, *chaincodes, own->signer, settings.files.role_folder(node::kPeerRole),
+      PeerContext{service, runtime, *peer_dialer, *chaincodes, own->signer, settings.files.role_folder(node::kPeerRole),
                 settings.peer_address, settings.bootstrap, own_orderer, settings.peer->requires_client_auth},
       std::move(own->msp));
   endorser.emplace(*peer);
@@ -173,12 +173,12 @@ Result<void> Service::Impl::start_peer() {
   methods.merge(endorser->methods());
   methods.merge(gateway->methods());
   auto listens = listen({settings.listen_host, settings.peer->port}, own->server_tls, std::move(methods));
-  if (listens && settings.peer->requires_client_auth) peer_trust.emplace(*servers.back(), *own, around.log);
+  if (listens && settings.peer->requires_client_auth) peer_trust.emplace(*servers.back(), *own, service.log);
   if (listens) listens = listen({kChaincodeHost, settings.chaincode_port}, nullptr, chaincodes->methods());
   if (!listens) return listens;
   peer->start();
   waiting_packages.emplace(*peer, settings.files.install_folder());
-  around.log.info("the Fabric peer of {} serves on port {}", settings.peer->msp_id, settings.peer->port);
+  service.log.info("the Fabric peer of {} serves on port {}", settings.peer->msp_id, settings.peer->port);
   return {};
 }
 
@@ -212,7 +212,7 @@ void Service::Impl::join_waiting() {
     const fs::path refusal = fs::path(file).replace_extension("refused");
     fs::remove(refusal, ignored);
     if (const auto joined = join(file); !joined) {
-      around.log.error("{} is not joined: {}", file.string(), joined.error().text);
+      service.log.error("{} is not joined: {}", file.string(), joined.error().text);
       std::ignore = write_small_file(refusal, joined.error().text, kPublicMode);
     }
     fs::remove(file, ignored);

@@ -40,8 +40,8 @@ struct Feed : std::enable_shared_from_this<Feed> {
 // One stream: its requests are served one after the other.
 class Delivery : public std::enable_shared_from_this<Delivery> {
  public:
-  Delivery(const Surroundings& around, const DeliverRules& rules, GrpcStreamPtr stream)
-      : around_(around), rules_(rules), stream_(std::move(stream)) {}
+  Delivery(const ServiceContext& service, const DeliverRules& rules, GrpcStreamPtr stream)
+      : service_(service), rules_(rules), stream_(std::move(stream)) {}
 
   void take(std::string request) {
     if (requests_.size() >= kSeeksMax || request.size() > kSeekBytesMax) return end(Status::bad_request);
@@ -74,7 +74,7 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
     const auto envelope = decode<Envelope>(requests_.front());
     requests_.pop_front();
     auto payload = envelope ? open_payload(envelope->payload) : pass(envelope);
-    if (!payload || !around_.is_timely(payload->channel) || !is_bound(payload->channel))
+    if (!payload || !service_.is_timely(payload->channel) || !is_bound(payload->channel))
       return end(Status::bad_request);
     SourcePtr source = rules_.find(payload->channel.channel_id);
     if (!source) return end(Status::not_found);
@@ -82,7 +82,7 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
     const auto seek = decode<SeekInfo>(payload->data);
     if (!seek) return end(Status::bad_request);
     seek_ = *seek;
-    around_.signatures.check(
+    service_.signatures.check(
         *source->config()->msps, payload->signer.creator, {envelope->payload}, envelope->signature,
         [self = shared_from_this(), source](IdentityPtr signer) { self->begin(source, std::move(signer)); });
   }
@@ -101,7 +101,7 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
     next_ = *first;
     last_ = *last;
     is_admitted_ = true;
-    if (is_new_source) look_again_ = feed(around_.loop, stream_, *source_, [this] { return send_next(); });
+    if (is_new_source) look_again_ = feed(service_.loop, stream_, *source_, [this] { return send_next(); });
     look_again_();
   }
 
@@ -144,7 +144,7 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
     }
     const auto response = rules_.render ? rules_.render(*source_, next_, signer_) : whole_block();
     if (!response) {
-      around_.log.error("block {} of {} cannot be delivered: {}", next_, authorised_by_->id, response.error().text);
+      service_.log.error("block {} of {} cannot be delivered: {}", next_, authorised_by_->id, response.error().text);
       end(Status::internal_server_error);
       return false;
     }
@@ -153,7 +153,7 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
     return true;
   }
 
-  const Surroundings& around_;
+  const ServiceContext& service_;
   const DeliverRules& rules_;
   const GrpcStreamPtr stream_;
   std::deque<std::string> requests_;
@@ -201,9 +201,9 @@ std::function<void()> feed(net::IoLoop& loop, const GrpcStreamPtr& stream, Block
   return wake;
 }
 
-net::GrpcHandler deliver_method(const Surroundings& around, DeliverRules rules) {
-  return [&around, rules = std::move(rules)](const GrpcStreamPtr& stream) {
-    const auto delivery = std::make_shared<Delivery>(around, rules, stream);
+net::GrpcHandler deliver_method(const ServiceContext& service, DeliverRules rules) {
+  return [&service, rules = std::move(rules)](const GrpcStreamPtr& stream) {
+    const auto delivery = std::make_shared<Delivery>(service, rules, stream);
     stream->on_message = [delivery](std::string request) { delivery->take(std::move(request)); };
     stream->on_half_close = [delivery] { delivery->take_end(); };
   };

@@ -42,7 +42,7 @@ struct DeliverRules {
   bool requires_tls_binding = false;  // a request must carry the hash of its connection's client certificate
 };
 
-net::GrpcHandler deliver_method(const Surroundings& around, DeliverRules rules);
+net::GrpcHandler deliver_method(const ServiceContext& service, DeliverRules rules);
 
 SeekInfo seek_blocks(std::uint64_t first, std::uint64_t last);
 SeekInfo seek_newest_header();  // is answered at once, also where the channel is idle

@@ -53,7 +53,7 @@ Result<ClientPtr> Dialer::client(const std::string& address, const std::string& 
   return clients_[{address, authorities}] = std::make_shared<net::GrpcClient>(loop_, *dialled, *tls);
 }
 
-bool Surroundings::is_timely(const ChannelHeader& header) const {
+bool ServiceContext::is_timely(const ChannelHeader& header) const {
   const std::int64_t now_s = wall_ms() / 1000, window_s = time_window_ms / 1000;
   return header.timestamp && header.timestamp->seconds >= now_s - window_s &&
          header.timestamp->seconds <= now_s + window_s;

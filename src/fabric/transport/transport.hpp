@@ -65,7 +65,7 @@ class Dialer {
 };
 
 // Of a node. All of it outlives its peer and its orderer.
-struct Surroundings {
+struct ServiceContext {
   net::IoLoop& loop;
   SignatureQueue& signatures;
   Registry& metrics;
