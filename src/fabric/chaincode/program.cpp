@@ -47,23 +47,23 @@ std::set<std::string> jars_in(const std::string& source) {
 }
 
 // A project's wrapper names the version that its plugins need. Packages keep no modes, so the shell runs it.
-std::vector<Words> java_steps(const std::string& source) {
-  Words words;
+std::vector<Argv> java_steps(const std::string& source) {
+  Argv argv;
   if (uses_gradle(source)) {
     const bool is_wrapped = has(source, "gradlew") && has(source, "gradle/wrapper/gradle-wrapper.jar");
-    words = is_wrapped ? Words{"sh", "gradlew"} : Words{"gradle"};
-    words.insert(words.end(), {"--no-daemon", "--quiet", "shadowJar"});
+    argv = is_wrapped ? Argv{"sh", "gradlew"} : Argv{"gradle"};
+    argv.insert(argv.end(), {"--no-daemon", "--quiet", "shadowJar"});
   } else if (has(source, "pom.xml")) {
-    words = has(source, "mvnw") && has(source, ".mvn/wrapper") ? Words{"sh", "mvnw"} : Words{"mvn"};
-    words.insert(words.end(), {"--quiet", "--batch-mode", "-Dmaven.test.skip=true", "package"});
+    argv = has(source, "mvnw") && has(source, ".mvn/wrapper") ? Argv{"sh", "mvnw"} : Argv{"mvn"};
+    argv.insert(argv.end(), {"--quiet", "--batch-mode", "-Dmaven.test.skip=true", "package"});
   }
-  if (words.empty()) return {};
-  return {words};
+  if (argv.empty()) return {};
+  return {argv};
 }
 
-std::vector<Words> node_steps(const ChaincodeProgram& program) {
+std::vector<Argv> node_steps(const ChaincodeProgram& program) {
   const bool is_compiled = has(program.source, "tsconfig.json") && (program.is_edited || !has(program.source, "dist"));
-  std::vector<Words> steps;
+  std::vector<Argv> steps;
   if (!has(program.source, "node_modules"))
     steps.push_back({"npm", "install", "--no-audit", "--no-fund", is_compiled ? "--include=dev" : "--omit=dev"});
   if (is_compiled) steps.push_back({"npm", "run", "--if-present", "build"});
@@ -89,8 +89,8 @@ std::string excerpt_of(std::string_view said, const std::string& source) {
 }
 
 // Of this process's variables, which may hold its secrets, only those that toolchains need.
-Words environment_for(const ChaincodeProcess::Peer& peer) {
-  Words all{"CORE_CHAINCODE_ID_NAME=" + peer.name, "CORE_PEER_ADDRESS=" + peer.address,
+Argv environment_for(const ChaincodeProcess::Peer& peer) {
+  Argv all{"CORE_CHAINCODE_ID_NAME=" + peer.name, "CORE_PEER_ADDRESS=" + peer.address,
             "CORE_PEER_LOCALMSPID=" + peer.msp_id, "CORE_PEER_TLS_ENABLED=false"};
   for (const char* name : {"PATH", "HOME", "LANG", "TMPDIR", "JAVA_HOME"})
     if (const char* value = std::getenv(name)) all.push_back(fmt::format("{}={}", name, value));
@@ -117,10 +117,10 @@ Result<std::string> type_of_source(const std::string& folder) {
 }
 
 // Neither a Go workspace nor a repository above a node's folder has anything to do with a package in it.
-std::vector<Words> build_steps(const ChaincodeProgram& program) {
+std::vector<Argv> build_steps(const ChaincodeProgram& program) {
   if (program.type == "java") return java_steps(program.source);
   if (program.type == "node") return node_steps(program);
-  Words words{"go",
+  Argv argv{"go",
               "build",
               "-buildmode=exe",
               "-buildvcs=false",
@@ -128,11 +128,11 @@ std::vector<Words> build_steps(const ChaincodeProgram& program) {
               program.output + "/chaincode",
               "--",
               program.path.empty() ? "." : program.path};
-  if (!program.is_edited) words.insert(words.begin(), "GOWORK=off");
-  return {words};
+  if (!program.is_edited) argv.insert(argv.begin(), "GOWORK=off");
+  return {argv};
 }
 
-Words start_words(const ChaincodeProgram& program, const std::string& peer_address) {
+Argv start_command(const ChaincodeProgram& program, const std::string& peer_address) {
   if (program.type == "golang") return {program.output + "/chaincode", "-peer.address=" + peer_address};
   if (program.type == "node") return {"npm", "start", "--silent", "--", "--peer.address", peer_address};
   const std::set<std::string> jars = jars_in(program.source);
@@ -144,12 +144,12 @@ Words start_words(const ChaincodeProgram& program, const std::string& peer_addre
 
 Result<void> build(const ChaincodeProgram& program, const std::stop_token& stop) {
   if (!has(program.source, ".")) return fail(Code::not_found, "the package's code.tar.gz has no folder src/");
-  for (Words words : build_steps(program)) {
-    const auto named = std::ranges::find_if(words, [](const std::string& word) { return !word.contains('='); });
+  for (Argv argv : build_steps(program)) {
+    const auto named = std::ranges::find_if(argv, [](const std::string& word) { return !word.contains('='); });
     if (!is_in_path(*named)) return fail(Code::not_found, "{} is not installed, or not in PATH", *named);
     const std::string tool = *named == "sh" ? named[1] : *named;
-    words.insert(words.begin(), {"env", "--chdir", program.source});
-    const auto ended = run_program({.argv = std::move(words), .timeout = kBuildTimeMax}, stop);
+    argv.insert(argv.begin(), {"env", "--chdir", program.source});
+    const auto ended = run_program({.argv = std::move(argv), .timeout = kBuildTimeMax}, stop);
     if (!ended) return fail(ended.error().code, "{}: {}", tool, ended.error().text);
     if (!ended->succeeded)
       return fail(Code::execution_failed, "{} failed:\n{}", tool,
@@ -162,7 +162,7 @@ Result<void> build(const ChaincodeProgram& program, const std::stop_token& stop)
 }
 
 Result<ChaincodeProcess> ChaincodeProcess::start(const ChaincodeProgram& program, const Peer& peer) {
-  SpawnOptions options{.argv = start_words(program, peer.address),
+  SpawnOptions options{.argv = start_command(program, peer.address),
                        .environment = environment_for(peer),
                        .directory = program.source,
                        .files = {{.path = "/dev/null", .flags = O_RDONLY}},

@@ -21,9 +21,9 @@ struct ChaincodeProgram {
 };
 
 // Each is run in the source's folder. A word NAME=VALUE before the program's name sets a variable.
-using Words = std::vector<std::string>;
-std::vector<Words> build_steps(const ChaincodeProgram& program);
-Words start_words(const ChaincodeProgram& program, const std::string& peer_address);
+using Argv = std::vector<std::string>;
+std::vector<Argv> build_steps(const ChaincodeProgram& program);
+Argv start_command(const ChaincodeProgram& program, const std::string& peer_address);
 
 Result<std::string> type_of_source(const std::string& folder);  // by go.mod, package.json, pom.xml or build.gradle
 

@@ -20,14 +20,14 @@ class ChaincodeFolder : public testing::Test {
   ChaincodeProgram program(const char* type, bool is_edited = false) const {
     return {type, folder_.path(), "", "/out", is_edited};
   }
-  static std::string line_of(const Words& words) {
+  static std::string line_of(const Argv& argv) {
     std::string line;
-    for (const std::string& word : words) line += word + " ";
+    for (const std::string& word : argv) line += word + " ";
     return line;
   }
   static std::string steps_of(const ChaincodeProgram& program) {
     std::string all;
-    for (const Words& words : build_steps(program)) all += line_of(words);
+    for (const Argv& argv : build_steps(program)) all += line_of(argv);
     return all;
   }
   void add_wrapper(const std::string& script) const {
@@ -41,11 +41,11 @@ class ChaincodeFolder : public testing::Test {
 
 TEST_F(ChaincodeFolder, OfJarsAloneRunsWithAllOfThem) {
   add("basic-1.0.jar");
-  EXPECT_EQ(line_of(start_words(program("java"), "p:1")), "java -jar ./basic-1.0.jar --peerAddress p:1 ");
+  EXPECT_EQ(line_of(start_command(program("java"), "p:1")), "java -jar ./basic-1.0.jar --peerAddress p:1 ");
   add("lib/shim.jar");
   EXPECT_TRUE(build(program("java"), {}));
   EXPECT_EQ(
-      line_of(start_words(program("java"), "p:1")),
+      line_of(start_command(program("java"), "p:1")),
       "java -cp ./basic-1.0.jar:./lib/shim.jar org.hyperledger.fabric.contract.ContractRouter --peerAddress p:1 ");
 }
 
@@ -53,7 +53,7 @@ TEST_F(ChaincodeFolder, IsBuiltByItsOwnWrapperThoughPackagesKeepNoModes) {
   add_wrapper("mkdir -p build/libs && : > build/libs/chaincode.jar");
   add("pom.xml");
   ASSERT_TRUE(build(program("java"), {}));
-  EXPECT_EQ(start_words(program("java"), "p:1").at(2), "build/libs/chaincode.jar");
+  EXPECT_EQ(start_command(program("java"), "p:1").at(2), "build/libs/chaincode.jar");
 }
 
 TEST_F(ChaincodeFolder, DoesNotTakeALibraryForWhatItsBuildLeft) {

@@ -261,7 +261,7 @@ std::string ChannelConfig::tls_authorities(const std::vector<Organisation>& of) 
   return all;
 }
 
-std::string ChannelConfig::consensus_in_words() const {
+std::string ChannelConfig::describe_consensus() const {
   const bool is_raft = consensus == ConsensusKind::raft;
   return fmt::format("{} among {} consenter(s), of which {} may {}", is_raft ? "Raft" : "PBFT", consenters.size(),
                      faulty_weight_max(consensus, consenters.size()),

@@ -40,7 +40,7 @@ struct ChannelConfig {
   const Organisation* organisation(const std::string& msp_id) const;  // of peers
   std::string tls_authorities(const std::vector<Organisation>& of) const;
   bool has_capability(const std::string& name) const { return application_capabilities.names.contains(name); }
-  std::string consensus_in_words() const;
+  std::string describe_consensus() const;
 
   std::string id;
   Config tree;

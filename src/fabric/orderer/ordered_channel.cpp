@@ -56,7 +56,7 @@ Result<void> OrderedChannel::start_consenter() {
   });
   syncs_.emplace(0).start(context_.runtime, node::StrandKind::sync, [this] { return sync_turn(); });
   had_quorum_ms_ = context_.runtime.steady_ms();
-  log_.info("the channel has {} block(s), and is ordered by {}", height(), config()->consensus_in_words());
+  log_.info("the channel has {} block(s), and is ordered by {}", height(), config()->describe_consensus());
   consenter_->start();
   tick();
   return {};

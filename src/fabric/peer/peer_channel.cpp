@@ -23,7 +23,7 @@ PeerChannel::PeerChannel(PeerContext& context, ChannelState state)
       committer_(state_, context.msp_id(), context.service.signatures.cache(), context.runtime, routes()),
       private_data_(context, state_, discovery_, committer_),
       puller_(context, state_, discovery_, committer_, log_) {
-  log_.info("the channel has {} block(s), and is ordered by {}", height(), state_.config->consensus_in_words());
+  log_.info("the channel has {} block(s), and is ordered by {}", height(), state_.config->describe_consensus());
   height_gauge_.set(static_cast<double>(height()));
   discovery_.set_config(state_.config);
   on_packages_changed();

@@ -167,7 +167,7 @@ bool check_policies(const Definitions& definitions, const Signers& endorsers, Ch
     } else if (key_policies.insert(own).second) {
       const auto envelope = decode<SignaturePolicyEnvelope>(own);
       const auto policy = envelope ? Policy::from(*envelope) : pass(envelope);
-      if (!satisfies(policy ? &*policy : nullptr, [&] { return key_in_words(write.key); })) return false;
+      if (!satisfies(policy ? &*policy : nullptr, [&] { return describe_key(write.key); })) return false;
     }
   }
   if (!writes_own) scopes.insert({tx.outcome.chaincode});
@@ -248,7 +248,7 @@ bool CheckedTransaction::refuse(ValidationCode code, std::string reason) {
   return false;
 }
 
-std::string key_in_words(const StateKey& key) {
+std::string describe_key(const StateKey& key) {
   if (!key.scope.is_private()) return fmt::format("the key \"{}\" of {}", shown(key.key), shown(key.scope.chaincode));
   return fmt::format("the key with the hash {:.16}… in the collection {}", to_hex(as_bytes(key.key)),
                      shown(key.scope.collection));

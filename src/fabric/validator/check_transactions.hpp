@@ -36,6 +36,6 @@ struct CheckedTransaction {
 Result<void> check_transactions(std::span<const std::string> envelopes, const ChannelState& channel, SignatureCache& cache,
                      std::span<CheckedTransaction> out);
 
-std::string key_in_words(const StateKey& key);
+std::string describe_key(const StateKey& key);
 
 }  // namespace hanse::fabric

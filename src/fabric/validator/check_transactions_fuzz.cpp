@@ -88,7 +88,7 @@ FUZZ_TARGET(fabric_config, .per_byte = 4096, .fixed = 8u << 20) {
                              ChannelConfig::from("channel", decode<Config>(bytes).value_or(Config())),
                              ChannelConfig::from("channel", changed)}) {
     if (!config) continue;
-    CHECK(!(*config)->consensus_in_words().empty());
+    CHECK(!(*config)->describe_consensus().empty());
     for (const auto& [path, policy] : (*config)->policies) CHECK(!policy || !policy->text().empty());
   }
   const auto computed = compute_update("channel", good.tree.channel_group, changed.channel_group);

@@ -8,10 +8,10 @@ namespace hanse::fabric {
 namespace {
 
 TEST(KeyInWords, IsShortAndPrintableWhateverTheKey) {
-  EXPECT_EQ(key_in_words({{"basic"}, "asset1"}), "the key \"asset1\" of basic");
-  const std::string words = key_in_words({{"basic"}, std::string(100'000, '\x1b')});
+  EXPECT_EQ(describe_key({{"basic"}, "asset1"}), "the key \"asset1\" of basic");
+  const std::string words = describe_key({{"basic"}, std::string(100'000, '\x1b')});
   EXPECT_TRUE(words.size() < 2000 && !words.contains('\x1b'));
-  EXPECT_EQ(key_in_words({{"basic", "prices"}, std::string(32, '\xab')}),
+  EXPECT_EQ(describe_key({{"basic", "prices"}, std::string(32, '\xab')}),
             "the key with the hash abababababababab… in the collection prices");
 }
 

@@ -34,7 +34,7 @@ std::string with_its_size(std::uint64_t number) {
   return static_cast<char>(out.size()) + out;
 }
 
-std::string in_words(const std::optional<Version>& version) {
+std::string describe(const std::optional<Version>& version) {
   return version ? fmt::format("as transaction {} of block {} wrote it", version->tx, version->block) : "as absent";
 }
 
@@ -84,7 +84,7 @@ class SerialPass {
     for (const NotedWrite& write : tx.writes) {
       if (!new_policies_.contains(write.key)) continue;
       tx.refuse(ValidationCode::endorsement_policy_failure,
-                "an earlier transaction of its block changes the policy of " + key_in_words(write.key));
+                "an earlier transaction of its block changes the policy of " + describe_key(write.key));
       return;
     }
     for (const NotedWrite& write : tx.writes)
@@ -105,14 +105,14 @@ class SerialPass {
                                                        : std::nullopt;
       tx.refuse(ValidationCode::mvcc_read_conflict,
                        fmt::format("it read {} {}, which has changed and stands {}: endorse it again",
-                                   key_in_words(read.key), in_words(read.read), in_words(now)));
+                                   describe_key(read.key), describe(read.read), describe(now)));
       return;
     }
     for (const auto& [scope, range] : tx.ranges) {
       if (range_is_current(scope, range)) continue;
       tx.refuse(ValidationCode::phantom_read_conflict,
                          fmt::format("the range that it read from {} on has changed: endorse it again",
-                                     key_in_words({scope, range.start_key})));
+                                     describe_key({scope, range.start_key})));
       return;
     }
   }

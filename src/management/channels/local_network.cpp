@@ -61,7 +61,7 @@ std::string printable_lines(std::string_view text) {
   return all;
 }
 
-std::string in_words(const GrpcStatus& status) {
+std::string describe(const GrpcStatus& status) {
   std::string text = printable(status.message);
   for (const AnyMessage& one : decode<RpcStatus>(status.details).value_or(RpcStatus()).details)
     if (const auto detail = decode<ErrorDetail>(one.value))
@@ -196,7 +196,7 @@ Result<std::string> LocalNetwork::call(const LocalNode& from, const Target& to, 
     (*client)->call(path, request, to.timeout.value_or(default_timeout(path, settings)), [&](net::GrpcAnswer answer) {
       if (answer) return answered.set_value(std::move(*answer));
       const Code code = error_code_of(answer.error());
-      const std::string why = in_words(answer.error());
+      const std::string why = describe(answer.error());
       answered.set_value(
           fail(code, "{}{}", code == Code::unreachable && !why.starts_with(target.address) ? target.address + ": " : "",
                why));

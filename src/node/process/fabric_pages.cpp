@@ -69,7 +69,7 @@ Json channels_json(const Roles& roles) {
   const auto entry = [&](const std::string& id, const ConfigPtr& config) -> Json& {
     Json& json = all[id];
     if (json.is_null()) json = {{"channel", id}, {"consensus", ""}, {"problems", Json::array()}};
-    if (config) json["consensus"] = config->consensus_in_words();
+    if (config) json["consensus"] = config->describe_consensus();
     if (config) json["ordering"] = ordering_json(*config);
     return json;
   };

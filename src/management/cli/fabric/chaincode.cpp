@@ -73,7 +73,7 @@ Result<cli::Answer> finish_development(const std::string& home) {
   const auto network = TRY(LocalNetwork::open(home));
   const ConfigPtr config = TRY(deploy_sample(*network));
   std::string text = fmt::format("\nFabric channel {} with the chaincode basic, ordered by {}\n", kUsualChannel,
-                                 config->consensus_in_words());
+                                 config->describe_consensus());
   Json json{{"channel", kUsualChannel}, {"chaincode", "basic"}, {"organizations", home + "/organizations"}};
   for (const LocalNode* peer : network->peers()) {
     text += fmt::format("  {}  {}\n", peer->settings.peer->msp_id, peer->settings.peer_address);

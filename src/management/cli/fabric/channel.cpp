@@ -27,7 +27,7 @@ Result<cli::Answer> channel_new(const NewChannelOptions& options) {
   const ConfigPtr& config = joined.config;
   const std::string& id = options.channel.id;
   const std::string& file = joined.block_file;
-  std::string text = fmt::format("{}: the channel {}, ordered by {}\n", file, id, config->consensus_in_words());
+  std::string text = fmt::format("{}: the channel {}, ordered by {}\n", file, id, config->describe_consensus());
   Json json{{"channel", id}, {"block", file}, {"dir", options.folder}, {"consensus", name_of(config->consensus)}};
   for (const auto& [folder, settings] : joined.nodes) {
     if (settings.peer) text += fmt::format("  the peer of {} is at {}\n", settings.peer->msp_id, settings.peer_address);
@@ -45,7 +45,7 @@ Result<cli::Answer> channel_new(const NewChannelOptions& options) {
 Result<cli::Answer> channel_join(const std::string& file, const std::string& folder) {
   const JoinedChannel joined = TRY(join_channel(file, folder));
   const std::string& id = joined.config->id;
-  return join_answer(joined, fmt::format("the channel {}, ordered by {}\n", id, joined.config->consensus_in_words()),
+  return join_answer(joined, fmt::format("the channel {}, ordered by {}\n", id, joined.config->describe_consensus()),
                      {{"channel", id}});
 }
 
@@ -124,7 +124,7 @@ Result<cli::Answer> channel_update(const UpdateOptions& options) {
   }
   const ChannelConfig& config = **outcome.config;
   text += fmt::format("the channel {} is at sequence {}, and is ordered by {}", config.id, config.tree.sequence,
-                      config.consensus_in_words());
+                      config.describe_consensus());
   return cli::Answer{text, Json{{"sequence", config.tree.sequence}}.dump()};
 }
 
