@@ -253,8 +253,8 @@ std::string_view name_of(ShimType type) {
                                          "PURGE_PRIVATE_DATA",
                                          "WRITE_BATCH_STATE",
                                          "GET_STATE_MULTIPLE"};
-  const std::uint32_t place = static_cast<std::uint32_t>(type) - static_cast<std::uint32_t>(ShimType::get_state);
-  return place < std::size(kNames) ? kNames[place] : "";
+  const std::uint32_t location = static_cast<std::uint32_t>(type) - static_cast<std::uint32_t>(ShimType::get_state);
+  return location < std::size(kNames) ? kNames[location] : "";
 }
 
 }  // namespace hanse::fabric

@@ -35,8 +35,8 @@ bool uses_gradle(const std::string& source) { return has(source, "build.gradle")
 // As in Fabric's image: the chaincode.jar that a build leaves, or all jars of a package that has no build.
 std::set<std::string> jars_in(const std::string& source) {
   if (uses_gradle(source) || has(source, "pom.xml")) {
-    for (const char* place : {"build/libs/chaincode.jar", "target/chaincode.jar"})
-      if (has(source, place)) return {place};
+    for (const char* location : {"build/libs/chaincode.jar", "target/chaincode.jar"})
+      if (has(source, location)) return {location};
     return {};
   }
   std::set<std::string> jars;

@@ -50,7 +50,7 @@ Result<void> check_creator(const OpenedProposal& proposal, const MspSet& msps, c
 }
 
 Result<void> check_in_channel(const Invocation& invocation) {
-  if (RowReader(*invocation.channel.view).place(invocation.tx_id()))
+  if (RowReader(*invocation.channel.view).find_tx(invocation.tx_id()))
     return fail(Code::already_in_chain, "duplicate transaction found [{}]. Creator [{}]", invocation.tx_id(),
                 to_hex(as_bytes(invocation.proposal->signer.creator)));
   return is_system_chaincode(invocation.chaincode)

@@ -22,20 +22,20 @@ Result<std::string> check_group_proof(const std::string& genesis_text, const std
 }
 
 Result<std::string> signed_statement(const Peer& peer, const PeerChannel& channel, const std::string& tx_id) {
-  const auto place = RowReader(*channel.state().view).place(tx_id);
-  if (!place) return fail(Code::not_found, "this peer knows no transaction with that id");
-  const auto outcome = channel.outcome(place->version.block);
-  const auto bytes = outcome ? channel.block(place->version.block) : pass(outcome);
+  const auto location = RowReader(*channel.state().view).find_tx(tx_id);
+  if (!location) return fail(Code::not_found, "this peer knows no transaction with that id");
+  const auto outcome = channel.outcome(location->version.block);
+  const auto bytes = outcome ? channel.block(location->version.block) : pass(outcome);
   const auto genesis = bytes ? channel.block(0) : bytes;
   if (!genesis) return genesis;
-  const TxOutcome& tx = (*outcome)->transactions.at(place->version.tx);
+  const TxOutcome& tx = (*outcome)->transactions.at(location->version.tx);
   if (tx.code != ValidationCode::valid || tx.type != HeaderType::endorser_transaction)
     return fail(Code::bad_request, "the transaction has no result: it is {}",
                 tx.code == ValidationCode::valid ? "a configuration" : name_of(tx.code));
-  const ChaincodeAction action = action_in(decode<Block>(*bytes)->data->envelopes.at(place->version.tx));
+  const ChaincodeAction action = action_in(decode<Block>(*bytes)->data->envelopes.at(location->version.tx));
   const ChaincodeEvent event = tx.event.value_or(ChaincodeEvent());
   const std::string statement =
-      abi_encoded({hash_of(decode<Block>(*genesis)->header), tx_id, place->version.block, (*outcome)->commit_hash,
+      abi_encoded({hash_of(decode<Block>(*genesis)->header), tx_id, location->version.block, (*outcome)->commit_hash,
                    tx.chaincode, action.response.value_or(Response()).payload, event.name, event.payload});
   const Signer& own = peer.context().signer;
   return encode(SignedStatement{statement, {own.identity().serialized, own.sign({statement})}, tx.chaincode});

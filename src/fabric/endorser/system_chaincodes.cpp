@@ -16,15 +16,15 @@ std::unexpected<Error> refuse(fmt::format_string<Args...> text, Args&&... args) 
 }
 
 Result<std::string> transaction_by_id(const PeerChannel& channel, const std::string& id, bool wants_block) {
-  const auto place = RowReader(*channel.state().view).place(id);
+  const auto location = RowReader(*channel.state().view).find_tx(id);
   const auto bytes =
-      place ? channel.block(place->version.block) : fail(Code::not_found, "no such transaction ID [{}] in index", id);
+      location ? channel.block(location->version.block) : fail(Code::not_found, "no such transaction ID [{}] in index", id);
   if (!bytes)
     return refuse("Failed to get {} {}, error {}", wants_block ? "block for txID" : "transaction with id", id,
                   bytes.error().text);
   if (wants_block) return bytes;
   // If a block has the id twice, Fabric returns the first transaction. The index points to the valid one.
-  const auto outcome = channel.outcome(place->version.block);
+  const auto outcome = channel.outcome(location->version.block);
   if (!outcome) return pass(outcome);
   const std::vector<TxOutcome>& all = (*outcome)->transactions;
   const auto first = static_cast<std::size_t>(std::ranges::find(all, id, &TxOutcome::tx_id) - all.begin());

@@ -175,7 +175,7 @@ void Gateway::chaincode_events(const GrpcStreamPtr& stream, const SignedRequest&
   authorise(stream, request, asked->channel_id, asked->identity, "gateway/ChaincodeEvents",
             [this, stream, asked = *asked](PeerChannel& channel) {
               const auto after =
-                  asked.after_tx_id.empty() ? std::nullopt : RowReader(*channel.state().view).place(asked.after_tx_id);
+                  asked.after_tx_id.empty() ? std::nullopt : RowReader(*channel.state().view).find_tx(asked.after_tx_id);
               if (!after && (asked.start.newest || asked.start.oldest))
                 return stream->finish({GrpcCode::invalid_argument,
                                        "invalid start position type: it is a block number or the next commit"});

@@ -10,7 +10,7 @@
 namespace hanse::fabric {
 
 enum class RowTag : std::uint8_t {
-  tx_place = 0x84,       // id → TxPlace
+  tx_location = 0x84,       // id → TxPlace
   block = 0x85,          // number → Block, packed
   outcome = 0x86,        // number → BlockOutcome
   state = 0xa0,          // scope, key or its hash → StateRow
@@ -51,7 +51,7 @@ struct StateRow {
   }
 };
 
-struct TxPlace {
+struct TxLocation {
   Version version;
   ValidationCode code{};
   static void fields(auto& self, auto&& field) { field(1, self.version), field(2, self.code); }

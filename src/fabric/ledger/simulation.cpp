@@ -128,8 +128,8 @@ std::string Simulation::key_after(const Scope& scope, const std::string& key, co
   const std::string prefix = values_of(scope);
   std::string next;
   reader_.scan(prefix + key + '\0', end.empty() ? end_of(prefix) : prefix + end,
-               [&](std::string_view place, std::string_view) {
-                 next = place.substr(prefix.size());
+               [&](std::string_view location, std::string_view) {
+                 next = location.substr(prefix.size());
                  return false;
                });
   return next;

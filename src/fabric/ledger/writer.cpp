@@ -39,13 +39,13 @@ void LedgerWriter::erase_all(const std::string& prefix) {
 }
 
 void LedgerWriter::set_value(RowTag tag, const StateKey& key, const std::optional<StateRow>& next) {
-  std::string place = row_key(tag, key.scope, key.key);
+  std::string location = row_key(tag, key.scope, key.key);
   for (const Index& index : view_.indexes) {
     if (index.scope != key.scope) continue;
-    if (auto old = entry_key(index, key.key, row<StateRow>(place))) erase(std::move(*old));
+    if (auto old = entry_key(index, key.key, row<StateRow>(location))) erase(std::move(*old));
     if (auto entry = entry_key(index, key.key, next)) put(std::move(*entry), key.key);
   }
-  changed_[std::move(place)] = next ? std::optional(encode(*next)) : std::nullopt;
+  changed_[std::move(location)] = next ? std::optional(encode(*next)) : std::nullopt;
 }
 
 // Most of a block is the same few certificates.
@@ -60,8 +60,8 @@ void LedgerWriter::set_public(const StateKey& key, const std::optional<StateRow>
 void LedgerWriter::set_hashed(const PrivateRef& ref, std::optional<StateRow> next, bool writes_value, bool is_purge,
                               bool is_member) {
   if (!is_member) erase(row_key(RowTag::transient, ref));
-  const std::string place = row_key(RowTag::state, ref.scope, ref.key_hash);
-  std::string private_key = row<StateRow>(place).value_or(StateRow()).private_key;
+  const std::string location = row_key(RowTag::state, ref.scope, ref.key_hash);
+  std::string private_key = row<StateRow>(location).value_or(StateRow()).private_key;
   if (writes_value && !private_key.empty())
     set_value(RowTag::private_state, {ref.scope, std::exchange(private_key, {})}, {});
   if (is_purge) {
@@ -76,9 +76,9 @@ void LedgerWriter::set_hashed(const PrivateRef& ref, std::optional<StateRow> nex
   } else if (writes_value) {
     put(row_key(RowTag::missing, ref), encode(ref));
   }
-  if (!next) return erase(place);
+  if (!next) return erase(location);
   next->private_key = std::move(private_key);
-  put(place, encode(*next));
+  put(location, encode(*next));
 }
 
 void LedgerWriter::expire_at(std::uint64_t block, const PrivateRef& ref) {
@@ -103,11 +103,11 @@ void LedgerWriter::add_missing(const PrivateRef& ref, const KeyWrite& write) {
   if (!row<PrivateRef>(row_key(RowTag::missing, ref))) return;
   erase(row_key(RowTag::missing, ref));
   put(row_key(RowTag::private_write, ref), encode(write));
-  const std::string place = row_key(RowTag::state, ref.scope, ref.key_hash);
-  auto hashed = row<StateRow>(place);
+  const std::string location = row_key(RowTag::state, ref.scope, ref.key_hash);
+  auto hashed = row<StateRow>(location);
   if (!hashed || hashed->value != ref.value_hash) return;
   set_value(RowTag::private_state, {ref.scope, hashed->private_key = write.key}, StateRow{.value = write.value});
-  put(place, encode(*hashed));
+  put(location, encode(*hashed));
 }
 
 void LedgerWriter::drop_transient(std::int64_t before_ms) {

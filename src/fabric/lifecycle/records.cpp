@@ -40,18 +40,18 @@ std::string LifecycleRecords::metadata_of(const std::string& datatype, const Fie
 // An approval that this peer has lost is as none, so that it can be given again.
 std::string LifecycleRecords::value(const StateKey& key) { return simulation_.value(key).value_or(""); }
 
-StateData LifecycleRecords::data(const Place& place, const std::string& field) {
-  return decode<StateData>(value(place.field(field))).value_or(StateData());
+StateData LifecycleRecords::data(const Location& location, const std::string& field) {
+  return decode<StateData>(value(location.field(field))).value_or(StateData());
 }
 
-std::optional<DefinitionArgs> LifecycleRecords::parameters(const Place& place) {
-  if (value(place.metadata()).empty()) return std::nullopt;
-  const auto endorsement = decode<EndorsementInfo>(data(place, "EndorsementInfo").bytes.value_or(""));
-  const auto validation = decode<ValidationInfo>(data(place, "ValidationInfo").bytes.value_or(""));
-  const auto collections = decode<CollectionConfigs>(data(place, "Collections").bytes.value_or(""));
+std::optional<DefinitionArgs> LifecycleRecords::parameters(const Location& location) {
+  if (value(location.metadata()).empty()) return std::nullopt;
+  const auto endorsement = decode<EndorsementInfo>(data(location, "EndorsementInfo").bytes.value_or(""));
+  const auto validation = decode<ValidationInfo>(data(location, "ValidationInfo").bytes.value_or(""));
+  const auto collections = decode<CollectionConfigs>(data(location, "Collections").bytes.value_or(""));
   if (!endorsement || !validation || !collections) return std::nullopt;
   return DefinitionArgs{0,
-                        place.name,
+                        location.name,
                         endorsement->version,
                         endorsement->plugin,
                         validation->plugin,
@@ -78,7 +78,7 @@ std::optional<DefinitionArgs> LifecycleRecords::approved(const std::string& msp_
                                                          std::int64_t sequence) {
   auto approval = parameters({implicit_scope(msp_id), kNamespaces, private_name(name, sequence)});
   if (!approval) return std::nullopt;
-  const Place source{implicit_scope(msp_id), kSources, approval->name};
+  const Location source{implicit_scope(msp_id), kSources, approval->name};
   const std::string package_id = value(source.metadata()).empty() ? "" : data(source, "PackageID").text.value_or("");
   approval->name = name;
   approval->sequence = sequence;
@@ -87,13 +87,13 @@ std::optional<DefinitionArgs> LifecycleRecords::approved(const std::string& msp_
 }
 
 bool LifecycleRecords::lacks_approval(const std::string& msp_id, const std::string& name, std::int64_t sequence) {
-  const Place approval{implicit_scope(msp_id), kNamespaces, private_name(name, sequence)};
+  const Location approval{implicit_scope(msp_id), kNamespaces, private_name(name, sequence)};
   return !simulation_.value(approval.metadata()) ||
-         !simulation_.value(Place{approval.scope, kSources, approval.name}.field("PackageID"));
+         !simulation_.value(Location{approval.scope, kSources, approval.name}.field("PackageID"));
 }
 
 std::vector<std::string> LifecycleRecords::names(const Scope& scope) {
-  const std::string prefix = Place{scope, kNamespaces}.metadata().key;
+  const std::string prefix = Location{scope, kNamespaces}.metadata().key;
   std::vector<std::string> all;
   const Cursor next = simulation_.range(scope, prefix, prefix + '\x7f');
   while (const auto row = next()) all.push_back(decode<KeyValue>(*row)->key.substr(prefix.size()));
@@ -101,24 +101,24 @@ std::vector<std::string> LifecycleRecords::names(const Scope& scope) {
 }
 
 std::vector<std::string> LifecycleRecords::mismatches(const std::string& msp_id, const DefinitionArgs& definition) {
-  const Place place{implicit_scope(msp_id), kNamespaces, private_name(definition.name, definition.sequence)};
+  const Location location{implicit_scope(msp_id), kNamespaces, private_name(definition.name, definition.sequence)};
   const Fields fields = parameters_of(definition);
   std::vector<std::string> differing;
   for (const auto& [name, wanted] : fields)
-    if (simulation_.value_hash(place.field(name)) != digest_of(encode(wanted))) differing.push_back(name);
-  if (simulation_.value_hash(place.metadata()) != digest_of(metadata_of(kParameters, fields))) return {kParameters};
+    if (simulation_.value_hash(location.field(name)) != digest_of(encode(wanted))) differing.push_back(name);
+  if (simulation_.value_hash(location.metadata()) != digest_of(metadata_of(kParameters, fields))) return {kParameters};
   return differing;
 }
 
 // Only what differs is written, so that all peers endorse the same bytes as Fabric's would.
-void LifecycleRecords::write(const Place& place, const std::string& datatype, const Fields& fields) {
-  const std::string old_metadata = value(place.metadata());
+void LifecycleRecords::write(const Location& location, const std::string& datatype, const Fields& fields) {
+  const std::string old_metadata = value(location.metadata());
   const auto put = [&](const StateKey& key, const std::string& old, std::string next) {
     if (old != next && status_) status_ = simulation_.put(key, std::move(next));
   };
   for (const auto& [name, next] : fields)
-    put(place.field(name), old_metadata.empty() ? "" : value(place.field(name)), encode(next));
-  put(place.metadata(), old_metadata, metadata_of(datatype, fields));
+    put(location.field(name), old_metadata.empty() ? "" : value(location.field(name)), encode(next));
+  put(location.metadata(), old_metadata, metadata_of(datatype, fields));
 }
 
 void LifecycleRecords::commit(const DefinitionArgs& definition) {

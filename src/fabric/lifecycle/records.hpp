@@ -38,7 +38,7 @@ class LifecycleRecords {
 
  private:
   using Fields = std::vector<std::pair<std::string, StateData>>;
-  struct Place {
+  struct Location {
     Scope scope;
     std::string kind, name;
     StateKey metadata() const { return {scope, kind + "/metadata/" + name}; }
@@ -48,9 +48,9 @@ class LifecycleRecords {
   static Fields parameters_of(const DefinitionArgs& definition);
   static std::string metadata_of(const std::string& datatype, const Fields& fields);
   std::string value(const StateKey& key);
-  StateData data(const Place& place, const std::string& field);
-  std::optional<DefinitionArgs> parameters(const Place& place);
-  void write(const Place& place, const std::string& datatype, const Fields& fields);
+  StateData data(const Location& location, const std::string& field);
+  std::optional<DefinitionArgs> parameters(const Location& location);
+  void write(const Location& location, const std::string& datatype, const Fields& fields);
 
   Simulation& simulation_;
   Result<void> status_;

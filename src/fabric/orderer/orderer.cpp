@@ -175,8 +175,8 @@ void Orderer::serve_broadcast(const GrpcStreamPtr& stream) {
       return stream->finish({GrpcCode::resource_exhausted, "too many answers of this stream are due or unread"});
     auto envelope = decode<Envelope>(message);
     if (!envelope) return stream->finish({GrpcCode::internal, envelope.error().text});
-    broadcast(std::move(*envelope), [&place = answers->due.emplace_back(), send_ready](BroadcastResponse response) {
-      place = std::move(response);
+    broadcast(std::move(*envelope), [&location = answers->due.emplace_back(), send_ready](BroadcastResponse response) {
+      location = std::move(response);
       send_ready();
     });
   };

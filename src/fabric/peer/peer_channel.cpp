@@ -122,9 +122,9 @@ void PeerChannel::release_waiting() {
 
 void PeerChannel::tell_status(const std::string& tx_id, const GrpcStreamPtr& stream) {
   RowReader reader(*state_.view);
-  const auto place = reader.place(tx_id);
+  const auto location = reader.find_tx(tx_id);
   if (!reader.status()) net::answer(*stream, grpc_failure(GrpcCode::aborted, reader.status().error().text));
-  else if (place) net::answer(*stream, encode(CommitStatusResponse{place->code, place->version.block}));
+  else if (location) net::answer(*stream, encode(CommitStatusResponse{location->code, location->version.block}));
   else status_streams_.emplace(tx_id, stream);
 }
 

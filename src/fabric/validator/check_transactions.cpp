@@ -263,7 +263,7 @@ Result<void> check_transactions(std::span<const std::string> envelopes, const Ch
   cache.check(checks);
   RowReader reader(*channel.view);
   for (std::size_t i = 0; i < envelopes.size(); ++i) {
-    out[i].is_in_ledger = reader.place(out[i].outcome.tx_id).has_value();
+    out[i].is_in_ledger = reader.find_tx(out[i].outcome.tx_id).has_value();
     if (out[i].is_valid())
       check_signed(opened[i], std::span(checks).subspan(opened[i].first_check), channel, reader, out[i]);
   }

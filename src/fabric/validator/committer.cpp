@@ -16,14 +16,14 @@ constexpr std::size_t kUnpublishedMax = 8, kIndexRowsAtOnce = 2'000;
 constexpr auto kTryAgain = std::chrono::milliseconds(1000);
 
 // An id stands for its first transaction, unless another one of the same block is valid.
-void add_places(const ValidatedBlock& validated, LedgerWriter& writer) {
-  std::map<std::string_view, TxPlace> places;
+void add_locations(const ValidatedBlock& validated, LedgerWriter& writer) {
+  std::map<std::string_view, TxLocation> locations;
   for (std::size_t i = 0; i < validated.transactions.size(); ++i) {
     const CheckedTransaction& tx = validated.transactions[i];
-    if (!tx.is_in_ledger && !tx.outcome.tx_id.empty() && (tx.is_valid() || !places.contains(tx.outcome.tx_id)))
-      places[tx.outcome.tx_id] = {{validated.block.header.number, i}, tx.outcome.code};
+    if (!tx.is_in_ledger && !tx.outcome.tx_id.empty() && (tx.is_valid() || !locations.contains(tx.outcome.tx_id)))
+      locations[tx.outcome.tx_id] = {{validated.block.header.number, i}, tx.outcome.code};
   }
-  for (const auto& [id, place] : places) writer.add(row_key(RowTag::tx_place, id), encode(place));
+  for (const auto& [id, location] : locations) writer.add(row_key(RowTag::tx_location, id), encode(location));
 }
 
 void add_changes(const ValidatedBlock& validated, const Definitions& definitions, const std::string& own_msp_id,
@@ -56,7 +56,7 @@ OutcomePtr add_block(const ValidatedBlock& validated, const LedgerHead& before, 
   for (const CheckedTransaction& tx : validated.transactions) outcome->transactions.push_back(tx.outcome);
   const LedgerHead head{header.number + 1, hash_of(header), header.previous_hash, validated.commit_hash,
                         validated.next_config ? header.number : before.last_config};
-  add_places(validated, writer);
+  add_locations(validated, writer);
   writer.add_block(validated.block);
   writer.add(row_key(RowTag::outcome, header.number), encode(*outcome));
   writer.add(row_key(RowTag::block_number, head.hash), encode(Version{header.number}));

@@ -59,8 +59,8 @@ class SerialPass {
   std::string commit_hash(const std::string& filter, const std::string& previous) const {
     CommittedWrites all;
     const Scope* last = nullptr;
-    for (const auto& [key, place] : latest_) {
-      const Change& change = validated_.changes[place];
+    for (const auto& [key, location] : latest_) {
+      const Change& change = validated_.changes[location];
       all.writes.push_back({last && last->chaincode == key.scope.chaincode ? "" : key.scope.chaincode,
                             last && *last == key.scope ? "" : key.scope.collection, key.key, !change.row,
                             change.row ? change.row->value : "",
@@ -133,14 +133,14 @@ class SerialPass {
       ++count;
     };
     auto changed = latest_.lower_bound({scope, range.start_key});
-    const auto add_changed_before = [&](std::string_view place) {
-      for (; changed != latest_.end() && changed->first.scope == scope && prefix + changed->first.key < place;
+    const auto add_changed_before = [&](std::string_view location) {
+      for (; changed != latest_.end() && changed->first.scope == scope && prefix + changed->first.key < location;
            ++changed)
         if (const Change& change = validated_.changes[changed->second]; change.row) add(change.key.key, change.version);
     };
-    reader_.scan(prefix + range.start_key, end, [&](std::string_view place, std::string_view value) {
-      add_changed_before(place);
-      const std::string_view key = place.substr(prefix.size());
+    reader_.scan(prefix + range.start_key, end, [&](std::string_view location, std::string_view value) {
+      add_changed_before(location);
+      const std::string_view key = location.substr(prefix.size());
       if (changed == latest_.end() || changed->first.scope != scope || changed->first.key != key)
         add(key, reader_.decoded<StateRow>(value).version);
       return range.summary || count <= reads.reads.size();

@@ -63,7 +63,7 @@ class BlockValidation : public testing::Test {
     state_.view = commit_changes(state_.view, [&](LedgerWriter& writer) {
       for (const Change& change : block.changes) writer.set_public(change.key, change.row);
       for (const CheckedTransaction& tx : block.transactions)
-        writer.put(row_key(RowTag::tx_place, tx.outcome.tx_id), encode(TxPlace{{height_}, tx.outcome.code}));
+        writer.put(row_key(RowTag::tx_location, tx.outcome.tx_id), encode(TxLocation{{height_}, tx.outcome.code}));
     });
     Codes codes;
     for (const char code : block.block.metadata.slots[kFilterSlot]) codes.push_back(static_cast<ValidationCode>(code));

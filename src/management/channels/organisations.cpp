@@ -68,17 +68,17 @@ class OrganisationWriter {
   }
 
   // Answers its folder. Hosts have TLS files named server, users client.
-  std::string add(const std::string& place, const std::string& name, const std::string& role) {
+  std::string add(const std::string& location, const std::string& name, const std::string& role) {
     const Pairs usual{{NID_basic_constraints, "critical,CA:FALSE"},
                       {NID_key_usage, "critical,digitalSignature"},
                       {NID_authority_key_identifier, "keyid"}};
-    const bool is_user = place == "users";
+    const bool is_user = location == "users";
     Pairs for_tls = usual;
     for_tls.emplace_back(NID_ext_key_usage, "serverAuth,clientAuth");
     if (!is_user) for_tls.emplace_back(NID_subject_alt_name, "DNS:" + name + ",DNS:localhost,IP:127.0.0.1");
     const Certified signer = certify(&authority_, {{NID_organizationalUnitName, role}, {NID_commonName, name}}, usual);
     const Certified tls = certify(&tls_authority_, {{NID_commonName, name}}, for_tls);
-    const std::string folder = root_ + place + "/" + name + "/",
+    const std::string folder = root_ + location + "/" + name + "/",
                       tls_name = folder + (is_user ? "tls/client" : "tls/server");
     add_msp(folder + "msp/");
     write(signer, folder + "msp/signcerts/" + name + "-cert.pem", folder + "msp/keystore/priv_sk");

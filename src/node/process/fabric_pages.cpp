@@ -109,10 +109,10 @@ Result<Json> transactions_json(const LedgerView& view, const console::Call& call
   RowReader reader(view);
   Json items = Json::array();
   const std::string id = in_lower_case(call.arguments.text("id"));
-  const auto place = id.empty() ? std::nullopt : reader.place(id);
+  const auto location = id.empty() ? std::nullopt : reader.find_tx(id);
   std::uint64_t before = std::min<std::uint64_t>(
       view.head.height, call.arguments.number_or("before", std::numeric_limits<std::int64_t>::max()));
-  if (!id.empty()) before = place ? place->version.block + 1 : 0;
+  if (!id.empty()) before = location ? location->version.block + 1 : 0;
   const std::uint64_t looked_at_max = id.empty() ? kBlocksLookedAtMax : 1;
   for (std::uint64_t count = 0; before > 0 && count < looked_at_max && std::ssize(items) < console::page_count(call);
        ++count) {
