@@ -153,7 +153,7 @@ void PrivateData::fetch_for_block(std::vector<PrivateRef> refs) {
 
 // Each look goes on where the last one ended, so that data which nobody has does not hide what others have. The count
 // falls only when a round has seen all rows, in which those of one key are neighbours.
-void PrivateData::look_for_missing(const Scope& scope, RowReader& reader, std::vector<PrivateRef>& refs) {
+void PrivateData::scan_missing(const Scope& scope, RowReader& reader, std::vector<PrivateRef>& refs) {
   const std::string prefix = row_key(RowTag::missing, scope);
   Round& round = rounds_[scope];
   std::size_t row_count = 0;
@@ -187,7 +187,7 @@ void PrivateData::reconcile() {
   std::erase_if(missing_counts_, [&](const auto& one) { return std::ranges::count(scopes, one.first) == 0; });
   RowReader reader(*state_.view);
   std::vector<PrivateRef> refs;
-  for (const Scope& scope : scopes) look_for_missing(scope, reader, refs);
+  for (const Scope& scope : scopes) scan_missing(scope, reader, refs);
   if (refs.empty()) return;
   is_reconciling_ = true;
   search(std::move(refs), [this](Committer::Reconciled found) {

@@ -48,7 +48,7 @@ class PrivateData {
     std::size_t key_count = 0;
   };
 
-  void look_for_missing(const Scope& scope, RowReader& reader, std::vector<PrivateRef>& refs);
+  void scan_missing(const Scope& scope, RowReader& reader, std::vector<PrivateRef>& refs);
   void store(std::vector<PrivateValue> values, Done done);
   void search(std::vector<PrivateRef> refs, std::function<void(Committer::Reconciled)> then);
   void ask(const std::shared_ptr<Search>& search, const RemotePeer& remote);

@@ -26,7 +26,7 @@ void add(const port::Problem& problem, const char* subject, ChannelExamination& 
 }
 
 // `lacking` names what would have to be there for the role's channels to be served.
-void look_at_unserved(const node::ChannelFiles& files, std::string_view role, const std::string& lacking,
+void check_unserved(const node::ChannelFiles& files, std::string_view role, const std::string& lacking,
                       ChannelExamination& out) {
   if (std::ranges::count(files.stores(), role, &node::ChannelStore::role) == 0) return;
   out.findings.push_back(
@@ -36,7 +36,7 @@ void look_at_unserved(const node::ChannelFiles& files, std::string_view role, co
                    files.marks_folder(), role)});
 }
 
-void look_at_role(const RoleSettings& role, const auto& credentials, ChannelExamination& out) {
+void check_role(const RoleSettings& role, const auto& credentials, ChannelExamination& out) {
   if (!credentials) out.findings.push_back({true, "certificate", credentials.error().text, kPutRight});
   out.key_files.push_back(role.tls_key_file);
   std::error_code absent;
@@ -44,19 +44,19 @@ void look_at_role(const RoleSettings& role, const auto& credentials, ChannelExam
     out.key_files.push_back(entry.path());
 }
 
-void look_at_settings(const Settings& settings, TimeMs now_ms, ChannelExamination& out) {
+void check_settings(const Settings& settings, TimeMs now_ms, ChannelExamination& out) {
   const auto lacks = [&](std::string_view role) {
-    look_at_unserved(settings.files, role, fmt::format("[{}] in {}", role, settings.files.settings_file()), out);
+    check_unserved(settings.files, role, fmt::format("[{}] in {}", role, settings.files.settings_file()), out);
   };
   if (settings.orderer) {
-    look_at_role(*settings.orderer, read_orderer_credentials(settings), out);
+    check_role(*settings.orderer, read_orderer_credentials(settings), out);
     out.ports.push_back({"[orderer] port", settings.listen_host, settings.orderer->port});
     out.ports.push_back({"[orderer] admin_port", settings.listen_host, settings.admin_port});
   } else {
     lacks(node::kOrdererRole);
   }
   if (settings.peer) {
-    look_at_role(*settings.peer, read_credentials(*settings.peer), out);
+    check_role(*settings.peer, read_credentials(*settings.peer), out);
     out.ports.push_back({"[peer] port", settings.listen_host, settings.peer->port});
     out.ports.push_back({"[chaincode] port", kChaincodeHost, settings.chaincode_port});
   } else {
@@ -109,8 +109,8 @@ port::Problem lost_store_problem(const node::ChannelFiles& files, const node::Ch
 ChannelExamination diagnose_files(const node::ChannelFiles& files, TimeMs now_ms) {
   ChannelExamination out;
   if (!files.has_settings())
-    for (const std::string_view role : node::kChannelRoles) look_at_unserved(files, role, files.settings_file(), out);
-  else if (const auto settings = load_settings(files.folder)) look_at_settings(*settings, now_ms, out);
+    for (const std::string_view role : node::kChannelRoles) check_unserved(files, role, files.settings_file(), out);
+  else if (const auto settings = load_settings(files.folder)) check_settings(*settings, now_ms, out);
   else out.findings.push_back({true, "config", settings.error().text, "put that file right"});
   for (const node::ChannelStore& store : files.lost()) add(lost_store_problem(files, store), "data", out);
   find_unfinished_setup(files.folder, out);

@@ -22,7 +22,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr auto kLookEvery = std::chrono::milliseconds(250);
+constexpr auto kPollInterval = std::chrono::milliseconds(250);
 
 // A block of that number that it has already must be this one.
 Result<void> check_same_channel(const BlockSource* joined, const Block& block) {
@@ -60,7 +60,7 @@ struct Service::Impl {
   void update_client_trust();
   std::vector<std::string> outdated_peers(const std::string& channel_id) const;
   ChannelProblems find_problems() const;
-  void look();
+  void poll();
   void handle(port::GetProblems, port::ReplyTo<port::GetProblems> reply) const {
     std::unique_lock lock(problems_mutex);
     std::vector<port::Problem> found = problems;
@@ -270,7 +270,7 @@ ChannelProblems Service::Impl::find_problems() const {
   return all;
 }
 
-void Service::Impl::look() {
+void Service::Impl::poll() {
   join_waiting();
   keep_marks();
   update_client_trust();
@@ -283,7 +283,7 @@ void Service::Impl::look() {
   const std::lock_guard lock(problems_mutex);
   problems = std::move(found);
   why_not_ready = std::move(reasons);
-  loop.after(kLookEvery, [this] { look(); });
+  loop.after(kPollInterval, [this] { poll(); });
 }
 
 Result<std::unique_ptr<Service>> Service::start(const std::string& node_folder, node::Runtime& runtime,
@@ -297,7 +297,7 @@ Result<std::unique_ptr<Service>> Service::start(const std::string& node_folder, 
     ::pthread_setname_np(::pthread_self(), "fabric");
     if (impl->settings.orderer) started = impl->start_orderer();
     if (started && impl->settings.peer) started = impl->start_peer();
-    if (started) impl->look();
+    if (started) impl->poll();
   });
   if (!started) return pass(started);
   return std::unique_ptr<Service>(new Service(std::move(impl)));

@@ -101,8 +101,8 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
     next_ = *first;
     last_ = *last;
     is_admitted_ = true;
-    if (is_new_source) look_again_ = feed(service_.loop, stream_, *source_, [this] { return send_next(); });
-    look_again_();
+    if (is_new_source) resume_ = feed(service_.loop, stream_, *source_, [this] { return send_next(); });
+    resume_();
   }
 
   static std::optional<std::uint64_t> number_of(const SeekPosition& position, std::uint64_t oldest,
@@ -158,7 +158,7 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
   const GrpcStreamPtr stream_;
   std::deque<std::string> requests_;
   SourcePtr source_;
-  std::function<void()> look_again_;
+  std::function<void()> resume_;
   SeekInfo seek_;
   IdentityPtr signer_;
   ConfigPtr authorised_by_;

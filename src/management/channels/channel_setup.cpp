@@ -24,15 +24,15 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::chrono::milliseconds kJoinWithin = std::chrono::seconds(30), kLookEvery = std::chrono::milliseconds(10);
+constexpr std::chrono::milliseconds kJoinWithin = std::chrono::seconds(30), kPollInterval = std::chrono::milliseconds(10);
 
 Result<void> wait_for_joining(const fs::path& file, const std::string& node_folder) {
   std::error_code ignored;
-  for (auto waited = std::chrono::milliseconds(0); fs::exists(file, ignored); waited += kLookEvery) {
+  for (auto waited = std::chrono::milliseconds(0); fs::exists(file, ignored); waited += kPollInterval) {
     if (waited > kJoinWithin)
       return fail(Code::timeout, "{} does not take the block: restart it, if it began without its fabric.ini",
                   node_folder);
-    std::this_thread::sleep_for(kLookEvery);
+    std::this_thread::sleep_for(kPollInterval);
   }
   const fs::path refusal = fs::path(file).replace_extension("refused");
   const auto why = read_small_file(refusal);

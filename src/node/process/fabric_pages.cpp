@@ -13,7 +13,7 @@ namespace {
 
 using console::Json;
 
-constexpr std::uint64_t kBlocksLookedAtMax = 5'000;  // for one page
+constexpr std::uint64_t kBlocksScannedMax = 5'000;  // for one page
 constexpr std::size_t kShownBytesMax = 1'000;
 
 constexpr const char* kChannelsShape =
@@ -113,8 +113,8 @@ Result<Json> transactions_json(const LedgerView& view, const console::Call& call
   std::uint64_t before = std::min<std::uint64_t>(
       view.head.height, call.arguments.number_or("before", std::numeric_limits<std::int64_t>::max()));
   if (!id.empty()) before = location ? location->version.block + 1 : 0;
-  const std::uint64_t looked_at_max = id.empty() ? kBlocksLookedAtMax : 1;
-  for (std::uint64_t count = 0; before > 0 && count < looked_at_max && std::ssize(items) < console::page_count(call);
+  const std::uint64_t scanned_max = id.empty() ? kBlocksScannedMax : 1;
+  for (std::uint64_t count = 0; before > 0 && count < scanned_max && std::ssize(items) < console::page_count(call);
        ++count) {
     const auto outcome = reader.outcome(--before).value_or(BlockOutcome());
     for (const TxOutcome& tx : outcome.transactions | std::views::reverse)
