@@ -16,7 +16,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr TimeMs kDialPatienceMs = 3'000;
+constexpr TimeMs kDialTimeoutMs = 3'000;
 constexpr TimeMs kExitTimeoutMs = 3'000;
 constexpr std::size_t kInstallsMax = 8, kLaunchesMax = 10'000;
 constexpr const char* kAsService =
@@ -212,7 +212,7 @@ void Chaincodes::serve(const GrpcStreamPtr& stream, const std::string& dialled_f
       if (launched.waiting.empty()) retire_process(launched);
     }
     if (state->session) state->session->end();
-    else if (context_.runtime.steady_ms() - launched.began_ms > kDialPatienceMs)
+    else if (context_.runtime.steady_ms() - launched.began_ms > kDialTimeoutMs)
       give_up(state->package_id, fmt::format("its service at {} does not answer: {}",
                                              net::to_text(launched.client->address()), status.message));
   };

@@ -11,7 +11,7 @@ namespace hanse::fabric {
 namespace {
 
 constexpr std::array<std::uint8_t, 1> kJoinedWithKey{0xa2};
-constexpr TimeMs kOpenAgainMs = 5'000, kAskAgainMs = 1'000, kNoQuorumPatienceMs = 3'000;
+constexpr TimeMs kOpenAgainMs = 5'000, kAskAgainMs = 1'000, kNoQuorumTimeoutMs = 3'000;
 constexpr TimeMs kHangsAfterMs = 8'000;  // consenters tell how far they are also when nothing happens
 
 }  // namespace
@@ -172,7 +172,7 @@ bool OrderedChannel::has_named_tls_key() const {
 }
 
 bool OrderedChannel::is_ordering() const {
-  return consenter_ && !joined_config_ && context_.runtime.steady_ms() - had_quorum_ms_ < kNoQuorumPatienceMs &&
+  return consenter_ && !joined_config_ && context_.runtime.steady_ms() - had_quorum_ms_ < kNoQuorumTimeoutMs &&
          context_.keys.votes_in(*config()) && has_named_tls_key();
 }
 

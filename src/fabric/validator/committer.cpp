@@ -10,7 +10,7 @@
 namespace hanse::fabric {
 namespace {
 
-constexpr TimeMs kFetchPatienceMs = 2'000;  // then the block is committed, and its private data is fetched later
+constexpr TimeMs kFetchTimeoutMs = 2'000;  // then the block is committed, and its private data is fetched later
 constexpr TimeMs kTransientLifeMs = 3'600'000, kSweepEveryMs = 600'000;
 constexpr std::size_t kUnpublishedMax = 8, kIndexRowsAtOnce = 2'000;
 constexpr auto kTryAgain = std::chrono::milliseconds(1000);
@@ -189,7 +189,7 @@ Result<bool> Committer::commit_next() {
     }
     validated_ = std::move(*validated);
     auto wanted = lacking();
-    waits_until_ms_ = wanted.empty() ? 0 : runtime_.steady_ms() + kFetchPatienceMs;
+    waits_until_ms_ = wanted.empty() ? 0 : runtime_.steady_ms() + kFetchTimeoutMs;
     if (!wanted.empty()) routes_.fetch(std::move(wanted));
   }
   if (runtime_.steady_ms() < waits_until_ms_) return false;
