@@ -28,7 +28,7 @@ struct Effect {
   WriteRecords writes;
 };
 
-Effect refusal(std::string message) { return {{kFailed, std::move(message)}}; }
+Effect rejection(std::string message) { return {{kFailed, std::move(message)}}; }
 
 Effect first_assets() {
   Effect effect;
@@ -47,8 +47,8 @@ Effect first_assets() {
 Effect on_asset(const Arguments& args, const std::string& held) {
   const std::string &function = args[0], &id = args[1];
   if (function == "AssetExists") return {{kOk, "", held.empty() ? "false" : "true"}};
-  if (function == "CreateAsset" && !held.empty()) return refusal("the asset " + id + " already exists");
-  if (function != "CreateAsset" && held.empty()) return refusal("the asset " + id + " does not exist");
+  if (function == "CreateAsset" && !held.empty()) return rejection("the asset " + id + " already exists");
+  if (function != "CreateAsset" && held.empty()) return rejection("the asset " + id + " does not exist");
   if (function == "ReadAsset") return {{kOk, "", held}};
   if (function == "DeleteAsset") return {.writes = {{{.key = id, .type = ShimType::del_state}}}};
   if (function == "TransferAsset") {
@@ -57,7 +57,7 @@ Effect on_asset(const Arguments& args, const std::string& held) {
     return {{kOk, "", before.is_string() ? before.get<std::string>() : ""}, {{put(moved)}}};
   }
   const auto size = number_in(args[3], 0, 1ull << 53), value = number_in(args[5], 0, 1ull << 53);
-  if (!size || !value) return refusal("the size and the value of an asset are whole numbers");
+  if (!size || !value) return rejection("the size and the value of an asset are whole numbers");
   return {.writes = {{put(asset(id, args[2], *size, args[4], *value))}}};
 }
 
@@ -73,7 +73,7 @@ class Sample {
     }
     auto waiting = waiting_.extract(key);
     if (!waiting) return;
-    if (message.type == ShimType::error) end(key, refusal(message.payload), "");
+    if (message.type == ShimType::error) end(key, rejection(message.payload), "");
     else waiting.mapped()(message.payload);
   }
 
@@ -94,7 +94,7 @@ class Sample {
     if (known == kCounts.end() || known->second + 1 != args.size()) {
       std::string text = "the functions, and how many arguments each takes:";
       for (const auto& [name, count] : kCounts) text += fmt::format(" {} {}", name, count);
-      return end(key, refusal(text), "");
+      return end(key, rejection(text), "");
     }
     if (args[0] == "InitLedger") return end(key, first_assets(), args[0]);
     if (args[0] == "GetAllAssets")

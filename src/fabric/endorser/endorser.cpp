@@ -239,12 +239,12 @@ void Endorser::endorse(const Invocation& invocation, Completion completion, Endo
   if (!simulated) return then(failure("error in simulation: " + simulated.error().text));
   const std::int32_t status = completion.response.status;
   ProposalResponse response{.response = std::move(completion.response)};
-  if (status < kFailed && (status >= kRefused || !invocation.simulation)) return then(std::move(response));
+  if (status < kFailed && (status >= kErrorThreshold || !invocation.simulation)) return then(std::move(response));
   const bool is_system = is_system_chaincode(invocation.chaincode);
   const ChaincodeId id{
       "", invocation.chaincode,
       is_system ? "syscc" : invocation.channel.definitions->find(invocation.chaincode)->committed.version};
-  const std::string event = completion.event && status < kRefused ? encode(*completion.event) : "";
+  const std::string event = completion.event && status < kErrorThreshold ? encode(*completion.event) : "";
   response.payload = encode(
       ResponsePayload{proposal_hash_of(invocation.proposal->header, invocation.proposal->payload_without_transient),
                       encode(ChaincodeAction{std::move(simulated->results), event, response.response, id})});

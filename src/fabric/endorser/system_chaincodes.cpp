@@ -10,7 +10,7 @@ namespace hanse::fabric {
 namespace {
 
 template <class... Args>
-std::unexpected<Error> refuse(fmt::format_string<Args...> text, Args&&... args) {
+std::unexpected<Error> reject(fmt::format_string<Args...> text, Args&&... args) {
   return std::unexpected(
       Error{Code::bad_request, printable(fmt::format(text, std::forward<Args>(args)...).substr(0, 2000))});
 }
@@ -20,7 +20,7 @@ Result<std::string> transaction_by_id(const PeerChannel& channel, const std::str
   const auto bytes =
       location ? channel.block(location->version.block) : fail(Code::not_found, "no such transaction ID [{}] in index", id);
   if (!bytes)
-    return refuse("Failed to get {} {}, error {}", wants_block ? "block for txID" : "transaction with id", id,
+    return reject("Failed to get {} {}, error {}", wants_block ? "block for txID" : "transaction with id", id,
                   bytes.error().text);
   if (wants_block) return bytes;
   // If a block has the id twice, Fabric returns the first transaction. The index points to the valid one.
@@ -35,78 +35,78 @@ Result<std::string> block_by(const PeerChannel& channel, const std::string& func
   if (function == "GetBlockByHash") {
     if (const auto found = RowReader(*channel.state().view).row<Version>(row_key(RowTag::block_number, key)))
       return channel.block(found->block);
-    return refuse("Failed to get block hash {}, error no such block hash [{}] in index", key, to_hex(as_bytes(key)));
+    return reject("Failed to get block hash {}, error no such block hash [{}] in index", key, to_hex(as_bytes(key)));
   }
   const auto number = number_in(key, 0, ~0ull);
-  if (!number) return refuse("Failed to parse block number with error '{}' is no number", key);
+  if (!number) return reject("Failed to parse block number with error '{}' is no number", key);
   const auto block = channel.block(*number == ~0ull ? channel.height() - 1 : *number);
-  return block ? block : refuse("Failed to get block number {}, error {}", *number, block.error().text);
+  return block ? block : reject("Failed to get block number {}, error {}", *number, block.error().text);
 }
 
 Result<std::string> call_qscc(const Peer& peer, const Invocation& invocation) {
   const std::vector<std::string>& args = invocation.input.args;
-  if (args.size() < 2) return refuse("Incorrect number of arguments, {}", args.size());
+  if (args.size() < 2) return reject("Incorrect number of arguments, {}", args.size());
   if (invocation.is_nested)
-    return refuse(
+    return reject(
         "Rejecting invoke of QSCC from another chaincode because of potential for deadlocks, original invocation for "
         "'{}'",
         invocation.proposal->spec->id.value_or(ChaincodeId()).name);
   const std::string& function = args[0];
-  if (function != "GetChainInfo" && args.size() < 3) return refuse("missing 3rd argument for {}", function);
+  if (function != "GetChainInfo" && args.size() < 3) return reject("missing 3rd argument for {}", function);
   const PeerChannel* channel = peer.find(args[1]);
-  if (!channel) return refuse("Invalid chain ID, {}", args[1]);
+  if (!channel) return reject("Invalid chain ID, {}", args[1]);
   if (const auto may = check_in(peer, args[1], "qscc/" + function, kReaders, invocation); !may)
-    return refuse("access denied for [{}][{}]: [{}]", function, args[1], may.error().text);
+    return reject("access denied for [{}][{}]: [{}]", function, args[1], may.error().text);
   const LedgerHead& head = channel->state().view->head;
   if (function == "GetChainInfo") return encode(BlockchainInfo{head.height, head.hash, head.previous_hash});
   if (function == "GetTransactionByID" || function == "GetBlockByTxID")
     return transaction_by_id(*channel, args[2], function == "GetBlockByTxID");
   if (function == "GetBlockByNumber" || function == "GetBlockByHash") return block_by(*channel, function, args[2]);
-  return refuse("access denied for [{0}][{1}]: [Unmapped policy for qscc/{0}]", function, args[1]);
+  return reject("access denied for [{0}][{1}]: [Unmapped policy for qscc/{0}]", function, args[1]);
 }
 
 Result<std::string> join_chain(Peer& peer, const Invocation& invocation) {
   const auto block = unmarshal<Block>(invocation.input.args[1], "Block");
-  if (!block) return refuse("Failed to reconstruct the genesis block, {}", block.error().text);
+  if (!block) return reject("Failed to reconstruct the genesis block, {}", block.error().text);
   const auto envelope = block->data && !block->data->envelopes.empty()
                             ? decode<Envelope>(block->data->envelopes.front())
                             : fail(Code::bad_request, "failed to retrieve channel id - block is empty");
   const auto payload = envelope ? open_payload(envelope->payload) : pass(envelope);
   if (!payload)
-    return refuse("\"JoinChain\" request failed to extract channel id from the block due to [{}]",
+    return reject("\"JoinChain\" request failed to extract channel id from the block due to [{}]",
                   payload.error().text);
   const std::string& id = payload->channel.channel_id;
   if (const auto may = check_local(peer, invocation, Role::admin); !may)
-    return refuse("access denied for [JoinChain][{}]: [{}]", id, may.error().text);
+    return reject("access denied for [JoinChain][{}]: [{}]", id, may.error().text);
   const auto joined = peer.join(*block);
   if (joined) return "";
   if (joined.error().code == Code::in_use) return pass(joined);
-  return refuse("\"JoinChain\" for channelID = {} failed because of validation of configuration block, because of {}",
+  return reject("\"JoinChain\" for channelID = {} failed because of validation of configuration block, because of {}",
                 id, joined.error().text);
 }
 
 Result<std::string> call_cscc(Peer& peer, const Invocation& invocation) {
   const std::vector<std::string>& args = invocation.input.args;
   if (args.empty() || (args.size() < 2 && args[0] != "GetChannels" && args[0] != "JoinBySnapshotStatus"))
-    return refuse("Incorrect number of arguments, {}", args.size());
+    return reject("Incorrect number of arguments, {}", args.size());
   if (invocation.is_nested)
-    return refuse("Rejecting invoke of CSCC from another chaincode, original invocation for '{}'",
+    return reject("Rejecting invoke of CSCC from another chaincode, original invocation for '{}'",
                   invocation.proposal->spec->id.value_or(ChaincodeId()).name);
   const std::string& function = args[0];
   if (function == "JoinChain") return join_chain(peer, invocation);
-  if (function == "JoinChainBySnapshot") return refuse("a peer joins with block 0: Fabric's snapshots are not read");
+  if (function == "JoinChainBySnapshot") return reject("a peer joins with block 0: Fabric's snapshots are not read");
   if (function == "GetChannels" || function == "JoinBySnapshotStatus") {
     if (const auto may = check_local(peer, invocation, function == "GetChannels" ? Role::member : Role::admin); !may)
-      return refuse("access denied for [{}]: {}", function, may.error().text);
+      return reject("access denied for [{}]: {}", function, may.error().text);
     ChannelList list;
     for (const auto& [id, channel] : peer.channels()) list.channels.push_back({id});
     return function == "GetChannels" ? encode(list) : "";
   }
   if (function != "GetConfigBlock" && function != "GetChannelConfig")
-    return refuse("Requested function {} not found.", function);
-  if (args[1].empty() && function == "GetChannelConfig") return refuse("empty channel name provided");
+    return reject("Requested function {} not found.", function);
+  if (args[1].empty() && function == "GetChannelConfig") return reject("empty channel name provided");
   if (const auto may = check_in(peer, args[1], "cscc/" + function, kReaders, invocation); !may)
-    return refuse("access denied for [{}][{}]: {}", function, args[1], may.error().text);
+    return reject("access denied for [{}][{}]: {}", function, args[1], may.error().text);
   const PeerChannel& channel = *peer.find(args[1]);
   return function == "GetConfigBlock" ? channel.block(channel.state().view->head.last_config)
                                       : encode(channel.config()->tree);
@@ -118,12 +118,12 @@ Result<void> check_local(const Peer& peer, const Invocation& invocation, Role ro
   const char* policy = role == Role::admin ? "Admins" : "Members";
   const auto own = peer.own_msp().identify(invocation.proposal->signer.creator);
   if (!own)
-    return refuse(
+    return reject(
         "Failed deserializing proposal creator during channelless check policy with policy [{}]: [expected MSP ID {}, "
         "received {}]",
         policy, peer.context().msp_id(), decode<SerializedIdentity>(invocation.proposal->signer.creator)->msp_id);
   if ((*own)->has(role)) return {};
-  return refuse(
+  return reject(
       "Failed verifying that proposal's creator satisfies local MSP principal during channelless check policy with "
       "policy [{}]: [{}]",
       policy,
@@ -136,7 +136,7 @@ Result<void> check_local(const Peer& peer, const Invocation& invocation, Role ro
 Result<void> check_in(const Peer& peer, const std::string& channel_id, const std::string& resource,
                       const char* otherwise, const Invocation& invocation) {
   const PeerChannel* channel = peer.find(channel_id);
-  if (!channel) return refuse("Failed to get policy manager for channel [{}]", channel_id);
+  if (!channel) return reject("Failed to get policy manager for channel [{}]", channel_id);
   const ConfigPtr config = channel->config();
   return config->check_access(resource, otherwise,
                               config->msps->identify(invocation.proposal->signer.creator).value_or(nullptr));

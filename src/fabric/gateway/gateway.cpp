@@ -123,8 +123,8 @@ void Gateway::submit_to_next(const std::shared_ptr<Submission>& submission) {
       return net::answer(*submission->stream, "");
     orderer.message = printable(fmt::format("received unsuccessful response from orderer: status={}, info={}",
                                             name_of(response.status), response.info));
-    const bool is_refusal = response.status >= Status::bad_request && response.status < Status::internal_server_error;
-    if (is_refusal && (is_own || submission->config->consensus == ConsensusKind::raft || submission->left.empty()))
+    const bool is_rejection = response.status >= Status::bad_request && response.status < Status::internal_server_error;
+    if (is_rejection && (is_own || submission->config->consensus == ConsensusKind::raft || submission->left.empty()))
       return submission->stream->finish({GrpcCode::aborted, orderer.message});
     if (response.status != Status::success && !is_own) submission->details.push_back(std::move(orderer));
     submit_to_next(submission);

@@ -16,7 +16,7 @@ namespace {
 constexpr const char* kDefaultPolicy = "/Channel/Application/Endorsement";
 
 template <class... Args>
-std::unexpected<Error> refuse(fmt::format_string<Args...> text, Args&&... args) {
+std::unexpected<Error> reject(fmt::format_string<Args...> text, Args&&... args) {
   return std::unexpected(Error{Code::bad_request, printable(fmt::format(text, std::forward<Args>(args)...))});
 }
 
@@ -29,7 +29,7 @@ bool is_chaincode_name(const std::string& name) {
 
 Result<void> check_is_any_of(const SignaturePolicy& rule) {
   if (!rule.n_out_of) return {};
-  if (rule.n_out_of->n != 1) return refuse("signature policy is not an OR concatenation, NOutOf {}", rule.n_out_of->n);
+  if (rule.n_out_of->n != 1) return reject("signature policy is not an OR concatenation, NOutOf {}", rule.n_out_of->n);
   for (const SignaturePolicy& below : rule.n_out_of->rules)
     if (auto good = check_is_any_of(below); !good) return good;
   return {};
@@ -38,44 +38,44 @@ Result<void> check_is_any_of(const SignaturePolicy& rule) {
 Result<void> check_collection(const StaticCollection& collection, const ChannelConfig& config) {
   const std::string& name = collection.name;
   if (name.empty() || name.front() == '_' || !is_made_of("a" + name, "-_"))
-    return refuse(
+    return reject(
         "invalid collection name '{}'. Names can only consist of alphanumerics, '_', and '-' and cannot begin with '_'",
         name);
   if (collection.maximum_peer_count < collection.required_peer_count)
-    return refuse("collection-name: {} -- maximum peer count ({}) cannot be less than the required peer count ({})",
+    return reject("collection-name: {} -- maximum peer count ({}) cannot be less than the required peer count ({})",
                   name, collection.maximum_peer_count, collection.required_peer_count);
   if (collection.required_peer_count < 0)
-    return refuse("collection-name: {} -- requiredPeerCount ({}) cannot be less than zero", name,
+    return reject("collection-name: {} -- requiredPeerCount ({}) cannot be less than zero", name,
                   collection.required_peer_count);
-  if (!collection.members) return refuse("collection member policy is not set for collection '{}'", name);
+  if (!collection.members) return reject("collection member policy is not set for collection '{}'", name);
   const auto& envelope = collection.members->signature_policy;
-  if (!envelope) return refuse("collection member org policy is empty for collection '{}'", name);
+  if (!envelope) return reject("collection member org policy is empty for collection '{}'", name);
   const auto policy = Policy::from(*envelope);
-  if (!policy) return refuse("invalid member org policy for collection '{}': {}", name, policy.error().text);
+  if (!policy) return reject("invalid member org policy for collection '{}': {}", name, policy.error().text);
   if (const auto good = check_is_any_of(*envelope->rule); !good)
-    return refuse("collection-name: {} -- error in member org policy: {}", name, good.error().text);
+    return reject("collection-name: {} -- error in member org policy: {}", name, good.error().text);
   for (const Principal& member : policy->principals())
     if (!config.msps->find(member.msp_id))
-      return refuse("collection-name: {} -- collection member '{}' is not part of the channel", name, member.msp_id);
+      return reject("collection-name: {} -- collection member '{}' is not part of the channel", name, member.msp_id);
   return {};
 }
 
 Result<void> check_collections(const DefinitionArgs& definition, const LifecycleCall& call) {
   std::map<std::string, std::uint64_t> lives;
   for (const CollectionConfig& one : definition.collections->configs) {
-    if (!one.collection) return refuse("collection config contains unexpected payload type: none");
+    if (!one.collection) return reject("collection config contains unexpected payload type: none");
     if (auto good = check_collection(*one.collection, *call.channel.config); !good) return good;
     if (!lives.emplace(one.collection->name, one.collection->block_to_live).second)
-      return refuse("collection-name: {} -- found duplicate in collection configuration", one.collection->name);
+      return reject("collection-name: {} -- found duplicate in collection configuration", one.collection->name);
   }
   const Definition* present = call.channel.definitions->find(definition.name);
   if (!present || present->collections.empty()) return {};
-  if (lives.empty()) return refuse("the proposed collection config does not contain previously defined collections");
+  if (lives.empty()) return reject("the proposed collection config does not contain previously defined collections");
   for (const auto& [name, old] : present->collections) {
     if (!lives.contains(name))
-      return refuse("existing collection [{}] missing in the proposed collection configuration", name);
+      return reject("existing collection [{}] missing in the proposed collection configuration", name);
     if (lives[name] != old.config.block_to_live)
-      return refuse("the BlockToLive in an existing collection [{}] modified. Existing value [{}]", name,
+      return reject("the BlockToLive in an existing collection [{}] modified. Existing value [{}]", name,
                     old.config.block_to_live);
   }
   return {};
@@ -84,14 +84,14 @@ Result<void> check_collections(const DefinitionArgs& definition, const Lifecycle
 Result<void> check_definition(const DefinitionArgs& definition, const LifecycleCall& call) {
   const std::string& name = definition.name;
   if (!is_chaincode_name(name))
-    return refuse(
+    return reject(
         "invalid chaincode name '{}'. Names can only consist of alphanumerics, '_', and '-' and can only begin with "
         "alphanumerics",
         name);
   if (name == "cscc" || name == "escc" || name == "lscc" || name == "qscc" || name == "vscc")
-    return refuse("chaincode name '{}' is the name of a system chaincode", name);
+    return reject("chaincode name '{}' is the name of a system chaincode", name);
   if (definition.version.empty() || !is_made_of("a" + definition.version, "_.+-"))
-    return refuse("invalid chaincode version '{}'. Versions can only consist of alphanumerics, '_', '-', '+', and '.'",
+    return reject("invalid chaincode version '{}'. Versions can only consist of alphanumerics, '_', '-', '+', and '.'",
                   definition.version);
   call.records.depend_on(name);
   return check_collections(definition, call);
@@ -107,7 +107,7 @@ Result<DefinitionArgs> definition_in(const LifecycleCall& call, bool is_checked)
   if (definition->validation_plugin.empty()) definition->validation_plugin = "vscc";
   if (!definition->validation_parameter.empty()) return definition;
   if (!call.channel.config->policy(kDefaultPolicy))
-    return refuse("policy '{}' must be defined for channel '{}' before chaincode operations can be attempted",
+    return reject("policy '{}' must be defined for channel '{}' before chaincode operations can be attempted",
                   kDefaultPolicy, call.channel.config->id);
   definition->validation_parameter = encode(ApplicationPolicy{.reference = kDefaultPolicy});
   return definition;
@@ -140,7 +140,7 @@ CommitReadiness approvals_of(const DefinitionArgs& definition, const LifecycleCa
 Result<CommitReadiness> readiness_of(const DefinitionArgs& definition, const LifecycleCall& call) {
   const std::int64_t next = call.records.sequence(definition.name) + 1;
   if (definition.sequence != next)
-    return refuse("requested sequence is {}, but new definition must be sequence {}", definition.sequence, next);
+    return reject("requested sequence is {}, but new definition must be sequence {}", definition.sequence, next);
   return approvals_of(definition, call);
 }
 
@@ -169,15 +169,15 @@ Result<std::string> approve_definition(const LifecycleCall& call) {
   if (!definition) return pass(definition);
   const std::string& name = definition->name;
   const std::int64_t wanted = definition->sequence, present = call.records.sequence(name);
-  if (wanted == 0 && present == 0) return refuse("requested sequence is 0, but first definable sequence number is 1");
+  if (wanted == 0 && present == 0) return reject("requested sequence is 0, but first definable sequence number is 1");
   if (wanted < present)
-    return refuse("currently defined sequence {} is larger than requested sequence {}", present, wanted);
+    return reject("currently defined sequence {} is larger than requested sequence {}", present, wanted);
   if (wanted > present + 1)
-    return refuse("requested sequence {} is larger than the next available sequence number {}", wanted, present + 1);
+    return reject("requested sequence {} is larger than the next available sequence number {}", wanted, present + 1);
   if (wanted == present)
     if (const std::string why = difference(call.records.committed(name).value_or(DefinitionArgs()), *definition);
         !why.empty())
-      return refuse(
+      return reject(
           "attempted to redefine the current committed sequence ({}) for namespace {} with different parameters: {}",
           wanted, name, why);
   // An organisation can still choose a package for a definition that an older version has committed.
@@ -185,8 +185,8 @@ Result<std::string> approve_definition(const LifecycleCall& call) {
   const auto old = call.records.approved(call.own_msp_id, name, wanted);
   if (old && difference(*old, *definition).empty() && package_id_of(*old) == package_id_of(*definition))
     return wanted == present
-               ? refuse("attempted to redefine the current committed sequence ({}) for namespace {}", wanted, name)
-               : refuse("attempted to redefine uncommitted sequence ({}) for namespace {} with unchanged content",
+               ? reject("attempted to redefine the current committed sequence ({}) for namespace {}", wanted, name)
+               : reject("attempted to redefine uncommitted sequence ({}) for namespace {} with unchanged content",
                         wanted, name);
   call.records.approve(call.own_msp_id, *definition);
   return "";
@@ -205,7 +205,7 @@ Result<std::string> commit_definition(const LifecycleCall& call) {
   if (!readiness) return pass(readiness);
   if (const auto supported = check_plugins(*definition); !supported) return pass(supported);
   if (!readiness->approvals[call.own_msp_id])
-    return refuse("chaincode definition not agreed to by this org ({})", call.own_msp_id);
+    return reject("chaincode definition not agreed to by this org ({})", call.own_msp_id);
   call.records.commit(*definition);
   return "";
 }
@@ -219,7 +219,7 @@ Result<std::string> query_approved(const LifecycleCall& call) {
   }
   if (const auto approval = call.records.approved(call.own_msp_id, asked->name, asked->sequence))
     return queried(*approval, approval->source);
-  return refuse("could not fetch approved chaincode definition (name: '{}', sequence: '{}') on channel '{}'",
+  return reject("could not fetch approved chaincode definition (name: '{}', sequence: '{}') on channel '{}'",
                 asked->name, asked->sequence, call.channel.config->id);
 }
 

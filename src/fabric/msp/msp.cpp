@@ -46,7 +46,7 @@ constexpr unsigned bit_of(Role role) { return 1u << static_cast<unsigned>(role);
 
 Result<Msp> Msp::from(FabricMspConfig config) {
   Msp msp;
-  const auto refuse = [&](std::string_view what, const Error& why) {
+  const auto reject = [&](std::string_view what, const Error& why) {
     return fail(Code::bad_config, "the MSP {}: {}: {}", printable(config.name), what, why.text);
   };
   if (config.name.empty() || config.root_certs.empty())
@@ -58,27 +58,27 @@ Result<Msp> Msp::from(FabricMspConfig config) {
   for (const auto* list : {&config.root_certs, &config.intermediate_certs})
     for (const std::string& pem : *list) {
       auto authority = read_one(pem);
-      if (!authority) return refuse("an authority", authority.error());
-      if (X509_check_ca(authority->get()) != 1) return refuse("an authority", {.text = "it is no CA certificate"});
+      if (!authority) return reject("an authority", authority.error());
+      if (X509_check_ca(authority->get()) != 1) return reject("an authority", {.text = "it is no CA certificate"});
       if (list == &config.root_certs) X509_STORE_add_cert(msp.roots_.get(), authority->get());
       else msp.intermediates_.push_back(std::move(*authority));
     }
   for (const auto& authority : msp.intermediates_)
     if (const auto chain = msp.chain_of(authority.get()); !chain)
-      return refuse("an intermediate authority", chain.error());
+      return reject("an intermediate authority", chain.error());
   for (const std::string& pem : config.revocation_lists) {
     auto lists = x509::read_revocation_lists(pem);
-    if (!lists) return refuse("a revocation list", lists.error());
+    if (!lists) return reject("a revocation list", lists.error());
     std::ranges::move(*lists, std::back_inserter(msp.revocation_lists_));
   }
   for (const std::string& pem : config.admins) {
     const auto admin = read_one(pem);
-    if (!admin) return refuse("an administrator", admin.error());
+    if (!admin) return reject("an administrator", admin.error());
     msp.admins_.push_back(fingerprint_of(admin->get()));
   }
   for (const UnitIdentifier& identifier : config.units) {
     const auto unit = msp.unit_of(identifier);
-    if (!unit) return refuse("an organisational unit", unit.error());
+    if (!unit) return reject("an organisational unit", unit.error());
     msp.units_.push_back(*unit);
   }
   const NodeUnits nodes = config.node_units.value_or(NodeUnits());
@@ -88,7 +88,7 @@ Result<Msp> Msp::from(FabricMspConfig config) {
                                          {Role::orderer, nodes.orderer}}) {
     if (!nodes.enable || !identifier || identifier->unit.empty()) continue;
     const auto unit = identifier->certificate.empty() ? Unit{identifier->unit} : msp.unit_of(*identifier);
-    if (!unit) return refuse("NodeOUs", unit.error());
+    if (!unit) return reject("NodeOUs", unit.error());
     msp.node_units_.emplace_back(role, *unit);
   }
   msp.config_ = std::move(config);
@@ -136,29 +136,29 @@ Result<void> Msp::validate(X509* certificate, Identity& identity) const {
   const auto chain = chain_of(certificate);
   if (!chain) return pass(chain);
   identity.units = units_in(certificate, certifiers_of(std::span(*chain).subspan(1)));
-  const auto refuse = [&](std::string why) {
+  const auto reject = [&](std::string why) {
     identity.problem = std::move(why);
     return Result<void>();
   };
-  if (X509_check_ca(certificate) == 1 || chain->size() < 2) return refuse("a CA certificate cannot be an identity");
+  if (X509_check_ca(certificate) == 1 || chain->size() < 2) return reject("a CA certificate cannot be an identity");
   X509* const issuer = (*chain)[1].get();
   if (std::ranges::any_of(intermediates_,
                           [&](const auto& one) { return X509_check_issued(issuer, one.get()) == X509_V_OK; }))
-    return refuse("its issuer has intermediate authorities, and only those issue identities");
+    return reject("its issuer has intermediate authorities, and only those issue identities");
   for (std::size_t i = 0; i + 1 < chain->size(); ++i)
-    if (is_revoked((*chain)[i].get(), (*chain)[i + 1].get())) return refuse("the certificate has been revoked");
+    if (is_revoked((*chain)[i].get(), (*chain)[i + 1].get())) return reject("the certificate has been revoked");
   if (!units_.empty() && std::ranges::find_first_of(identity.units, units_) == identity.units.end())
-    return refuse("it is in none of the organisational units of its MSP");
+    return reject("it is in none of the organisational units of its MSP");
   unsigned roles = bit_of(Role::member), count = 0;
   for (const Unit& unit : identity.units)
     for (const auto& [role, wanted] : node_units_) {
       if (unit.name != wanted.name) continue;
       if (!wanted.certifiers.empty() && wanted.certifiers != unit.certifiers)
-        return refuse("NodeOUs names another authority for its role");
+        return reject("NodeOUs names another authority for its role");
       roles |= bit_of(role);
       ++count;
     }
-  if (!node_units_.empty() && count != 1) return refuse("it must be exactly one of client, peer, admin and orderer");
+  if (!node_units_.empty() && count != 1) return reject("it must be exactly one of client, peer, admin and orderer");
   identity.roles = roles | (std::ranges::count(admins_, identity.fingerprint) > 0 ? bit_of(Role::admin) : 0);
   return {};
 }

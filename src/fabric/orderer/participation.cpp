@@ -11,13 +11,13 @@ namespace {
 
 constexpr std::string_view kChannels = "/participation/v1/channels";
 
-net::HttpResponse refusal(int status, std::string_view text) {
+net::HttpResponse rejection(int status, std::string_view text) {
   JsonWriter json;
   return {.status = status, .body = json.begin_object().key("error").text(printable(text)).end_object().take()};
 }
 
 net::HttpResponse not_allowed(const net::HttpRequest& request, const char* allowed) {
-  net::HttpResponse response = refusal(405, "invalid request method: " + request.method);
+  net::HttpResponse response = rejection(405, "invalid request method: " + request.method);
   response.fields.push_back({"Allow", allowed});
   return response;
 }
@@ -61,34 +61,34 @@ Result<T> only_part(const net::HttpRequest& request, const std::string& name, st
 
 net::HttpResponse join(Orderer& orderer, const net::HttpRequest& request) {
   const auto block = only_part<Block>(request, "config-block", "a block");
-  if (!block) return refusal(400, block.error().text);
+  if (!block) return rejection(400, block.error().text);
   const auto config = ChannelConfig::from(*block);
-  if (!config) return refusal(400, "invalid join block: " + config.error().text);
+  if (!config) return rejection(400, "invalid join block: " + config.error().text);
   const std::string& id = (*config)->id;
   const auto joined = orderer.join(*block);
   if (joined) return info_of(id, *orderer.find(id), 201);
-  if (joined.error().code == Code::bad_config) return refusal(400, "invalid join block: " + joined.error().text);
-  if (joined.error().code != Code::in_use) return refusal(500, "cannot join: " + joined.error().text);
-  net::HttpResponse response = refusal(405, "cannot join: " + joined.error().text);
+  if (joined.error().code == Code::bad_config) return rejection(400, "invalid join block: " + joined.error().text);
+  if (joined.error().code != Code::in_use) return rejection(500, "cannot join: " + joined.error().text);
+  net::HttpResponse response = rejection(405, "cannot join: " + joined.error().text);
   response.fields.push_back({"Allow", "GET, DELETE"});
   return response;
 }
 
 void update(Orderer& orderer, const net::HttpRequest& request, std::move_only_function<void(net::HttpResponse)> reply) {
   auto envelope = only_part<Envelope>(request, "config-update-envelope", "an envelope");
-  if (!envelope) return reply(refusal(400, envelope.error().text));
+  if (!envelope) return reply(rejection(400, envelope.error().text));
   const auto payload = open_payload(envelope->payload);
   if (!payload || payload->channel.type != HeaderType::config_update)
-    return reply(refusal(
+    return reply(rejection(
         400, payload ? "invalid config update envelope: bad type" : "invalid config update envelope: bad payload"));
   const std::string& id = payload->channel.channel_id;
   const auto channel = orderer.find(id);
-  if (!channel) return reply(refusal(405, "cannot update: channel does not exist"));
+  if (!channel) return reply(rejection(405, "cannot update: channel does not exist"));
   orderer.broadcast(std::move(*envelope), [id, channel,
                                            reply = std::move(reply)](const BroadcastResponse& response) mutable {
     reply(response.status == Status::success
               ? info_of(id, *channel, 201)
-              : refusal(400, fmt::format("cannot update: failed update config of channel {}: {}", id, response.info)));
+              : rejection(400, fmt::format("cannot update: failed update config of channel {}: {}", id, response.info)));
   });
 }
 
@@ -97,11 +97,11 @@ net::HttpResponse fetch(const OrderedChannel& channel, std::string_view which) {
                 : which == "newest" || which == "config" ? channel.height() - 1
                                                          : number_in(which, 0, ~0ull);
   if (!number)
-    return refusal(400, fmt::format("invalid block ID: '{}' not equal <newest|oldest|config|(number)>", which));
+    return rejection(400, fmt::format("invalid block ID: '{}' not equal <newest|oldest|config|(number)>", which));
   auto block = channel.block(*number);
   if (block && which == "config")
     block = channel.block(last_config_of(decode<Block>(*block).value_or(Block())).value_or(0));
-  if (!block) return refusal(404, block.error().text);
+  if (!block) return rejection(404, block.error().text);
   return {.content_type = "application/octet-stream", .body = std::move(*block)};
 }
 
@@ -109,17 +109,17 @@ net::HttpResponse fetch(const OrderedChannel& channel, std::string_view which) {
 net::HttpResponse of_channel(Orderer& orderer, const net::HttpRequest& request, std::string_view path) {
   const std::string id(path.substr(0, path.find('/')));
   path.remove_prefix(id.size());
-  if (!path.empty() && !path.starts_with("/blocks/")) return refusal(404, "there is no such path");
+  if (!path.empty() && !path.starts_with("/blocks/")) return rejection(404, "there is no such path");
   if (request.method != "GET" && (request.method != "DELETE" || !path.empty()))
     return not_allowed(request, path.empty() ? "GET, DELETE" : "GET");
-  if (!is_channel_id(id)) return refusal(400, fmt::format("invalid channel ID: '{}' contains illegal characters", id));
+  if (!is_channel_id(id)) return rejection(400, fmt::format("invalid channel ID: '{}' contains illegal characters", id));
   if (request.method == "DELETE") {
     const auto removed = orderer.remove(id);
     if (removed) return {.status = 204, .content_type = ""};
-    return refusal(removed.error().code == Code::not_found ? 404 : 400, "cannot remove: " + removed.error().text);
+    return rejection(removed.error().code == Code::not_found ? 404 : 400, "cannot remove: " + removed.error().text);
   }
   const auto channel = orderer.find(id);
-  if (!channel) return refusal(404, "channel does not exist");
+  if (!channel) return rejection(404, "channel does not exist");
   return path.empty() ? info_of(id, *channel) : fetch(*channel, path.substr(path.rfind('/') + 1));
 }
 
@@ -151,9 +151,9 @@ void answer_participation(Orderer& orderer, const net::HttpRequest& request,
                          accepts = request.field("Accept");
   if (path == "/participation/v1/") return reply({.status = 302, .fields = {{"Location", std::string(kChannels)}}});
   if (!path.starts_with(kChannels) || (path != kChannels && path[kChannels.size()] != '/'))
-    return reply(refusal(404, "there is no such path"));
+    return reply(rejection(404, "there is no such path"));
   if (!accepts.empty() && !accepts.contains("application/json") && !accepts.contains("/*"))
-    return reply(refusal(406, "response Content-Type is application/json only"));
+    return reply(rejection(406, "response Content-Type is application/json only"));
   if (path != kChannels) return reply(of_channel(orderer, request, path.substr(kChannels.size() + 1)));
   if (request.method == "PUT") return update(orderer, request, std::move(reply));
   reply(request.method == "GET"    ? list(orderer)

@@ -118,7 +118,7 @@ void BlockPuller::take(Result<Block> block, bool is_trusted) {
   committer_.push(Committer::NextBlock{std::move(*block), is_trusted});
 }
 
-void BlockPuller::on_refused(const Error& why) {
+void BlockPuller::on_rejected(const Error& why) {
   give_up_source(why.text);
   next_ = state_.view->head.height;
 }

@@ -22,7 +22,7 @@ class BlockPuller {
 
   void tick();
   void pull();  // as much as the committer has room for
-  void on_refused(const Error& why);
+  void on_rejected(const Error& why);
 
   std::uint64_t received_height() const { return next_; }
   const std::string& problem() const { return problem_; }  // of the last source that failed, until another serves

@@ -39,7 +39,7 @@ CommitterRoutes PeerChannel::routes() {
       [this, loop](std::vector<PrivateRef> refs) {
         loop->post([this, refs = std::move(refs)]() mutable { private_data_.fetch_for_block(std::move(refs)); });
       },
-      [this, loop](const Error& why) { loop->post([this, why] { puller_.on_refused(why); }); },
+      [this, loop](const Error& why) { loop->post([this, why] { puller_.on_rejected(why); }); },
       [this, loop](std::string problem) {
         loop->post([this, problem = std::move(problem)] {
           if (std::exchange(store_problem_, problem) != problem && !problem.empty())

@@ -43,7 +43,7 @@ std::optional<Planner::Effect> Planner::handle(Responded& event) {
   ProposalResponse& response = *event.response;
   const auto& [status, message, result] = response.response;
   if (status == kFailed && response.payload.empty()) return handle_error(event.peer, {GrpcCode::aborted, message});
-  if (status < kOk || status >= kRefused)
+  if (status < kOk || status >= kErrorThreshold)
     return handle_error(event.peer,
                         {GrpcCode::unknown, fmt::format("chaincode response {}, {}", status, message), true});
   if (request_.only_evaluates) return EvaluateResponse{std::move(response.response)};

@@ -91,7 +91,7 @@ struct Service::Impl {
   std::unique_ptr<net::HttpServer> admin_server;
   const std::vector<CertificateLife> certificates = certificate_lives(settings);
   Marks marks{settings.files};
-  std::vector<port::Problem> refusals;  // in the folder of blocks to join
+  std::vector<port::Problem> rejections;  // in the folder of blocks to join
   ProblemReport report{service.metrics, service.log};
   Readiness readiness{certificates};
   mutable std::mutex problems_mutex;
@@ -201,19 +201,19 @@ Result<void> Service::Impl::join(const std::string& block_file) {
 // A block that is put into that folder is joined, and then removed; one that is refused gives way to NAME.refused.
 void Service::Impl::join_waiting() {
   std::error_code ignored;
-  refusals.clear();
+  rejections.clear();
   for (const fs::path& file : std::set<fs::path>(fs::directory_iterator(settings.files.join_folder(), ignored), {})) {
     if (file.extension() == ".refused")
       if (const auto why = read_small_file(file))
-        refusals.push_back({port::ProblemKind::behind, port::Severity::warning,
+        rejections.push_back({port::ProblemKind::behind, port::Severity::warning,
                             "a channel was not joined: " + printable(*why),
                             fmt::format("mend that and `hanse channel join` again; or rm {}", file.string())});
     if (file.extension() != ".block") continue;
-    const fs::path refusal = fs::path(file).replace_extension("refused");
-    fs::remove(refusal, ignored);
+    const fs::path rejection = fs::path(file).replace_extension("refused");
+    fs::remove(rejection, ignored);
     if (const auto joined = join(file); !joined) {
       service.log.error("{} is not joined: {}", file.string(), joined.error().text);
-      std::ignore = write_small_file(refusal, joined.error().text, kPublicMode);
+      std::ignore = write_small_file(rejection, joined.error().text, kPublicMode);
     }
     fs::remove(file, ignored);
   }
@@ -262,7 +262,7 @@ ChannelProblems Service::Impl::find_problems() const {
     all[store.id].push_back(lost_store_problem(settings.files, store));
   for (const CertificateLife& one : certificates)
     if (const auto problem = expiry_problem(one, wall_ms())) all[""].push_back(*problem);
-  all[""].insert(all[""].end(), refusals.begin(), refusals.end());
+  all[""].insert(all[""].end(), rejections.begin(), rejections.end());
   if (waiting_packages)
     for (const std::string& failure : waiting_packages->failures())
       all[""].push_back({port::ProblemKind::behind, port::Severity::warning, failure,

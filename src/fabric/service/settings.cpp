@@ -21,24 +21,24 @@ struct Reading {
     return value.value_or(T());
   }
 
-  void refuse(std::string_view section, std::string_view key, std::string_view why) {
+  void reject(std::string_view section, std::string_view key, std::string_view why) {
     if (status) status = std::unexpected(file.error_at(section, key, why));
   }
 
   std::string text(std::string_view section, std::string_view key) {
     std::string value = file.text_or(section, key, "");
-    if (value.empty()) refuse(section, key, "is needed");
+    if (value.empty()) reject(section, key, "is needed");
     return value;
   }
 
   std::string address(std::string_view section, std::string_view key, std::string_view value) {
-    if (const auto parsed = net::parse_host_port(value); !parsed) refuse(section, key, parsed.error().text);
+    if (const auto parsed = net::parse_host_port(value); !parsed) reject(section, key, parsed.error().text);
     return std::string(value);
   }
 
   std::uint16_t port(std::string_view section, std::string_view key, std::uint64_t otherwise) {
     const std::uint64_t number = take(file.number_or(section, key, otherwise, 1, 65535));
-    if (number > 65535) refuse(section, key, fmt::format("is needed, for {} is no port", number));
+    if (number > 65535) reject(section, key, fmt::format("is needed, for {} is no port", number));
     return static_cast<std::uint16_t>(number);
   }
 
@@ -50,7 +50,7 @@ struct Reading {
                       path(text(section, "tls_cert")), path(text(section, "tls_key"))};
     role.requires_client_auth = take(file.flag_or(section, "client_auth", false));
     if (const auto named = file.text_or(section, "client_ca", ""); !named.empty()) {
-      if (!role.requires_client_auth) refuse(section, "client_ca", "has no effect without client_auth = true");
+      if (!role.requires_client_auth) reject(section, "client_ca", "has no effect without client_auth = true");
       role.client_ca_file = path(named);
     }
     return role;

@@ -51,10 +51,10 @@ Result<ActionPayload> action_of(const OpenedPayload& payload) {
 bool open_transaction(const std::string& bytes, const ChannelConfig& config, Opened& opened, CheckedTransaction& tx,
                       std::vector<SignatureCheck>& checks) {
   const auto envelope = decode<Envelope>(bytes);
-  if (!envelope) return tx.refuse(invalid_other_reason, "it is no envelope");
+  if (!envelope) return tx.reject(invalid_other_reason, "it is no envelope");
   auto payload = open_payload(envelope->payload);
   if (!payload)
-    return tx.refuse(decode<Payload>(envelope->payload) ? bad_common_header : bad_payload, payload.error().text);
+    return tx.reject(decode<Payload>(envelope->payload) ? bad_common_header : bad_payload, payload.error().text);
   const auto& [header, channel, signer, data] = opened.payload = std::move(*payload);
   tx.outcome.tx_id = shown(channel.tx_id);
   tx.outcome.type = channel.type;
@@ -62,12 +62,12 @@ bool open_transaction(const std::string& bytes, const ChannelConfig& config, Ope
   tx.outcome.time_s = tx.timestamp.seconds;
   if (channel.type != HeaderType::endorser_transaction && channel.type != HeaderType::config &&
       channel.type != HeaderType::config_update)
-    return tx.refuse(bad_common_header, "its type is " + name_of(channel.type));
+    return tx.reject(bad_common_header, "its type is " + name_of(channel.type));
   if (channel.epoch != 0 || signer.nonce.empty() || signer.creator.empty())
-    return tx.refuse(bad_common_header, "it has an epoch, or lacks a nonce or a creator");
+    return tx.reject(bad_common_header, "it has an epoch, or lacks a nonce or a creator");
   const auto creator = config.msps->identify(signer.creator);
   if (!creator || !(*creator)->is_valid())
-    return tx.refuse(bad_creator_signature,
+    return tx.reject(bad_creator_signature,
                      "its creator is no member: " + (creator ? (*creator)->problem : creator.error().text));
   tx.outcome.creator = shown((*creator)->msp_id + " " + (*creator)->name);
   opened.first_check = checks.size();
@@ -124,16 +124,16 @@ bool note_results(const ReadWriteSet& results, const Definitions& definitions, R
   std::set<Scope> seen;
   for (const NamespaceSet& one : results.namespaces) {
     auto set = decode<KeySet>(one.set);
-    if (!set) return tx.refuse(bad_rwset, "its read and write set cannot be read");
+    if (!set) return tx.reject(bad_rwset, "its read and write set cannot be read");
     if (!seen.insert({one.name}).second)
-      return tx.refuse(illegal_writeset, "its results name " + shown(one.name) + " twice");
+      return tx.reject(illegal_writeset, "its results name " + shown(one.name) + " twice");
     note_keys({one.name}, *set, definitions, reader, tx);
     for (RangeQuery& range : set->ranges) tx.ranges.emplace_back(Scope{one.name}, std::move(range));
     for (const CollectionSet& collection : one.collections) {
       auto hashed = decode<HashedSet>(collection.set);
-      if (!hashed) return tx.refuse(bad_rwset, "the hashes of a collection cannot be read");
+      if (!hashed) return tx.reject(bad_rwset, "the hashes of a collection cannot be read");
       if (!seen.insert({one.name, collection.collection}).second)
-        return tx.refuse(illegal_writeset, "its results name a collection twice, or one without a name");
+        return tx.reject(illegal_writeset, "its results name a collection twice, or one without a name");
       note_keys({one.name, collection.collection}, *hashed, definitions, reader, tx);
     }
   }
@@ -145,7 +145,7 @@ bool note_results(const ReadWriteSet& results, const Definitions& definitions, R
 bool check_policies(const Definitions& definitions, const Signers& endorsers, CheckedTransaction& tx) {
   const auto satisfies = [&](const Policy* policy, const auto& whose) {
     if (policy && policy->is_satisfied_by(endorsers)) return true;
-    return tx.refuse(
+    return tx.reject(
         endorsement_policy_failure,
         fmt::format("{} asks for {}, and it has the endorsements of [{}]", whose(),
                     policy ? policy->text() : "a policy that cannot be read", fmt::join(tx.outcome.endorsers, ", ")));
@@ -157,10 +157,10 @@ bool check_policies(const Definitions& definitions, const Signers& endorsers, Ch
     const Scope& scope = write.key.scope;
     writes_own |= scope.chaincode == tx.outcome.chaincode;
     if (!definitions.find(scope.chaincode))
-      return tx.refuse(invalid_chaincode, "the chaincode " + shown(scope.chaincode) + " is not defined");
+      return tx.reject(invalid_chaincode, "the chaincode " + shown(scope.chaincode) + " is not defined");
     const Collection* collection = scope.is_private() ? definitions.find(scope) : nullptr;
     if (scope.is_private() && !collection)
-      return tx.refuse(endorsement_policy_failure, "the collection " + shown(scope.collection) + " is not defined");
+      return tx.reject(endorsement_policy_failure, "the collection " + shown(scope.collection) + " is not defined");
     const std::string_view own = key_policy_of(write.committed);
     if (own.empty()) {
       scopes.insert(collection && collection->endorsement ? scope : Scope{scope.chaincode});
@@ -191,44 +191,44 @@ std::string function_in(const std::string& proposal_payload) {
 bool check_action(const Opened& opened, const Signers& endorsers, const Definitions& definitions, RowReader& reader,
                     CheckedTransaction& tx) {
   const auto extension = decode<HeaderExtension>(opened.payload.channel.extension);
-  if (!extension) return tx.refuse(bad_header_extension, "the extension of its header cannot be read");
+  if (!extension) return tx.reject(bad_header_extension, "the extension of its header cannot be read");
   const std::string answer = decode<ResponsePayload>(opened.action.action->response_payload)->action;
   const auto action = decode<ChaincodeAction>(answer);
-  if (answer.empty() || !action) return tx.refuse(bad_response_payload, "its chaincode's answer cannot be read");
+  if (answer.empty() || !action) return tx.reject(bad_response_payload, "its chaincode's answer cannot be read");
   const auto results = decode<ReadWriteSet>(action->results);
-  if (!results) return tx.refuse(bad_rwset, "its read and write set cannot be read");
-  if (!extension->chaincode || !action->chaincode) return tx.refuse(invalid_other_reason, "it names no chaincode");
+  if (!results) return tx.reject(bad_rwset, "its read and write set cannot be read");
+  if (!extension->chaincode || !action->chaincode) return tx.reject(invalid_other_reason, "it names no chaincode");
   const std::string& name = extension->chaincode->name;
   tx.outcome.chaincode = name;
   tx.outcome.function = function_in(opened.action.proposal_payload);
   if (name.empty() || name != action->chaincode->name || action->chaincode->version.empty())
-    return tx.refuse(invalid_chaincode, "its header and its answer do not name one chaincode with a version");
+    return tx.reject(invalid_chaincode, "its header and its answer do not name one chaincode with a version");
   if (!action->event.empty()) {
     auto event = decode<ChaincodeEvent>(action->event);
-    if (!event || event->chaincode != name) return tx.refuse(invalid_other_reason, "its event is not of its chaincode");
+    if (!event || event->chaincode != name) return tx.reject(invalid_other_reason, "its event is not of its chaincode");
     tx.outcome.event = std::move(*event);
   }
   if (!note_results(*results, definitions, reader, tx)) return false;
-  if (!definitions.find(name)) return tx.refuse(invalid_chaincode, "the chaincode " + shown(name) + " is not defined");
+  if (!definitions.find(name)) return tx.reject(invalid_chaincode, "the chaincode " + shown(name) + " is not defined");
   return check_policies(definitions, endorsers, tx);
 }
 
 bool check_signed(Opened& opened, std::span<const SignatureCheck> checks, const ChannelState& state,
                     RowReader& reader, CheckedTransaction& tx) {
   const ChannelHeader& channel = opened.payload.channel;
-  if (!*checks[0].is_valid) return tx.refuse(bad_creator_signature, "its creator did not sign it");
+  if (!*checks[0].is_valid) return tx.reject(bad_creator_signature, "its creator did not sign it");
   if (channel.type == HeaderType::config_update)
-    return tx.refuse(unsupported_tx_payload, "an update is no transaction");
+    return tx.reject(unsupported_tx_payload, "an update is no transaction");
   if (channel.type == HeaderType::config) {
     tx.config = std::move(opened.payload.data);
     return true;
   }
   if (channel.tx_id != tx_id_of(opened.payload.signer))
-    return tx.refuse(bad_proposal_txid, "its id is not the hash of its nonce and creator");
-  if (opened.action_problem) return tx.refuse(invalid_endorser_transaction, *opened.action_problem);
+    return tx.reject(bad_proposal_txid, "its id is not the hash of its nonce and creator");
+  if (opened.action_problem) return tx.reject(invalid_endorser_transaction, *opened.action_problem);
   if (channel.channel_id != state.config->id)
-    return tx.refuse(target_chain_not_found, "it is for the channel " + shown(channel.channel_id));
-  if (tx.is_in_ledger) return tx.refuse(duplicate_txid, "an earlier block has a transaction with its id");
+    return tx.reject(target_chain_not_found, "it is for the channel " + shown(channel.channel_id));
+  if (tx.is_in_ledger) return tx.reject(duplicate_txid, "an earlier block has a transaction with its id");
   Signers endorsers;
   for (std::size_t i = 1; i < opened.signers.size(); ++i) {
     const Identity& one = *opened.signers[i];
@@ -242,7 +242,7 @@ bool check_signed(Opened& opened, std::span<const SignatureCheck> checks, const 
 
 }  // namespace
 
-bool CheckedTransaction::refuse(ValidationCode code, std::string reason) {
+bool CheckedTransaction::reject(ValidationCode code, std::string reason) {
   outcome.code = code;
   outcome.reason = std::move(reason);
   return false;

@@ -29,7 +29,7 @@ struct CheckedTransaction {
   std::string config;  // a ConfigEnvelope
 
   bool is_valid() const { return outcome.code == ValidationCode::valid; }
-  bool refuse(ValidationCode code, std::string reason);  // false
+  bool reject(ValidationCode code, std::string reason);  // false
 };
 
 // Errors: those of the store.

@@ -184,7 +184,7 @@ Result<bool> Committer::commit_next() {
     auto validated = checked ? validate_block(std::move(next.block), state_, cache_, runtime_) : pass(checked);
     if (!validated) {
       blocks_.clear();
-      routes_.refused(validated.error());
+      routes_.rejected(validated.error());
       return true;
     }
     validated_ = std::move(*validated);

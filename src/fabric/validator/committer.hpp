@@ -19,7 +19,7 @@ using OutcomePtr = std::shared_ptr<const BlockOutcome>;  // shared by all who fo
 struct CommitterRoutes {
   std::function<void(ChannelState, std::vector<OutcomePtr>)> published;
   std::function<void(std::vector<PrivateRef>)> fetch;  // the next block waits a moment for a Fetched
-  std::function<void(const Error&)> refused;           // a block; those behind it are dropped
+  std::function<void(const Error&)> rejected;           // a block; those behind it are dropped
   std::function<void(std::string)> failing;            // the store; empty: it works again
 };
 

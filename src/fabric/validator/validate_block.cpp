@@ -83,7 +83,7 @@ class SerialPass {
   void claim_key_policies(CheckedTransaction& tx) {
     for (const NotedWrite& write : tx.writes) {
       if (!new_policies_.contains(write.key)) continue;
-      tx.refuse(ValidationCode::endorsement_policy_failure,
+      tx.reject(ValidationCode::endorsement_policy_failure,
                 "an earlier transaction of its block changes the policy of " + describe_key(write.key));
       return;
     }
@@ -93,7 +93,7 @@ class SerialPass {
 
   void claim_tx_id(CheckedTransaction& tx) {
     const bool is_new = ids_.insert(tx.outcome.tx_id).second;
-    if (!is_new) tx.refuse(ValidationCode::duplicate_txid, "an earlier transaction of its block has its id");
+    if (!is_new) tx.reject(ValidationCode::duplicate_txid, "an earlier transaction of its block has its id");
   }
 
   void validate_reads(CheckedTransaction& tx) {
@@ -103,14 +103,14 @@ class SerialPass {
       const std::optional<Version> now = !change       ? read.committed
                                          : change->row ? std::optional(change->version)
                                                        : std::nullopt;
-      tx.refuse(ValidationCode::mvcc_read_conflict,
+      tx.reject(ValidationCode::mvcc_read_conflict,
                        fmt::format("it read {} {}, which has changed and stands {}: endorse it again",
                                    describe_key(read.key), describe(read.read), describe(now)));
       return;
     }
     for (const auto& [scope, range] : tx.ranges) {
       if (range_is_current(scope, range)) continue;
-      tx.refuse(ValidationCode::phantom_read_conflict,
+      tx.reject(ValidationCode::phantom_read_conflict,
                          fmt::format("the range that it read from {} on has changed: endorse it again",
                                      describe_key({scope, range.start_key})));
       return;

@@ -30,7 +30,7 @@ enum class ValidationCode : std::uint8_t {
 };
 
 // Of a Response. From kRefused on it is not endorsed.
-inline constexpr std::int32_t kOk = 200, kRefused = 400, kFailed = 500;
+inline constexpr std::int32_t kOk = 200, kErrorThreshold = 400, kFailed = 500;
 
 // Returns true for the chaincodes that are built into every peer.
 inline bool is_system_chaincode(std::string_view name) {

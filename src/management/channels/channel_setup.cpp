@@ -34,9 +34,9 @@ Result<void> wait_for_joining(const fs::path& file, const std::string& node_fold
                   node_folder);
     std::this_thread::sleep_for(kPollInterval);
   }
-  const fs::path refusal = fs::path(file).replace_extension("refused");
-  const auto why = read_small_file(refusal);
-  fs::remove(refusal, ignored);
+  const fs::path rejection = fs::path(file).replace_extension("refused");
+  const auto why = read_small_file(rejection);
+  fs::remove(rejection, ignored);
   if (why) return fail(Code::refused, "{}: {}", node_folder, *why);
   return {};
 }

@@ -221,7 +221,7 @@ Result<std::string> LocalNetwork::ask_at(const LocalNode& from, const std::strin
   auto response = answer ? decode<ProposalResponse>(*answer) : pass(answer);
   if (!response) return pass(response);
   const auto& [status, message, payload] = response->response;
-  if (status < kRefused) return payload;
+  if (status < kErrorThreshold) return payload;
   return fail(status == 404 ? Code::not_found : Code::refused, "{}: {}",
               address.empty() ? from.settings.peer->msp_id : address, printable_lines(message));
 }
