@@ -96,9 +96,9 @@ Result<void> StateRequests::write(ShimType type, WriteRecord record) {
 
 Result<Scope> StateRequests::begin_query(const QueryRequest& request, const Page& page) {
   auto scope = scope_of(request.collection, Access::read);
-  if (const auto noted = scope ? invocation_.simulation->note_query(*scope, is_paginated(page)) : Result<void>();
-      !noted)
-    return pass(noted);
+  if (const auto recorded = scope ? invocation_.simulation->record_query(*scope, is_paginated(page)) : Result<void>();
+      !recorded)
+    return pass(recorded);
   return scope;
 }
 
@@ -143,7 +143,7 @@ Result<QueryArguments> StateRequests::begin_rich_query(const QueryRequest& reque
 
 // A query of a collection records no reads, because its transaction cannot write.
 std::string StateRequests::read_query_row(const Scope& scope, QueryRow row) {
-  if (!scope.is_private()) invocation_.simulation->note_read({scope, row.key}, row.version);
+  if (!scope.is_private()) invocation_.simulation->record_read({scope, row.key}, row.version);
   return encode(KeyValue{scope.chaincode, std::move(row.key), std::move(row.value)});
 }
 

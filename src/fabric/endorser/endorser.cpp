@@ -65,7 +65,7 @@ Result<std::string> package_for(const Invocation& invocation, const Chaincodes& 
   const StateKey sequence = sequence_key(name);
   const auto& known = invocation.channel.definitions->sequences;
   if (const auto found = known.find(sequence); found != known.end())
-    invocation.simulation->note_read(sequence, found->second);
+    invocation.simulation->record_read(sequence, found->second);
   else std::ignore = invocation.simulation->value(sequence);
   const Definition* definition = invocation.channel.definitions->find(name);
   if (!definition) std::ignore = invocation.simulation->value(legacy_key(name));

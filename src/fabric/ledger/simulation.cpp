@@ -27,7 +27,7 @@ std::optional<StateRow> Simulation::read(const StateKey& key) {
   return row;
 }
 
-void Simulation::note_read(const StateKey& key, const Version& version) {
+void Simulation::record_read(const StateKey& key, const Version& version) {
   touched_[key.scope].reads[key.key] = {version};
 }
 
@@ -51,7 +51,7 @@ std::string Simulation::value_hash(const StateKey& key) { return read(key).value
 
 std::vector<MetadataEntry> Simulation::metadata(const StateKey& key) { return read(key).value_or(StateRow()).metadata; }
 
-Result<void> Simulation::note_write(std::size_t bytes) {
+Result<void> Simulation::record_write(std::size_t bytes) {
   if (forbids_writes_)
     return fail(Code::bad_request,
                 "txid [{}]: unsuppored transaction. Transaction has already performed {}. Writes are not allowed",
@@ -62,7 +62,7 @@ Result<void> Simulation::note_write(std::size_t bytes) {
   return {};
 }
 
-Result<void> Simulation::note_query(const Scope& scope, bool is_paginated) {
+Result<void> Simulation::record_query(const Scope& scope, bool is_paginated) {
   if (!scope.is_private() && !is_paginated) return {};
   if (has_written_)
     return fail(Code::bad_request, "txid [{}]: unsuppored transaction. {} supported only in a read-only transaction",
@@ -74,13 +74,13 @@ Result<void> Simulation::note_query(const Scope& scope, bool is_paginated) {
 Result<void> Simulation::put(const StateKey& key, std::string value, bool is_purge) {
   if (key.key.empty() && key.scope.is_private())
     return fail(Code::bad_request, "invalid key. Empty string is not supported as a key");
-  auto allowed = note_write(key.key.size() + value.size());
+  auto allowed = record_write(key.key.size() + value.size());
   if (allowed) touched_[key.scope].writes[key.key] = {key.key, value.empty(), std::move(value), is_purge};
   return allowed;
 }
 
 Result<void> Simulation::put_metadata(const StateKey& key, MetadataEntry entry) {
-  auto allowed = note_write(key.key.size() + entry.name.size() + entry.value.size());
+  auto allowed = record_write(key.key.size() + entry.name.size() + entry.value.size());
   if (allowed) touched_[key.scope].metadata[key.key] = std::move(entry);
   return allowed;
 }
@@ -104,22 +104,22 @@ std::function<std::optional<Simulation::Row>()> Simulation::rows_between(std::st
 
 Cursor Simulation::range(const Scope& scope, const std::string& start, const std::string& end) {
   const std::string prefix = values_of(scope);
-  Range* const noted =
+  Range* const recorded =
       scope.is_private() ? nullptr : &touched_[scope].ranges.emplace_back(Range{{start}, RangeDigest()});
-  return [this, scope, end, noted, size = prefix.size(),
+  return [this, scope, end, recorded, size = prefix.size(),
           next = rows_between(prefix + start,
                               end.empty() ? end_of(prefix) : prefix + end)]() -> std::optional<std::string> {
     const auto found = next();
     if (!found) {
-      if (noted) {
-        noted->query.end_key = end;
-        noted->query.is_exhausted = true;
+      if (recorded) {
+        recorded->query.end_key = end;
+        recorded->query.is_exhausted = true;
       }
       return std::nullopt;
     }
     auto row = reader_.decoded<StateRow>(found->second);
     std::string key = found->first.substr(size);
-    if (noted) noted->digest.add({noted->query.end_key = key, row.version});
+    if (recorded) recorded->digest.add({recorded->query.end_key = key, row.version});
     return encode(KeyValue{scope.chaincode, std::move(key), std::move(row.value)});
   };
 }

@@ -31,7 +31,7 @@ class Simulation {
 
   // Empty: there is none. Errors: not_found (this peer has only the hash of a private value).
   Result<std::string> value(const StateKey& key);
-  void note_read(const StateKey& key, const Version& version);  // of a row that the caller knows in this view
+  void record_read(const StateKey& key, const Version& version);  // of a row that the caller knows in this view
   std::string value_hash(const StateKey& key);
   std::vector<MetadataEntry> metadata(const StateKey& key);
 
@@ -43,7 +43,7 @@ class Simulation {
   Cursor range(const Scope& scope, const std::string& start, const std::string& end);
   std::string key_after(const Scope& scope, const std::string& key, const std::string& end);  // it does not count
   Cursor history(const StateKey& key);  // of KeyModifications, the latest first
-  Result<void> note_query(const Scope& scope, bool is_paginated);
+  Result<void> record_query(const Scope& scope, bool is_paginated);
 
   Result<Simulated> finish();
 
@@ -66,7 +66,7 @@ class Simulation {
   using Row = std::pair<std::string, std::string>;
 
   std::optional<StateRow> read(const StateKey& key);
-  Result<void> note_write(std::size_t bytes);
+  Result<void> record_write(std::size_t bytes);
   std::function<std::optional<Row>()> rows_between(std::string first, std::string last);
   CollectionSet hashed_set(const Scope& scope, const Touched& touched, Simulated& out) const;
   Result<ChaincodeInterest> interest();

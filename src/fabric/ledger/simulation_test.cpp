@@ -55,11 +55,11 @@ TEST(TxSimulation, AllowsPrivateAndPaginatedQueriesOnlyWithoutWrites) {
   for (const auto& [collection, is_paginated, is_allowed] :
        {std::tuple("", false, true), {"", true, false}, {"secret", false, false}}) {
     Simulation query_first(test_ledger(), "tx");
-    ASSERT_TRUE(query_first.note_query({"basic", collection}, is_paginated));
+    ASSERT_TRUE(query_first.record_query({"basic", collection}, is_paginated));
     EXPECT_EQ(query_first.put({{"basic"}, "b"}, "new").has_value(), is_allowed);
     Simulation write_first(test_ledger(), "tx");
     ASSERT_TRUE(write_first.put({{"basic"}, "b"}, "new"));
-    EXPECT_EQ(write_first.note_query({"basic", collection}, is_paginated).has_value(), is_allowed);
+    EXPECT_EQ(write_first.record_query({"basic", collection}, is_paginated).has_value(), is_allowed);
   }
 }
 

@@ -52,7 +52,7 @@ void ConsenterLinks::keep(const std::vector<ConfigPtr>& configs, const NodeId& s
 
 void ConsenterLinks::dial(Link& link) {
   const auto client = dialer_.client(link.entry.address, link.authorities);
-  if (!client) return note_problem(link, client.error().text);
+  if (!client) return report_problem(link, client.error().text);
   link.client = *client;
   link.stream = link.client->open(kStep);
   link.stream->send(link.channel_id);
@@ -65,12 +65,12 @@ void ConsenterLinks::dial(Link& link) {
   };
   link.stream->on_end = [this, &link](const GrpcStatus& status) {
     link.stream.reset();
-    note_problem(link, status.message);
+    report_problem(link, status.message);
     if (std::exchange(link.is_connected, false)) on_peer_(link.entry.vote_key, false);
   };
 }
 
-void ConsenterLinks::note_problem(Link& link, const std::string& problem) {
+void ConsenterLinks::report_problem(Link& link, const std::string& problem) {
   if (std::exchange(link.problem, problem) != problem)
     log_.warn("the consenter {} is not reached: {}", link.entry.address, problem);
 }

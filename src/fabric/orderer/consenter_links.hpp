@@ -41,7 +41,7 @@ class ConsenterLinks {
   };
 
   void dial(Link& link);
-  void note_problem(Link& link, const std::string& problem);
+  void report_problem(Link& link, const std::string& problem);
   static void hang_up(Link& link);
 
   Dialer& dialer_;

@@ -68,7 +68,7 @@ void PeerDiscovery::probe(const std::string& address, Contact& contact, const st
   if (contact.is_self || (!then && contact.question_count > 0)) return then ? then() : void();
   const auto end = [this, address, then](const IdentityPtr& peer, const std::string& status,
                                          const std::string& problem) {
-    note(address, peer, status, problem);
+    on_probe_result(address, peer, status, problem);
     if (then) then();
   };
   ++contact.question_count;
@@ -86,7 +86,7 @@ void PeerDiscovery::probe(const std::string& address, Contact& contact, const st
                   });
 }
 
-void PeerDiscovery::note(const std::string& address, const IdentityPtr& peer, std::string_view status,
+void PeerDiscovery::on_probe_result(const std::string& address, const IdentityPtr& peer, std::string_view status,
                       const std::string& problem) {
   Contact& contact = contacts_.at(address);
   const PeerStatus told = decode<PeerStatus>(status).value_or(PeerStatus());

@@ -62,7 +62,7 @@ class PeerDiscovery {
 
   void learn(const std::string& address);
   void probe(const std::string& address, Contact& contact, const std::function<void()>& then = {});
-  void note(const std::string& address, const IdentityPtr& peer, std::string_view status, const std::string& problem);
+  void on_probe_result(const std::string& address, const IdentityPtr& peer, std::string_view status, const std::string& problem);
 
   PeerContext& context_;
   const Log log_;

@@ -133,9 +133,9 @@ Result<BackedUpChannel> note_votes_lost(BackedUpChannel restored, const std::str
   if (restored.waits_for_members)
     record.backup =
         ordering::RestoredBackup{.number = loaded->restored.head.number, .skips_absent = options.skips_absent};
-  auto noted = blocks.add_record({loaded->restored.next_position, record}, {}, {});
-  if (noted) noted = (*store)->write({}, true);
-  return noted ? Result<BackedUpChannel>(restored) : pass(noted);
+  auto recorded = blocks.add_record({loaded->restored.next_position, record}, {}, {});
+  if (recorded) recorded = (*store)->write({}, true);
+  return recorded ? Result<BackedUpChannel>(restored) : pass(recorded);
 }
 
 Result<BackedUpChannel> restore(const ChannelFiles& backup, ConfigFile& facts, const node::NodeConfig& config,

@@ -94,19 +94,19 @@ std::optional<Version> version_of(const std::optional<StateRow>& row) {
   return row ? std::optional(row->version) : std::nullopt;
 }
 
-void note_keys(const Scope& scope, auto& set, const Definitions& definitions, RowReader& reader, CheckedTransaction& tx) {
-  std::map<std::string, NotedWrite> writes;
+void record_keys(const Scope& scope, auto& set, const Definitions& definitions, RowReader& reader, CheckedTransaction& tx) {
+  std::map<std::string, RecordedWrite> writes;
   for (KeyWrite& write : set.writes) {
     write.is_purge &= scope.is_private();
     write.is_delete |= write.is_purge || write.value.empty() || (scope.is_private() && write.value == digest_of(""));
     if (write.is_delete) write.value.clear();
-    NotedWrite& noted = writes[std::exchange(write.key, {})];
-    noted.value = std::move(write);
+    RecordedWrite& recorded = writes[std::exchange(write.key, {})];
+    recorded.value = std::move(write);
   }
   for (MetadataWrite& write : set.metadata_writes) writes[write.key].metadata = std::move(write.entries);
-  for (auto& [key, noted] : writes) {
-    noted.key = {scope, key};
-    noted.committed = reader.state(noted.key);
+  for (auto& [key, recorded] : writes) {
+    recorded.key = {scope, key};
+    recorded.committed = reader.state(recorded.key);
   }
   for (KeyRead& read : set.reads) {
     StateKey key{scope, std::move(read.key)};
@@ -117,24 +117,24 @@ void note_keys(const Scope& scope, auto& set, const Definitions& definitions, Ro
                                                                      : version_of(reader.state(key));
     tx.reads.push_back({std::move(key), read.version, committed});
   }
-  for (auto& [key, noted] : writes) tx.writes.push_back(std::move(noted));
+  for (auto& [key, recorded] : writes) tx.writes.push_back(std::move(recorded));
 }
 
-bool note_results(const ReadWriteSet& results, const Definitions& definitions, RowReader& reader, CheckedTransaction& tx) {
+bool record_results(const ReadWriteSet& results, const Definitions& definitions, RowReader& reader, CheckedTransaction& tx) {
   std::set<Scope> seen;
   for (const NamespaceSet& one : results.namespaces) {
     auto set = decode<KeySet>(one.set);
     if (!set) return tx.reject(bad_rwset, "its read and write set cannot be read");
     if (!seen.insert({one.name}).second)
       return tx.reject(illegal_writeset, "its results name " + shown(one.name) + " twice");
-    note_keys({one.name}, *set, definitions, reader, tx);
+    record_keys({one.name}, *set, definitions, reader, tx);
     for (RangeQuery& range : set->ranges) tx.ranges.emplace_back(Scope{one.name}, std::move(range));
     for (const CollectionSet& collection : one.collections) {
       auto hashed = decode<HashedSet>(collection.set);
       if (!hashed) return tx.reject(bad_rwset, "the hashes of a collection cannot be read");
       if (!seen.insert({one.name, collection.collection}).second)
         return tx.reject(illegal_writeset, "its results name a collection twice, or one without a name");
-      note_keys({one.name, collection.collection}, *hashed, definitions, reader, tx);
+      record_keys({one.name, collection.collection}, *hashed, definitions, reader, tx);
     }
   }
   return true;
@@ -153,7 +153,7 @@ bool check_policies(const Definitions& definitions, const Signers& endorsers, Ch
   std::set<std::string_view> key_policies;
   std::set<Scope> scopes;
   bool writes_own = false;
-  for (const NotedWrite& write : tx.writes) {
+  for (const RecordedWrite& write : tx.writes) {
     const Scope& scope = write.key.scope;
     writes_own |= scope.chaincode == tx.outcome.chaincode;
     if (!definitions.find(scope.chaincode))
@@ -208,7 +208,7 @@ bool check_action(const Opened& opened, const Signers& endorsers, const Definiti
     if (!event || event->chaincode != name) return tx.reject(invalid_other_reason, "its event is not of its chaincode");
     tx.outcome.event = std::move(*event);
   }
-  if (!note_results(*results, definitions, reader, tx)) return false;
+  if (!record_results(*results, definitions, reader, tx)) return false;
   if (!definitions.find(name)) return tx.reject(invalid_chaincode, "the chaincode " + shown(name) + " is not defined");
   return check_policies(definitions, endorsers, tx);
 }

@@ -7,12 +7,12 @@
 
 namespace hanse::fabric {
 
-struct NotedRead {
+struct RecordedRead {
   StateKey key;
   std::optional<Version> read, committed;
 };
 
-struct NotedWrite {
+struct RecordedWrite {
   StateKey key;
   std::optional<KeyWrite> value;  // its own key is left empty
   std::optional<std::vector<MetadataEntry>> metadata;
@@ -23,9 +23,9 @@ struct CheckedTransaction {
   TxOutcome outcome;
   Timestamp timestamp;
   bool is_in_ledger = false;  // its id
-  std::vector<NotedRead> reads;
+  std::vector<RecordedRead> reads;
   std::vector<std::pair<Scope, RangeQuery>> ranges;
-  std::vector<NotedWrite> writes;
+  std::vector<RecordedWrite> writes;
   std::string config;  // a ConfigEnvelope
 
   bool is_valid() const { return outcome.code == ValidationCode::valid; }

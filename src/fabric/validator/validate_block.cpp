@@ -81,13 +81,13 @@ class SerialPass {
   // Endorsements were checked against the key policies before the block. A transaction is therefore invalid if it
   // writes a key whose policy an earlier transaction of the block sets.
   void claim_key_policies(CheckedTransaction& tx) {
-    for (const NotedWrite& write : tx.writes) {
+    for (const RecordedWrite& write : tx.writes) {
       if (!new_policies_.contains(write.key)) continue;
       tx.reject(ValidationCode::endorsement_policy_failure,
                 "an earlier transaction of its block changes the policy of " + describe_key(write.key));
       return;
     }
-    for (const NotedWrite& write : tx.writes)
+    for (const RecordedWrite& write : tx.writes)
       if (write.metadata) new_policies_.insert(write.key);
   }
 
@@ -97,7 +97,7 @@ class SerialPass {
   }
 
   void validate_reads(CheckedTransaction& tx) {
-    for (const NotedRead& read : tx.reads) {
+    for (const RecordedRead& read : tx.reads) {
       const Change* change = latest(read.key);
       if (!change && read.read == read.committed) continue;
       const std::optional<Version> now = !change       ? read.committed
@@ -152,7 +152,7 @@ class SerialPass {
   }
 
   void apply(CheckedTransaction& tx, const Version& version) {
-    for (NotedWrite& write : tx.writes) {
+    for (RecordedWrite& write : tx.writes) {
       const Change* earlier = latest(write.key);
       std::optional<StateRow> row = std::move(write.committed);
       if (earlier) row = earlier->row;
