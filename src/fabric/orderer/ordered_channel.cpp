@@ -230,7 +230,7 @@ void OrderedChannel::submit(Consenter::Submission submission) {
   });
 }
 
-void OrderedChannel::take_link(const GrpcStreamPtr& stream) {
+void OrderedChannel::accept_link(const GrpcStreamPtr& stream) {
   const auto from = links_ ? links_->consenter_with(stream->peer()) : std::nullopt;
   if (!from)
     return stream->finish(

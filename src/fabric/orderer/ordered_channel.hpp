@@ -59,7 +59,7 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   std::size_t waiting_count() const { return consenter_ ? consenter_->status().pending : 0; }
 
   void submit(Consenter::Submission submission);
-  void take_link(const GrpcStreamPtr& stream);  // which has named this channel
+  void accept_link(const GrpcStreamPtr& stream);  // which has named this channel
 
  private:
   Result<void> start_consenter();

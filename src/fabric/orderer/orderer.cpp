@@ -207,7 +207,7 @@ net::GrpcMethods Orderer::methods() {
   const auto serve_step = [this](const GrpcStreamPtr& stream) {
     stream->on_half_close = [stream] { stream->finish(); };
     stream->on_message = [this, stream](const std::string& channel_id) {
-      if (const auto channel = find(channel_id)) channel->take_link(stream);
+      if (const auto channel = find(channel_id)) channel->accept_link(stream);
       else stream->finish({GrpcCode::not_found, "it has not joined the channel"});
     };
   };

@@ -81,7 +81,7 @@ void BlockPuller::on_response(const DeliverResponse& response) {
     is_served_ = true;
     failure_count_ = 0;
   } else if (response.block && next_ < asked_up_to_) {
-    take(decode<Block>(*response.block), false);
+    handle_block(decode<Block>(*response.block), false);
   } else if (response.status != Status::success) {
     give_up_source(fmt::format("it answers {}", name_of(response.status.value_or(Status()))));
   }
@@ -101,7 +101,7 @@ void BlockPuller::pull() {
   const std::uint64_t room_up_to = state_.view->head.height + kAhead;
   while (own_ && next_ < std::min(own_->height(), room_up_to)) {
     auto block = own_->opened_block(next_);
-    if (block) take(std::move(block), true);
+    if (block) handle_block(std::move(block), true);
     else give_up_source(block.error().text);
   }
   if (!stream_ || asked_up_to_ > room_up_to) return;
@@ -109,7 +109,7 @@ void BlockPuller::pull() {
   asked_up_to_ += kAhead;
 }
 
-void BlockPuller::take(Result<Block> block, bool is_trusted) {
+void BlockPuller::handle_block(Result<Block> block, bool is_trusted) {
   if (!block || !block->data || block->header.number != next_)
     return give_up_source(fmt::format("it sends something else than block {}", next_));
   ++next_;

@@ -33,7 +33,7 @@ class BlockPuller {
   void give_up_source(const std::string& why);
   void ask(const SeekInfo& seek);
   void on_response(const DeliverResponse& response);
-  void take(Result<Block> block, bool is_trusted);
+  void handle_block(Result<Block> block, bool is_trusted);
 
   PeerContext& context_;
   const ChannelState& state_;

@@ -15,7 +15,7 @@ namespace {
 constexpr unsigned kNestingMax = 100;
 
 struct PolicyReader {
-  bool take(char c) {
+  bool consume(char c) {
     rest = trimmed(rest);
     if (!rest.starts_with(c)) return false;
     rest.remove_prefix(1);
@@ -25,7 +25,7 @@ struct PolicyReader {
   std::string word_before(char end) {
     const std::string_view word = rest.substr(0, rest.find(end));
     rest.remove_prefix(word.size());
-    return take(end) ? std::string(trimmed(word)) : "";
+    return consume(end) ? std::string(trimmed(word)) : "";
   }
 
   std::optional<SignaturePolicy> principal(const std::string& text) {
@@ -38,7 +38,7 @@ struct PolicyReader {
 
   std::optional<SignaturePolicy> rule(unsigned depth) {
     for (const char quote : {'\'', '"'})
-      if (take(quote)) return principal(word_before(quote));
+      if (consume(quote)) return principal(word_before(quote));
     const std::string gate = in_lower_case(word_before('('));
     const auto count = gate == "outof"                 ? number_in(word_before(','), 0, kSignersMax)
                        : gate == "or" || gate == "and" ? std::optional<std::uint64_t>(1)
@@ -49,9 +49,9 @@ struct PolicyReader {
       auto one = rule(depth + 1);
       if (!one) return one;
       all.rules.push_back(std::move(*one));
-    } while (take(','));
+    } while (consume(','));
     if (gate == "and") all.n = static_cast<std::int32_t>(all.rules.size());
-    if (!take(')')) return std::nullopt;
+    if (!consume(')')) return std::nullopt;
     return SignaturePolicy{.n_out_of = std::move(all)};
   }
 

@@ -16,7 +16,7 @@ namespace {
 // Keeps the first error, so that the keys read as a list.
 struct Reading {
   template <class T>
-  T take(const Result<T>& value) {
+  T unwrap(const Result<T>& value) {
     if (!value && status) status = pass(value);
     return value.value_or(T());
   }
@@ -37,7 +37,7 @@ struct Reading {
   }
 
   std::uint16_t port(std::string_view section, std::string_view key, std::uint64_t otherwise) {
-    const std::uint64_t number = take(file.number_or(section, key, otherwise, 1, 65535));
+    const std::uint64_t number = unwrap(file.number_or(section, key, otherwise, 1, 65535));
     if (number > 65535) reject(section, key, fmt::format("is needed, for {} is no port", number));
     return static_cast<std::uint16_t>(number);
   }
@@ -48,7 +48,7 @@ struct Reading {
     if (file.keys(section).empty()) return std::nullopt;
     RoleSettings role{port(section, "port", usual_port), text(section, "msp_id"), path(text(section, "msp")),
                       path(text(section, "tls_cert")), path(text(section, "tls_key"))};
-    role.requires_client_auth = take(file.flag_or(section, "client_auth", false));
+    role.requires_client_auth = unwrap(file.flag_or(section, "client_auth", false));
     if (const auto named = file.text_or(section, "client_ca", ""); !named.empty()) {
       if (!role.requires_client_auth) reject(section, "client_ca", "has no effect without client_auth = true");
       role.client_ca_file = path(named);
@@ -69,10 +69,10 @@ void read_peer(Reading& in, Settings& out) {
     if (const std::string_view address = trimmed(std::string_view(one.begin(), one.end())); !address.empty())
       out.bootstrap.push_back(in.address("peer", "bootstrap", address));
   out.chaincode_port = in.port("chaincode", "port", out.peer->port + 1);
-  out.builds_chaincode = in.take(in.file.flag_or("chaincode", "build", false));
-  out.is_development = in.take(in.file.flag_or("chaincode", "development", false));
+  out.builds_chaincode = in.unwrap(in.file.flag_or("chaincode", "build", false));
+  out.is_development = in.unwrap(in.file.flag_or("chaincode", "development", false));
   out.chaincode_timeout_ms =
-      static_cast<std::int64_t>(in.take(in.file.number_or("chaincode", "timeout_ms", 30'000, 100, 3'600'000)));
+      static_cast<std::int64_t>(in.unwrap(in.file.number_or("chaincode", "timeout_ms", 30'000, 100, 3'600'000)));
   for (const std::string& name : in.file.keys("variables")) out.variables[name] = in.text("variables", name);
 }
 
@@ -84,7 +84,7 @@ Result<Settings> parse_settings(std::string_view saved, const std::string& node_
   Reading in{*file, node_folder, {}};
   Settings out{{node_folder},
                file->text_or("fabric", "listen_host", "127.0.0.1"),
-               static_cast<std::int64_t>(in.take(file->number_or("fabric", "time_window_s", 900, 1, 1ull << 32)))};
+               static_cast<std::int64_t>(in.unwrap(file->number_or("fabric", "time_window_s", 900, 1, 1ull << 32)))};
   for (const std::string& name : file->keys("addresses"))
     out.reached_at[in.address("addresses", name, name)] = in.address("addresses", name, in.text("addresses", name));
   out.peer = in.role("peer", 7051);

@@ -43,13 +43,13 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
   Delivery(const ServiceContext& service, const DeliverRules& rules, GrpcStreamPtr stream)
       : service_(service), rules_(rules), stream_(std::move(stream)) {}
 
-  void take(std::string request) {
+  void handle_request(std::string request) {
     if (requests_.size() >= kSeeksMax || request.size() > kSeekBytesMax) return end(Status::bad_request);
     requests_.push_back(std::move(request));
     begin_next();
   }
 
-  void take_end() {
+  void handle_half_close() {
     has_all_ = true;
     begin_next();
   }
@@ -204,8 +204,8 @@ std::function<void()> feed(net::IoLoop& loop, const GrpcStreamPtr& stream, Block
 net::GrpcHandler deliver_method(const ServiceContext& service, DeliverRules rules) {
   return [&service, rules = std::move(rules)](const GrpcStreamPtr& stream) {
     const auto delivery = std::make_shared<Delivery>(service, rules, stream);
-    stream->on_message = [delivery](std::string request) { delivery->take(std::move(request)); };
-    stream->on_half_close = [delivery] { delivery->take_end(); };
+    stream->on_message = [delivery](std::string request) { delivery->handle_request(std::move(request)); };
+    stream->on_half_close = [delivery] { delivery->handle_half_close(); };
   };
 }
 

@@ -123,7 +123,7 @@ std::chrono::milliseconds Committer::turn() {
   jobs_.take_all(jobs);
   Result<bool> goes_on = true;
   if (const auto read = refresh(); !read) goes_on = pass(read);
-  take(jobs);
+  handle_jobs(jobs);
   while (goes_on && *goes_on && (validated_ || !blocks_.empty()) && unpublished_.size() < kUnpublishedMax)
     goes_on = commit_next();
   Result<void> done = goes_on ? build_indexes() : pass(goes_on);
@@ -135,7 +135,7 @@ std::chrono::milliseconds Committer::turn() {
                   : std::chrono::milliseconds(std::max<TimeMs>(waits_until_ms_ - runtime_.steady_ms(), 1));
 }
 
-void Committer::take(std::vector<Job>& jobs) {
+void Committer::handle_jobs(std::vector<Job>& jobs) {
   const ViewPtr view = state_.view;
   LedgerWriter writer(*view);
   std::vector<Transient*> waiting;

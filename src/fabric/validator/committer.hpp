@@ -57,7 +57,7 @@ class Committer {
 
  private:
   std::chrono::milliseconds turn();
-  void take(std::vector<Job>& jobs);
+  void handle_jobs(std::vector<Job>& jobs);
   Result<bool> commit_next();  // false: it waits for private data
   Result<void> build_indexes();
   std::vector<PrivateRef> lacking() const;
