@@ -143,7 +143,7 @@ void Chaincodes::invoke(const std::string& package_id, Invocation invocation, Co
   const auto package = packages_.find(package_id);
   const auto begun =
       package == packages_.end() ? fail(Code::not_found, "it does not run") : launch(package->second, launched);
-  if (!begun) give_up(package_id, begun.error().text);
+  if (!begun) fail_launch(package_id, begun.error().text);
 }
 
 Result<void> Chaincodes::launch(const Package& package, Launch& into) {
@@ -213,7 +213,7 @@ void Chaincodes::serve(const GrpcStreamPtr& stream, const std::string& dialled_f
     }
     if (state->session) state->session->end();
     else if (context_.runtime.steady_ms() - launched.began_ms > kDialTimeoutMs)
-      give_up(state->package_id, fmt::format("its service at {} does not answer: {}",
+      fail_launch(state->package_id, fmt::format("its service at {} does not answer: {}",
                                              net::to_text(launched.client->address()), status.message));
   };
 }
@@ -227,7 +227,7 @@ void Chaincodes::begin_session(const std::string& package_id, const std::shared_
     session->invoke(std::move(one.invocation), one.deadline_ms, std::move(one.completed));
 }
 
-void Chaincodes::give_up(const std::string& package_id, const std::string& why) {
+void Chaincodes::fail_launch(const std::string& package_id, const std::string& why) {
   Launch& launched = launches_[package_id];
   launched.process.reset();
   if (!launched.waiting.empty()) log_.error("the chaincode {} does not start: {}", package_id, why);
@@ -260,9 +260,9 @@ void Chaincodes::tick() {
   for (auto& [id, launched] : launches_) {
     if (const auto session = launched.session) session->expire(now_ms);
     if (launched.waiting.empty()) continue;
-    if (launched.waiting.front().deadline_ms < now_ms) give_up(id, "it has not registered in time");
+    if (launched.waiting.front().deadline_ms < now_ms) fail_launch(id, "it has not registered in time");
     else if (launched.process && launched.process->has_ended())
-      give_up(id, "its program has ended: see " + path_of(id) + ".log");
+      fail_launch(id, "its program has ended: see " + path_of(id) + ".log");
     else if (packages_.at(id).type == "ccaas") dial(packages_.at(id), launched);
   }
 }

@@ -75,7 +75,7 @@ class Chaincodes {
   void dial(const Package& package, Launch& into);
   void serve(const GrpcStreamPtr& stream, const std::string& dialled_for);
   void begin_session(const std::string& package_id, const std::shared_ptr<Session>& session);
-  void give_up(const std::string& package_id, const std::string& why);
+  void fail_launch(const std::string& package_id, const std::string& why);
   void retire_process(Launch& launch);
 
   const ChaincodeSettings settings_;

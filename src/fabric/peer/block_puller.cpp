@@ -18,14 +18,14 @@ void BlockPuller::tick() {
   const bool is_waiting = next_ < state_.view->head.height + kAhead;
   const auto is_ahead = [this](const RemotePeer& one) { return one.status.height > next_; };
   if (!is_waiting || (own_ && std::ranges::none_of(discovery_.alive(), is_ahead))) heard_ms_ = now_ms;
-  if (own_ && own_ != own) give_up_source("it orders the channel no more");
+  if (own_ && own_ != own) drop_source("it orders the channel no more");
   else if (stream_ && own && own->height() >= next_ && now_ms - heard_ms_ < kWithheldAfterMs) {
-    give_up_source("");
+    drop_source("");
     turn_ = 0;
   } else if (now_ms - heard_ms_ > kWithheldAfterMs && std::ranges::any_of(discovery_.alive(), is_ahead))
-    give_up_source("other peers have later blocks");
-  else if (stream_ && awaits_header_ && now_ms - heard_ms_ > kHeaderWithinMs) give_up_source("it does not answer");
-  else if (now_ms - heard_ms_ > kSilentAfterMs) give_up_source("");
+    drop_source("other peers have later blocks");
+  else if (stream_ && awaits_header_ && now_ms - heard_ms_ > kHeaderWithinMs) drop_source("it does not answer");
+  else if (now_ms - heard_ms_ > kSilentAfterMs) drop_source("");
   const bool has_source = own ? own->height() == next_ : stream_ && !awaits_header_;
   if (!problem_.empty() && has_source && std::ranges::none_of(discovery_.alive(), is_ahead))
     problem_.clear();  // the channel is idle
@@ -56,12 +56,12 @@ void BlockPuller::choose_source() {
   const auto& [address, peer] = sources[turn_ % sources.size()];
   const auto client = peer ? peer : context_.dialer.client(address, config.tls_authorities(config.orderers));
   source_ = address;
-  if (!client) return give_up_source(client.error().text);
+  if (!client) return drop_source(client.error().text);
   client_ = *client;
   asked_up_to_ = next_;
   stream_ = client_->open(peer ? kPeerDeliver : kOrdererDeliver);
   stream_->on_end = [this, stream = stream_.get()](const GrpcStatus& status) {
-    if (stream == stream_.get()) give_up_source(status.message);
+    if (stream == stream_.get()) drop_source(status.message);
   };
   stream_->on_message = [this](const std::string& message) {
     on_response(decode<DeliverResponse>(message).value_or(DeliverResponse()));
@@ -77,17 +77,17 @@ void BlockPuller::ask(const SeekInfo& seek) {
 void BlockPuller::on_response(const DeliverResponse& response) {
   if (response.block && std::exchange(awaits_header_, false)) {
     const std::uint64_t newest = decode<Block>(*response.block).value_or(Block()).header.number;
-    if (newest < next_ - 1) return give_up_source(fmt::format("it is behind, at block {}", newest));
+    if (newest < next_ - 1) return drop_source(fmt::format("it is behind, at block {}", newest));
     is_served_ = true;
     failure_count_ = 0;
   } else if (response.block && next_ < asked_up_to_) {
     handle_block(decode<Block>(*response.block), false);
   } else if (response.status != Status::success) {
-    give_up_source(fmt::format("it answers {}", name_of(response.status.value_or(Status()))));
+    drop_source(fmt::format("it answers {}", name_of(response.status.value_or(Status()))));
   }
 }
 
-void BlockPuller::give_up_source(const std::string& why) {
+void BlockPuller::drop_source(const std::string& why) {
   if (const std::string problem = fmt::format("no blocks come from {}: {}", source_, why);
       !why.empty() && problem_.empty())
     log_.warn("{}", problem_ = problem);
@@ -102,7 +102,7 @@ void BlockPuller::pull() {
   while (own_ && next_ < std::min(own_->height(), room_up_to)) {
     auto block = own_->opened_block(next_);
     if (block) handle_block(std::move(block), true);
-    else give_up_source(block.error().text);
+    else drop_source(block.error().text);
   }
   if (!stream_ || asked_up_to_ > room_up_to) return;
   ask(seek_blocks(asked_up_to_, asked_up_to_ + kAhead - 1));
@@ -111,7 +111,7 @@ void BlockPuller::pull() {
 
 void BlockPuller::handle_block(Result<Block> block, bool is_trusted) {
   if (!block || !block->data || block->header.number != next_)
-    return give_up_source(fmt::format("it sends something else than block {}", next_));
+    return drop_source(fmt::format("it sends something else than block {}", next_));
   ++next_;
   heard_ms_ = context_.runtime.steady_ms();
   problem_.clear();
@@ -119,7 +119,7 @@ void BlockPuller::handle_block(Result<Block> block, bool is_trusted) {
 }
 
 void BlockPuller::on_rejected(const Error& why) {
-  give_up_source(why.text);
+  drop_source(why.text);
   next_ = state_.view->head.height;
 }
 

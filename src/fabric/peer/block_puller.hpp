@@ -30,7 +30,7 @@ class BlockPuller {
 
  private:
   void choose_source();
-  void give_up_source(const std::string& why);
+  void drop_source(const std::string& why);
   void ask(const SeekInfo& seek);
   void on_response(const DeliverResponse& response);
   void handle_block(Result<Block> block, bool is_trusted);

@@ -145,7 +145,7 @@ net::GrpcMethods Peer::methods() {
        })},
       {kFetchPrivate,
        for_peers([](PeerChannel& channel, const IdentityPtr& peer, const std::string& data,
-                    const GrpcStreamPtr& stream) { net::answer(*stream, channel.private_data().give(peer, data)); })},
+                    const GrpcStreamPtr& stream) { net::answer(*stream, channel.private_data().handle_fetch(peer, data)); })},
       {kKeepPrivate,
        for_peers([](PeerChannel& channel, const IdentityPtr&, const std::string& data, const GrpcStreamPtr& stream) {
          channel.private_data().keep(data, [stream](const Result<void>& kept) {

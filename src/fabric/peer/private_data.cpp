@@ -101,7 +101,7 @@ void PrivateData::keep(std::string_view values, Done done) {
   store(std::move(told->values), std::move(done));
 }
 
-std::string PrivateData::give(const IdentityPtr& peer, std::string_view refs) const {
+std::string PrivateData::handle_fetch(const IdentityPtr& peer, std::string_view refs) const {
   PrivateValues answer;
   RowReader reader(*state_.view);
   std::size_t bytes = 0;

@@ -39,7 +39,7 @@ class PrivateData {
 
   // For another peer.
   void keep(std::string_view values, Done done);
-  std::string give(const IdentityPtr& peer, std::string_view refs) const;
+  std::string handle_fetch(const IdentityPtr& peer, std::string_view refs) const;
 
  private:
   struct Search;
