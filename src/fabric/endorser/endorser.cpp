@@ -259,13 +259,13 @@ void Endorser::endorse(const Invocation& invocation, Completion completion, Endo
   if (simulated->private_values.empty()) return then(std::move(response));
   peer_.find(invocation.channel.config->id)
       ->private_data()
-      .spread(simulated->private_values, *invocation.channel.definitions,
+      .distribute(simulated->private_values, *invocation.channel.definitions,
               [response = std::move(response), proposal = invocation.proposal,
-               then = std::move(then)](const Result<void>& spread) mutable {
-                if (spread) return then(std::move(response));
+               then = std::move(then)](const Result<void>& distribute) mutable {
+                if (distribute) return then(std::move(response));
                 then(failure(
                     fmt::format("error in simulation: failed to distribute private collection, txID {}, channel {}: {}",
-                                proposal->channel.tx_id, proposal->channel.channel_id, spread.error().text)));
+                                proposal->channel.tx_id, proposal->channel.channel_id, distribute.error().text)));
               });
 }
 

@@ -23,7 +23,7 @@ void ConsenterLinks::hang_up(Link& link) {
   link.stream->finish();
 }
 
-void ConsenterLinks::keep(const std::vector<ConfigPtr>& configs, const NodeId& self, TimeMs now_ms) {
+void ConsenterLinks::update(const std::vector<ConfigPtr>& configs, const NodeId& self, TimeMs now_ms) {
   if (configs != configs_) {
     configs_ = configs;
     std::map<NodeId, Link> wanted;

@@ -19,7 +19,7 @@ class ConsenterLinks {
   ~ConsenterLinks();
 
   // Makes the links those to the consenters of these configurations, and dials the ones that are down and due.
-  void keep(const std::vector<ConfigPtr>& configs, const NodeId& self, TimeMs now_ms);
+  void update(const std::vector<ConfigPtr>& configs, const NodeId& self, TimeMs now_ms);
   void send(const std::optional<NodeId>& to, BytesView message);
 
   std::optional<NodeId> consenter_with(const net::TlsPeer& peer) const;

@@ -119,7 +119,7 @@ void OrderedChannel::tick() {
   failure_.clear();
   std::vector configs{config()};
   if (joined_config_) configs.push_back(joined_config_);
-  links_->keep(configs, consenter_->self(), steady_ms);
+  links_->update(configs, consenter_->self(), steady_ms);
   if (links_->connected_count() + 1 >= quorum_weight(config()->consensus, config()->consenters.size()))
     had_quorum_ms_ = steady_ms;
   const TimeMs now_ms = clock_.now(steady_ms, context_.runtime.wall_ms());

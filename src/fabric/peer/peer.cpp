@@ -146,9 +146,9 @@ net::GrpcMethods Peer::methods() {
       {kFetchPrivate,
        for_peers([](PeerChannel& channel, const IdentityPtr& peer, const std::string& data,
                     const GrpcStreamPtr& stream) { net::answer(*stream, channel.private_data().handle_fetch(peer, data)); })},
-      {kKeepPrivate,
+      {kPushPrivate,
        for_peers([](PeerChannel& channel, const IdentityPtr&, const std::string& data, const GrpcStreamPtr& stream) {
-         channel.private_data().keep(data, [stream](const Result<void>& kept) {
+         channel.private_data().handle_push(data, [stream](const Result<void>& kept) {
            net::answer(*stream,
                        kept ? net::GrpcAnswer() : grpc_failure(GrpcCode::failed_precondition, kept.error().text));
          });

@@ -61,7 +61,7 @@ void PrivateData::store(std::vector<PrivateValue> values, Done done) {
       }});
 }
 
-void PrivateData::spread(const std::vector<PrivateValue>& values, const Definitions& definitions, Done done) {
+void PrivateData::distribute(const std::vector<PrivateValue>& values, const Definitions& definitions, Done done) {
   std::map<Scope, PrivateValues> by_scope;
   for (const PrivateValue& value : values) by_scope[value.scope].values.push_back(value);
   const auto all = std::make_shared<Joined>(Joined{std::move(done)});
@@ -81,7 +81,7 @@ void PrivateData::spread(const std::vector<PrivateValue>& values, const Definiti
         required, std::ssize(peers) - required);  // lacking, spare
     const std::string message = peers.empty() ? "" : discovery_.signed_message(encode(part));
     for (const RemotePeer& peer : peers)
-      peer.client->call(kKeepPrivate, message, std::chrono::seconds(3),
+      peer.client->call(kPushPrivate, message, std::chrono::seconds(3),
                         [all, counts, address = peer.status.address](const net::GrpcAnswer& answer) {
                           if (answer && --counts->first == 0) all->end_one({});
                           if (!answer && --counts->second < 0)
@@ -92,7 +92,7 @@ void PrivateData::spread(const std::vector<PrivateValue>& values, const Definiti
   store(values, [all](const Result<void>& stored) { all->end_one(stored); });
 }
 
-void PrivateData::keep(std::string_view values, Done done) {
+void PrivateData::handle_push(std::string_view values, Done done) {
   auto told = decode<PrivateValues>(values);
   if (!told) return done(pass(told));
   if (!std::ranges::all_of(told->values,

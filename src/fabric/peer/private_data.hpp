@@ -9,7 +9,7 @@
 
 namespace hanse::fabric {
 
-inline constexpr const char* kKeepPrivate = "/hanse.Peer/Keep";
+inline constexpr const char* kPushPrivate = "/hanse.Peer/Keep";
 inline constexpr const char* kFetchPrivate = "/hanse.Peer/Fetch";
 
 struct PrivateValues {
@@ -31,14 +31,14 @@ class PrivateData {
       : context_(context), state_(state), discovery_(discovery), committer_(committer) {}
 
   // Done when it is durable here and at as many other peers as its collections require.
-  void spread(const std::vector<PrivateValue>& values, const Definitions& definitions, Done done);
+  void distribute(const std::vector<PrivateValue>& values, const Definitions& definitions, Done done);
   void fetch_for_block(std::vector<PrivateRef> refs);
   void reconcile();
   // How many keys of chaincodes are known to lack their present value.
   const std::map<Scope, std::size_t>& missing_counts() const { return missing_counts_; }
 
   // For another peer.
-  void keep(std::string_view values, Done done);
+  void handle_push(std::string_view values, Done done);
   std::string handle_fetch(const IdentityPtr& peer, std::string_view refs) const;
 
  private:

@@ -29,7 +29,7 @@ std::optional<OrdererMark> read_mark(const node::ChannelFiles& files, const node
   return OrdererMark{sequence, word != kNeeded};
 }
 
-void Marks::keep(const Joined& joined) {
+void Marks::update(const Joined& joined) {
   std::error_code ignored;
   std::erase_if(written_, [&](const auto& one) {
     if (!joined.contains(one.first)) fs::remove(files_.mark_of(one.first), ignored);

@@ -25,7 +25,7 @@ class Marks {
 
   // Marks these, and removes the marks of those that have left since the last call. A mark that cannot be written is
   // tried again at the next call.
-  void keep(const Joined& joined);
+  void update(const Joined& joined);
 
  private:
   bool write(const node::ChannelStore& store, const std::optional<OrdererMark>& mark) const;

@@ -56,7 +56,7 @@ struct Service::Impl {
   Result<void> listen(net::HostPort address, std::shared_ptr<const net::TlsContext> tls, net::GrpcMethods methods);
   Result<void> join(const std::string& block_file);
   void join_waiting();
-  void keep_marks();
+  void update_marks();
   void update_client_trust();
   std::vector<std::string> outdated_peers(const std::string& channel_id) const;
   ChannelProblems find_problems() const;
@@ -133,7 +133,7 @@ Result<void> Service::Impl::start_orderer() {
       io, {.host = settings.listen_host, .port = settings.admin_port, .tls = own->admin_tls, .plain = net::Plain::none},
       [this](const net::HttpRequest& request, net::HttpReply reply) {
         answer_participation(*orderer, request, std::move(reply));
-        keep_marks();
+        update_marks();
       });
   if (!server) return pass(server);
   admin_server = std::move(*server);
@@ -219,7 +219,7 @@ void Service::Impl::join_waiting() {
   }
 }
 
-void Service::Impl::keep_marks() {
+void Service::Impl::update_marks() {
   Marks::Joined joined;
   if (peer)
     for (const auto& [id, channel] : peer->channels()) joined[{node::kPeerRole, id}];
@@ -228,7 +228,7 @@ void Service::Impl::keep_marks() {
       std::optional<OrdererMark>& mark = joined[{node::kOrdererRole, id}];
       if (const ConfigPtr config = channel->config()) mark = mark_for(*config, orderer->keys().votes_in(*config));
     }
-  marks.keep(joined);
+  marks.update(joined);
 }
 
 void Service::Impl::update_client_trust() {
@@ -272,7 +272,7 @@ ChannelProblems Service::Impl::find_problems() const {
 
 void Service::Impl::poll() {
   join_waiting();
-  keep_marks();
+  update_marks();
   update_client_trust();
   if (orderer) report.update_quorum_margins(*orderer);
   const ChannelProblems by_channel = find_problems();
