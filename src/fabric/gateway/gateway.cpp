@@ -163,7 +163,7 @@ void Gateway::commit_status(const GrpcStreamPtr& stream, const SignedRequest& re
                                                           : "";
   if (!problem.empty()) return stream->finish({GrpcCode::invalid_argument, problem});
   authorise(stream, request, asked->channel_id, asked->identity, "gateway/CommitStatus",
-            [stream, id = asked->tx_id](PeerChannel& channel) { channel.tell_status(id, stream); });
+            [stream, id = asked->tx_id](PeerChannel& channel) { channel.watch_commit_status(id, stream); });
 }
 
 void Gateway::chaincode_events(const GrpcStreamPtr& stream, const SignedRequest& request) {

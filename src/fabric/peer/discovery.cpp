@@ -89,26 +89,26 @@ void PeerDiscovery::probe(const std::string& address, Contact& contact, const st
 void PeerDiscovery::on_probe_result(const std::string& address, const IdentityPtr& peer, std::string_view status,
                       const std::string& problem) {
   Contact& contact = contacts_.at(address);
-  const PeerStatus told = decode<PeerStatus>(status).value_or(PeerStatus());
+  const PeerStatus reported = decode<PeerStatus>(status).value_or(PeerStatus());
   --contact.question_count;
-  contact.is_self = peer && peer->fingerprint == context_.signer.identity().fingerprint && told.address == context_.address;
-  const bool is_there = peer && !contact.is_self && told.address == address;
+  contact.is_self = peer && peer->fingerprint == context_.signer.identity().fingerprint && reported.address == context_.address;
+  const bool is_there = peer && !contact.is_self && reported.address == address;
   if (is_there && !contact.remote.identity)
     log_.info("the peer {} of {} is at {}", peer->name, peer->msp_id, address);
   if (!peer && contact.problem != problem) log_.warn("the peer at {} is not reached: {}", address, problem);
   contact.problem = peer ? "" : problem;
   contact.remote.identity = is_there ? peer : nullptr;
-  contact.remote.status = told;
-  if (peer) learn(told.address);
-  for (const std::string& other : std::span(told.others).first(std::min(told.others.size(), kOthersMax))) learn(other);
+  contact.remote.status = reported;
+  if (peer) learn(reported.address);
+  for (const std::string& other : std::span(reported.others).first(std::min(reported.others.size(), kOthersMax))) learn(other);
 }
 
-std::string PeerDiscovery::answer(const IdentityPtr& peer, const PeerStatus& told) {
-  learn(told.address);
-  if (const auto known = contacts_.find(told.address); known != contacts_.end()) {
+std::string PeerDiscovery::answer(const IdentityPtr& peer, const PeerStatus& reported) {
+  learn(reported.address);
+  if (const auto known = contacts_.find(reported.address); known != contacts_.end()) {
     RemotePeer& remote = known->second.remote;
     if (!remote.identity) probe(known->first, known->second);
-    else if (remote.identity->fingerprint == peer->fingerprint) remote.status = told;
+    else if (remote.identity->fingerprint == peer->fingerprint) remote.status = reported;
   }
   PeerStatus own = own_();
   for (const RemotePeer& one : alive()) own.others.push_back(one.status.address);

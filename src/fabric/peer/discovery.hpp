@@ -41,7 +41,7 @@ class PeerDiscovery {
   void set_config(ConfigPtr config);
   // `then` comes when all have answered or failed. They answer once they have as many blocks as this peer.
   void probe_all(std::function<void()> then = {});
-  std::string answer(const IdentityPtr& peer, const PeerStatus& told);
+  std::string answer(const IdentityPtr& peer, const PeerStatus& reported);
 
   std::vector<RemotePeer> alive() const;
   std::string signed_message(std::string data) const;

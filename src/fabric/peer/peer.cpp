@@ -138,9 +138,9 @@ net::GrpcMethods Peer::methods() {
       {"/protos.Deliver/DeliverWithPrivateData", deliver("event/Block", block_with_private_data)},
       {kProbePeer, for_peers([](PeerChannel& channel, const IdentityPtr& peer, const std::string& data,
                            const GrpcStreamPtr& stream) {
-         const PeerStatus told = decode<PeerStatus>(data).value_or(PeerStatus());
-         channel.when_current(told.waits ? told.height : 0, [&channel, peer, told, stream] {
-           net::answer(*stream, channel.discovery().answer(peer, told));
+         const PeerStatus reported = decode<PeerStatus>(data).value_or(PeerStatus());
+         channel.when_current(reported.waits ? reported.height : 0, [&channel, peer, reported, stream] {
+           net::answer(*stream, channel.discovery().answer(peer, reported));
          });
        })},
       {kFetchPrivate,

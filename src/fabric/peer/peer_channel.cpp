@@ -72,7 +72,7 @@ void PeerChannel::on_published(ChannelState state, const std::vector<OutcomePtr>
         const GrpcStreamPtr stream = status_streams_.extract(tx.tx_id).mapped();
         if (tx.code == ValidationCode::valid)
           net::answer(*stream, encode(CommitStatusResponse{tx.code, outcome->number}));
-        else tell_status(tx.tx_id, stream);  // another one of the block may have its id
+        else watch_commit_status(tx.tx_id, stream);  // another one of the block may have its id
       }
     }
   }
@@ -120,7 +120,7 @@ void PeerChannel::release_waiting() {
   }
 }
 
-void PeerChannel::tell_status(const std::string& tx_id, const GrpcStreamPtr& stream) {
+void PeerChannel::watch_commit_status(const std::string& tx_id, const GrpcStreamPtr& stream) {
   RowReader reader(*state_.view);
   const auto location = reader.find_tx(tx_id);
   if (!reader.status()) net::answer(*stream, grpc_failure(GrpcCode::aborted, reader.status().error().text));

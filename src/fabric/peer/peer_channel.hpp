@@ -31,7 +31,7 @@ class PeerChannel final : public BlockSource {
   // Calls `then` once the blocks are committed that have arrived, and those up to `height`; or after two seconds.
   void when_current(std::uint64_t height, std::move_only_function<void()> then);
   // The stream is answered when the transaction is committed, unless it has ended by then.
-  void tell_status(const std::string& tx_id, const GrpcStreamPtr& stream);
+  void watch_commit_status(const std::string& tx_id, const GrpcStreamPtr& stream);
 
   PeerDiscovery& discovery() { return discovery_; }
   const PeerDiscovery& discovery() const { return discovery_; }

@@ -93,12 +93,12 @@ void PrivateData::distribute(const std::vector<PrivateValue>& values, const Defi
 }
 
 void PrivateData::handle_push(std::string_view values, Done done) {
-  auto told = decode<PrivateValues>(values);
-  if (!told) return done(pass(told));
-  if (!std::ranges::all_of(told->values,
+  auto reported = decode<PrivateValues>(values);
+  if (!reported) return done(pass(reported));
+  if (!std::ranges::all_of(reported->values,
                            [this](const PrivateValue& one) { return is_member(one.scope, context_.msp_id()); }))
     return done(fail(Code::refused, "this peer's organisation is no member of the collection"));
-  store(std::move(told->values), std::move(done));
+  store(std::move(reported->values), std::move(done));
 }
 
 std::string PrivateData::handle_fetch(const IdentityPtr& peer, std::string_view refs) const {
@@ -170,9 +170,9 @@ void PrivateData::scan_missing(const Scope& scope, RowReader& reader, std::vecto
                 }
                 return true;
               });
-  std::size_t& told = missing_counts_[scope];
-  told = round.up_to.empty() ? std::exchange(round, {}).key_count : std::max(told, round.key_count);
-  if (told == 0) missing_counts_.erase(scope);
+  std::size_t& reported = missing_counts_[scope];
+  reported = round.up_to.empty() ? std::exchange(round, {}).key_count : std::max(reported, round.key_count);
+  if (reported == 0) missing_counts_.erase(scope);
 }
 
 void PrivateData::reconcile() {

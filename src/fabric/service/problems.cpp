@@ -116,19 +116,19 @@ ChannelProblems problems_of(const Roles& roles) {
   return all;
 }
 
-void ProblemReport::tell(const ChannelProblems& problems, TimeMs steady_ms) {
+void ProblemReport::publish(const ChannelProblems& problems, TimeMs steady_ms) {
   for (const auto& [id, found] : problems) {
-    if (told_.contains(id)) continue;
-    Told& told = told_.emplace(id, Told{node::HealthLog(id.empty() ? log_ : log_.with("fabric", id))}).first->second;
+    if (reported_.contains(id)) continue;
+    Reported& reported = reported_.emplace(id, Reported{node::HealthLog(id.empty() ? log_ : log_.with("fabric", id))}).first->second;
     for (const ProblemKind kind : id.empty() ? std::span<const ProblemKind>(kOfNode) : kOfChannel)
-      told.gauges[kind] = &metrics_.gauge("hanse_channel_problem",
+      reported.gauges[kind] = &metrics_.gauge("hanse_channel_problem",
                                           "1 while the node finds this wrong with a Fabric channel (docs/FABRIC.md).",
                                           {{"channel", id}, {"problem", std::string(name_of(kind))}});
   }
-  for (auto& [id, told] : told_) {
+  for (auto& [id, reported] : reported_) {
     const std::vector<Problem> found = problems.contains(id) ? problems.at(id) : std::vector<Problem>();
-    told.log.update(found, steady_ms);
-    for (const auto& [kind, gauge] : told.gauges) gauge->set(std::ranges::count(found, kind, &Problem::kind) > 0);
+    reported.log.update(found, steady_ms);
+    for (const auto& [kind, gauge] : reported.gauges) gauge->set(std::ranges::count(found, kind, &Problem::kind) > 0);
   }
 }
 

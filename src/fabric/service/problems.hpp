@@ -23,18 +23,18 @@ class ProblemReport {
  public:
   ProblemReport(Registry& metrics, Log log) : metrics_(metrics), log_(std::move(log)) {}
 
-  void tell(const ChannelProblems& problems, TimeMs steady_ms);
+  void publish(const ChannelProblems& problems, TimeMs steady_ms);
   // Sets hanse_channel_quorum_margin for each channel of the orderer.
   void update_quorum_margins(const Orderer& orderer);
 
  private:
-  struct Told {
+  struct Reported {
     node::HealthLog log;
     std::map<port::ProblemKind, Gauge*> gauges = {};
   };
   Registry& metrics_;
   const Log log_;
-  std::map<std::string, Told> told_;  // also of channels that have left
+  std::map<std::string, Reported> reported_;  // also of channels that have left
   std::map<std::string, Gauge*> quorum_margins_;
 };
 

@@ -276,7 +276,7 @@ void Service::Impl::poll() {
   update_client_trust();
   if (orderer) report.update_quorum_margins(*orderer);
   const ChannelProblems by_channel = find_problems();
-  report.tell(by_channel, runtime.steady_ms());
+  report.publish(by_channel, runtime.steady_ms());
   std::vector<port::Problem> found;
   for (const auto& [id, of_one] : by_channel) found.insert(found.end(), of_one.begin(), of_one.end());
   auto reasons = readiness.evaluate(roles(), by_channel, runtime.steady_ms());

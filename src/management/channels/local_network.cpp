@@ -270,8 +270,8 @@ Result<ConfigPtr> LocalNetwork::config(const LocalNode& peer, const std::string&
 
 Result<std::uint64_t> LocalNetwork::height(const LocalNode& node, const std::string& channel_id) {
   if (node.settings.peer) {
-    const auto told = ask(node, {"", "qscc", {"GetChainInfo", channel_id}});
-    const auto info = told ? decode<BlockchainInfo>(*told) : pass(told);
+    const auto reported = ask(node, {"", "qscc", {"GetChainInfo", channel_id}});
+    const auto info = reported ? decode<BlockchainInfo>(*reported) : pass(reported);
     if (!info) return pass(info);
     return info->height;
   }
