@@ -81,7 +81,7 @@ class Sample {
   using Key = std::pair<std::string, std::string>;
   using Then = std::function<void(const std::string&)>;
 
-  void ask(const Key& key, ShimType type, std::string payload, Then then) {
+  void send_request(const Key& key, ShimType type, std::string payload, Then then) {
     waiting_[key] = std::move(then);
     stream_.send(encode(ShimMessage{type, std::move(payload), key.second, {}, {}, key.first}));
   }
@@ -99,12 +99,12 @@ class Sample {
     if (args[0] == "InitLedger") return end(key, first_assets(), args[0]);
     if (args[0] == "GetAllAssets")
       return list(key, ShimType::get_state_by_range, encode(RangeRequest()), std::make_shared<std::string>());
-    ask(key, ShimType::get_state, encode(KeyRequest{args[1]}),
+    send_request(key, ShimType::get_state, encode(KeyRequest{args[1]}),
         [this, key, args](const std::string& held) { end(key, on_asset(args, held), args[0]); });
   }
 
   void list(const Key& key, ShimType type, std::string request, const std::shared_ptr<std::string>& all) {
-    ask(key, type, std::move(request), [this, key, all](const std::string& payload) {
+    send_request(key, type, std::move(request), [this, key, all](const std::string& payload) {
       const auto part = decode<QueryResponse>(payload).value_or(QueryResponse());
       for (const TextValue& row : part.results)
         all->append(all->empty() ? "" : ",").append(decode<KeyValue>(row.text).value_or(KeyValue()).value);
@@ -118,7 +118,7 @@ class Sample {
     ShimMessage completed{ShimType::completed, encode(effect.response), key.second, {}, {}, key.first};
     if (effect.writes.records.empty()) return stream_.send(encode(completed));
     completed.event = {.name = function, .payload = effect.writes.records.front().value};
-    ask(key, ShimType::write_batch_state, encode(effect.writes),
+    send_request(key, ShimType::write_batch_state, encode(effect.writes),
         [this, completed](const std::string&) { stream_.send(encode(completed)); });
   }
 

@@ -11,7 +11,7 @@ namespace hanse::fabric {
 namespace {
 
 constexpr std::array<std::uint8_t, 1> kJoinedWithKey{0xa2};
-constexpr TimeMs kOpenAgainMs = 5'000, kAskAgainMs = 1'000, kNoQuorumTimeoutMs = 3'000;
+constexpr TimeMs kOpenAgainMs = 5'000, kRetryIntervalMs = 1'000, kNoQuorumTimeoutMs = 3'000;
 constexpr TimeMs kHangsAfterMs = 8'000;  // consenters tell how far they are also when nothing happens
 
 }  // namespace
@@ -102,8 +102,8 @@ void OrderedChannel::tick() {
   const TimeMs steady_ms = context_.runtime.steady_ms();
   if (!consenter_) {
     if (steady_ms < due_ms_) return;
-    due_ms_ = steady_ms + kAskAgainMs;
-    if (store_) return ask_for_genesis();
+    due_ms_ = steady_ms + kRetryIntervalMs;
+    if (store_) return request_genesis();
     if (const auto opened = open(nullptr); !opened) fail_with(opened.error());
     return;
   }
@@ -126,7 +126,7 @@ void OrderedChannel::tick() {
   consenter_->on_tick(now_ms, clock_.overshoot());
 }
 
-void OrderedChannel::ask_for_genesis() {
+void OrderedChannel::request_genesis() {
   const auto& consenters = joined_config_->consenters;
   const std::string& address = consenters[genesis_tries_++ % consenters.size()].address;
   const auto client = context_.dialer.client(address, joined_config_->tls_authorities(joined_config_->orderers));

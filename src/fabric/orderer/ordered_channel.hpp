@@ -64,7 +64,7 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
  private:
   Result<void> start_consenter();
   bool has_named_tls_key() const;
-  void ask_for_genesis();
+  void request_genesis();
   void fail_with(const Error& error);
   std::chrono::milliseconds sync_turn();
 

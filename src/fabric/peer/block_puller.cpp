@@ -58,7 +58,7 @@ void BlockPuller::choose_source() {
   source_ = address;
   if (!client) return drop_source(client.error().text);
   client_ = *client;
-  asked_up_to_ = next_;
+  requested_up_to_ = next_;
   stream_ = client_->open(peer ? kPeerDeliver : kOrdererDeliver);
   stream_->on_end = [this, stream = stream_.get()](const GrpcStatus& status) {
     if (stream == stream_.get()) drop_source(status.message);
@@ -67,10 +67,10 @@ void BlockPuller::choose_source() {
     on_response(decode<DeliverResponse>(message).value_or(DeliverResponse()));
   };
   awaits_header_ = true;
-  ask(seek_newest_header());
+  request_blocks(seek_newest_header());
 }
 
-void BlockPuller::ask(const SeekInfo& seek) {
+void BlockPuller::request_blocks(const SeekInfo& seek) {
   stream_->send(encode(seek_envelope(context_.signer, state_.config->id, context_.dialer.certificate_hash(), seek)));
 }
 
@@ -80,7 +80,7 @@ void BlockPuller::on_response(const DeliverResponse& response) {
     if (newest < next_ - 1) return drop_source(fmt::format("it is behind, at block {}", newest));
     is_served_ = true;
     failure_count_ = 0;
-  } else if (response.block && next_ < asked_up_to_) {
+  } else if (response.block && next_ < requested_up_to_) {
     handle_block(decode<Block>(*response.block), false);
   } else if (response.status != Status::success) {
     drop_source(fmt::format("it answers {}", name_of(response.status.value_or(Status()))));
@@ -104,9 +104,9 @@ void BlockPuller::pull() {
     if (block) handle_block(std::move(block), true);
     else drop_source(block.error().text);
   }
-  if (!stream_ || asked_up_to_ > room_up_to) return;
-  ask(seek_blocks(asked_up_to_, asked_up_to_ + kAhead - 1));
-  asked_up_to_ += kAhead;
+  if (!stream_ || requested_up_to_ > room_up_to) return;
+  request_blocks(seek_blocks(requested_up_to_, requested_up_to_ + kAhead - 1));
+  requested_up_to_ += kAhead;
 }
 
 void BlockPuller::handle_block(Result<Block> block, bool is_trusted) {

@@ -31,7 +31,7 @@ class BlockPuller {
  private:
   void choose_source();
   void drop_source(const std::string& why);
-  void ask(const SeekInfo& seek);
+  void request_blocks(const SeekInfo& seek);
   void on_response(const DeliverResponse& response);
   void handle_block(Result<Block> block, bool is_trusted);
 
@@ -44,7 +44,7 @@ class BlockPuller {
   ClientPtr client_;
   GrpcStreamPtr stream_;
   std::string source_, problem_;
-  std::uint64_t next_, asked_up_to_ = 0;
+  std::uint64_t next_, requested_up_to_ = 0;
   std::size_t turn_ = 0;           // 0: the own orderer's
   std::size_t failure_count_ = 0;  // of sources, since one has served
   TimeMs heard_ms_ = 0;

@@ -7,7 +7,7 @@
 namespace hanse::fabric {
 namespace {
 
-constexpr std::size_t kContactsMax = 1000, kOthersMax = 200, kAddressBytesMax = 300, kQuestionsMax = 64;
+constexpr std::size_t kContactsMax = 1000, kOthersMax = 200, kAddressBytesMax = 300, kPendingProbesMax = 64;
 constexpr auto kPeerMessage = static_cast<HeaderType>(100);  // none of Fabric's
 constexpr TimeMs kForgetAfterMs = 600'000;
 
@@ -45,7 +45,7 @@ void PeerDiscovery::learn(const std::string& address) {
 void PeerDiscovery::probe_all(std::function<void()> then) {
   const TimeMs now_ms = context_.runtime.steady_ms();
   std::erase_if(contacts_, [&](const auto& one) {
-    return one.second.question_count == 0 && !seeds_.contains(one.first) &&
+    return one.second.pending_count == 0 && !seeds_.contains(one.first) &&
            now_ms - one.second.heard_of_ms > kForgetAfterMs;
   });
   const auto left = std::make_shared<std::size_t>(1);
@@ -54,7 +54,7 @@ void PeerDiscovery::probe_all(std::function<void()> then) {
     if (--*left == 0 && then) then();
   };
   for (auto& [address, contact] : contacts_) {
-    if (waits && contact.question_count < kQuestionsMax) {
+    if (waits && contact.pending_count < kPendingProbesMax) {
       ++*left;
       probe(address, contact, count_down);
     } else {
@@ -65,13 +65,13 @@ void PeerDiscovery::probe_all(std::function<void()> then) {
 }
 
 void PeerDiscovery::probe(const std::string& address, Contact& contact, const std::function<void()>& then) {
-  if (contact.is_self || (!then && contact.question_count > 0)) return then ? then() : void();
+  if (contact.is_self || (!then && contact.pending_count > 0)) return then ? then() : void();
   const auto end = [this, address, then](const IdentityPtr& peer, const std::string& status,
                                          const std::string& problem) {
     on_probe_result(address, peer, status, problem);
     if (then) then();
   };
-  ++contact.question_count;
+  ++contact.pending_count;
   const auto client = context_.dialer.client(address, authorities_);
   if (!client) return end(nullptr, "", client.error().text);
   contact.remote.client = *client;
@@ -90,7 +90,7 @@ void PeerDiscovery::on_probe_result(const std::string& address, const IdentityPt
                       const std::string& problem) {
   Contact& contact = contacts_.at(address);
   const PeerStatus reported = decode<PeerStatus>(status).value_or(PeerStatus());
-  --contact.question_count;
+  --contact.pending_count;
   contact.is_self = peer && peer->fingerprint == context_.signer.identity().fingerprint && reported.address == context_.address;
   const bool is_there = peer && !contact.is_self && reported.address == address;
   if (is_there && !contact.remote.identity)

@@ -54,7 +54,7 @@ class PeerDiscovery {
  private:
   struct Contact {
     RemotePeer remote;          // without an identity while it does not answer
-    unsigned question_count = 0;  // that are open
+    unsigned pending_count = 0;  // that are open
     bool is_self = false;
     TimeMs heard_of_ms = 0;
     std::string problem;

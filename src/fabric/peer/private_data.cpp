@@ -115,7 +115,7 @@ std::string PrivateData::handle_fetch(const IdentityPtr& peer, std::string_view 
   return encode(answer);
 }
 
-void PrivateData::ask(const std::shared_ptr<Search>& search, const RemotePeer& remote) {
+void PrivateData::fetch_from(const std::shared_ptr<Search>& search, const RemotePeer& remote) {
   PrivateRefs asked;
   for (const auto& [key, ref] : search->open)
     if (is_member(ref.scope, remote.identity->msp_id)) asked.refs.push_back(ref);
@@ -139,7 +139,7 @@ void PrivateData::search(std::vector<PrivateRef> refs, std::function<void(Commit
     std::string key = row_key(RowTag::transient, ref);
     search->open.emplace(std::move(key), std::move(ref));
   }
-  for (const RemotePeer& remote : discovery_.alive()) ask(search, remote);
+  for (const RemotePeer& remote : discovery_.alive()) fetch_from(search, remote);
   search->end_one();
 }
 

@@ -51,7 +51,7 @@ class PrivateData {
   void scan_missing(const Scope& scope, RowReader& reader, std::vector<PrivateRef>& refs);
   void store(std::vector<PrivateValue> values, Done done);
   void search(std::vector<PrivateRef> refs, std::function<void(Committer::Reconciled)> then);
-  void ask(const std::shared_ptr<Search>& search, const RemotePeer& remote);
+  void fetch_from(const std::shared_ptr<Search>& search, const RemotePeer& remote);
   bool is_member(const Scope& scope, const std::string& msp_id) const;
 
   PeerContext& context_;

@@ -12,7 +12,7 @@ namespace {
 Result<PolicyPtr> endorsement_policy(LocalNetwork& network, const LocalNode& peer, const ChannelConfig& config,
                                      const std::string& chaincode) {
   const auto answer =
-      network.ask(peer, {config.id, kLifecycle, {"QueryChaincodeDefinition", encode(DefinitionName{chaincode})}});
+      network.query_peer(peer, {config.id, kLifecycle, {"QueryChaincodeDefinition", encode(DefinitionName{chaincode})}});
   const auto definition = answer ? decode<QueriedDefinition<Approvals>>(*answer) : pass(answer);
   const auto named = definition ? decode<ApplicationPolicy>(definition->validation_parameter) : pass(definition);
   if (!named) return pass(named);
@@ -27,7 +27,7 @@ Result<TransactionProof> prove_transaction(LocalNetwork& network, const std::str
   const LocalNode* peer = TRY(network.peer_of("", channel_id));
   const ConfigPtr config = TRY(network.config(*peer, channel_id));
   const Call query{channel_id, "_proofs", {"GetStatement", in_lower_case(tx_id)}, false, std::chrono::seconds(10)};
-  const std::string response = TRY(network.ask(*peer, query));
+  const std::string response = TRY(network.query_peer(*peer, query));
   const auto own = TRY(decode<SignedStatement>(response));
   const PolicyPtr policy = TRY(endorsement_policy(network, *peer, *config, own.chaincode));
   TransactionProof proof{own.statement};
@@ -43,7 +43,7 @@ Result<TransactionProof> prove_transaction(LocalNetwork& network, const std::str
   for (const Organisation& organisation : config->peers)
     for (const std::string& address : organisation.addresses)
       if (const auto other = decode<SignedStatement>(
-              network.ask_at(*peer, address, config->tls_authorities({organisation}), query).value_or("")))
+              network.query_address(*peer, address, config->tls_authorities({organisation}), query).value_or("")))
         add_if_valid(other->endorsement);
   if (!policy->is_satisfied_by(signers))
     return fail(Code::unreachable, "{} peer(s) have signed, which does not satisfy {}", signers.all().size(),

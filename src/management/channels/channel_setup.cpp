@@ -66,7 +66,7 @@ Call lifecycle(const std::string& channel_id, const char* function, std::string 
 Result<bool> continue_sequence(LocalNetwork& network, const LocalNode& peer, const std::string& channel_id,
                                DefinitionArgs& wanted) {
   const auto answer =
-      network.ask(peer, lifecycle(channel_id, "QueryChaincodeDefinition", encode(DefinitionName{wanted.name})));
+      network.query_peer(peer, lifecycle(channel_id, "QueryChaincodeDefinition", encode(DefinitionName{wanted.name})));
   const std::string named = std::exchange(wanted.version, wanted.version.empty() ? "1" : wanted.version);
   if (!answer && answer.error().code == Code::not_found) return false;
   const auto present = answer ? decode<QueriedDefinition<Approvals>>(*answer) : pass(answer);
@@ -94,16 +94,16 @@ bool leaves_out_orderer(const std::string& block, const Settings& settings) {
 // checks the state again before it reports an error.
 Result<void> install_package(LocalNetwork& network, const LocalNode& peer, const ChaincodePlan& plan) {
   const Call query = lifecycle("", "QueryInstalledChaincode", encode(TextValue{plan.package_id}));
-  if (plan.package.empty() || network.ask(peer, query)) return {};
-  const auto installed = network.ask(peer, lifecycle("", "InstallChaincode", encode(TextValue{plan.package})));
-  return installed || network.ask(peer, query) ? Result<void>() : pass(installed);
+  if (plan.package.empty() || network.query_peer(peer, query)) return {};
+  const auto installed = network.query_peer(peer, lifecycle("", "InstallChaincode", encode(TextValue{plan.package})));
+  return installed || network.query_peer(peer, query) ? Result<void>() : pass(installed);
 }
 
 Result<void> approve_package(LocalNetwork& network, const LocalNode& peer, const ChaincodePlan& plan,
                              DefinitionArgs approval) {
   approval.source = {{}, TextValue{plan.package_id}};
   const auto is_approved = [&] {
-    const auto answer = network.ask(peer, lifecycle(plan.channel_id, "QueryApprovedChaincodeDefinition",
+    const auto answer = network.query_peer(peer, lifecycle(plan.channel_id, "QueryApprovedChaincodeDefinition",
                                                     encode(DefinitionName{plan.name, approval.sequence})));
     const auto old = decode<QueriedDefinition<ChaincodeSource>>(answer.value_or(""));
     return old && old->last.package_id && old->last.package_id->text == plan.package_id &&

@@ -19,7 +19,7 @@ namespace hanse::fabric {
 namespace {
 
 constexpr std::chrono::milliseconds kTakesEffectWithin = std::chrono::seconds(30),
-                                    kAskEvery = std::chrono::milliseconds(20);
+                                    kConfigPollInterval = std::chrono::milliseconds(20);
 
 Result<void> for_each_assignment(const Assignments& all,
                                  const std::function<Result<void>(const std::string&, const std::string&)>& use) {
@@ -201,7 +201,7 @@ Result<std::vector<std::string>> list_changes(const ChannelConfig& config, const
 }
 
 Result<Block> query_block(LocalNetwork& network, const LocalNode& peer, const Call& query) {
-  const auto bytes = network.ask(peer, query);
+  const auto bytes = network.query_peer(peer, query);
   return bytes ? decode<Block>(*bytes) : pass(bytes);
 }
 
@@ -251,7 +251,7 @@ Result<void> wait_for_config(LocalNetwork& network, const LocalNode& peer, const
     if (now && (*now)->tree == next.tree) return {};
     if (now && (*now)->tree.sequence >= next.tree.sequence)
       return fail(Code::refused, "another update came at the same time: look whether this one is still needed");
-    std::this_thread::sleep_for(kAskEvery);
+    std::this_thread::sleep_for(kConfigPollInterval);
   }
   return fail(Code::timeout,
               "an orderer has accepted the update, but {} has not committed it within 30 s: run the command again",

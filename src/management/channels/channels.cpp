@@ -63,7 +63,7 @@ Result<ChannelHeights> channel_heights(LocalNetwork& network, const LocalNode& n
       heights.emplace(id, network.height(node, id));
     return heights;
   }
-  const auto listed = TRY(network.ask(node, {"", "cscc", {"GetChannels"}, false, std::chrono::seconds(10)}));
+  const auto listed = TRY(network.query_peer(node, {"", "cscc", {"GetChannels"}, false, std::chrono::seconds(10)}));
   for (const auto& [id] : decode<ChannelList>(listed).value_or(ChannelList()).channels)
     heights.emplace(id, network.height(node, id));
   for (const std::string& id : channels_in(node.settings.files.role_folder(node::kPeerRole)))

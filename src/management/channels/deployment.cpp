@@ -42,7 +42,7 @@ Result<void> build_and_define(const ChaincodeProgram& program, const Deployment&
 // registered.
 Result<bool> has_registered(LocalNetwork& network, const ChannelPeers& peers, const ChaincodePlan& plan) {
   for (const LocalNode* peer : peers.members) {
-    const auto answer = network.ask(*peer, {plan.channel_id, plan.name, {"Init"}, true});
+    const auto answer = network.query_peer(*peer, {plan.channel_id, plan.name, {"Init"}, true});
     if (!answer && answer.error().code == Code::unreachable) return pass(answer);
     if (!answer && !answer.error().text.contains("called as init")) return false;
   }
@@ -113,7 +113,7 @@ Result<void> prepare_development(const std::string& home, const NetworkPlan& pla
 Result<ConfigPtr> deploy_sample(LocalNetwork& network) {
   const LocalNode* peer = TRY(network.peer_of("", kUsualChannel));
   ConfigPtr config = TRY(network.config(*peer, kUsualChannel));
-  if (!network.ask(*peer, {kUsualChannel, "_lifecycle", {"QueryChaincodeDefinition", encode(DefinitionName{"basic"})}}))
+  if (!network.query_peer(*peer, {kUsualChannel, "_lifecycle", {"QueryChaincodeDefinition", encode(DefinitionName{"basic"})}}))
     TRY(deploy(network, {.name = "basic"}, make_package(kSampleType, kSampleType, {})));
   return config;
 }

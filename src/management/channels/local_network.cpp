@@ -212,7 +212,7 @@ Result<std::string> LocalNetwork::call(const LocalNode& from, const Target& to, 
               admin::folder_name(from.folder), folder_);
 }
 
-Result<std::string> LocalNetwork::ask_at(const LocalNode& from, const std::string& address,
+Result<std::string> LocalNetwork::query_address(const LocalNode& from, const std::string& address,
                                          const std::string& authorities, const Call& what) {
   const auto admin = user_beside(*from.settings.peer, "Admin");
   const auto answer = admin ? call(from, {address, authorities, what.timeout}, kProcessProposal,
@@ -226,7 +226,7 @@ Result<std::string> LocalNetwork::ask_at(const LocalNode& from, const std::strin
               address.empty() ? from.settings.peer->msp_id : address, printable_lines(message));
 }
 
-Result<std::string> LocalNetwork::ask(const LocalNode& peer, const Call& what) { return ask_at(peer, "", "", what); }
+Result<std::string> LocalNetwork::query_peer(const LocalNode& peer, const Call& what) { return query_address(peer, "", "", what); }
 
 Result<std::string> LocalNetwork::evaluate(const LocalNode& peer, const Call& what) {
   const auto admin = user_beside(*peer.settings.peer, "Admin");
@@ -263,14 +263,14 @@ Result<Committed> LocalNetwork::submit(const LocalNode& peer, const Call& what,
 }
 
 Result<ConfigPtr> LocalNetwork::config(const LocalNode& peer, const std::string& channel_id) {
-  const auto bytes = ask(peer, {channel_id, "cscc", {"GetChannelConfig", channel_id}, false, kProbeTimeout});
+  const auto bytes = query_peer(peer, {channel_id, "cscc", {"GetChannelConfig", channel_id}, false, kProbeTimeout});
   auto tree = bytes ? decode<Config>(*bytes) : pass(bytes);
   return tree ? ChannelConfig::from(channel_id, std::move(*tree)) : pass(tree);
 }
 
 Result<std::uint64_t> LocalNetwork::height(const LocalNode& node, const std::string& channel_id) {
   if (node.settings.peer) {
-    const auto reported = ask(node, {"", "qscc", {"GetChainInfo", channel_id}});
+    const auto reported = query_peer(node, {"", "qscc", {"GetChainInfo", channel_id}});
     const auto info = reported ? decode<BlockchainInfo>(*reported) : pass(reported);
     if (!info) return pass(info);
     return info->height;

@@ -56,13 +56,13 @@ class LocalNetwork {
   Result<ChannelPeers> channel_peers(const std::string& channel_id);
 
   // Errors: what the chaincode, a peer or an orderer answered, in words.
-  Result<std::string> ask(const LocalNode& peer, const Call& call);  // that peer alone
+  Result<std::string> query_peer(const LocalNode& peer, const Call& call);  // that peer alone
   Result<std::string> evaluate(const LocalNode& peer, const Call& call);
   Result<Committed> submit(const LocalNode& peer, const Call& call, const std::vector<std::string>& endorsers = {});
   Result<ConfigPtr> config(const LocalNode& peer, const std::string& channel_id);
   Result<std::uint64_t> height(const LocalNode& node, const std::string& channel_id);  // at its peer, else its orderer
   Result<void> broadcast(const LocalNode& from, const ChannelConfig& config, const Envelope& envelope);
-  Result<std::string> ask_at(const LocalNode& from, const std::string& address, const std::string& authorities,
+  Result<std::string> query_address(const LocalNode& from, const std::string& address, const std::string& authorities,
                              const Call& call);
   // Errors: unreachable, not_supported (the orderer runs an older version), refused (it has not joined, for example).
   Result<VotersResponse> voters_at(const LocalNode& from, const ChannelConfig& config, const std::string& address);
