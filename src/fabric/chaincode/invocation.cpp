@@ -111,8 +111,8 @@ Result<std::string> StateRequests::range(const RangeRequest& request) {
   const auto scope = page ? begin_query({"", request.collection}, *page) : pass(page);
   if (!scope) return pass(scope);
   Simulation& simulation = *invocation_.simulation;
-  const bool goes_on = !page->bookmark.empty() && !scope->is_private();
-  Cursor cursor = simulation.range(*scope, goes_on ? page->bookmark : request.start_key, request.end_key);
+  const bool can_continue = !page->bookmark.empty() && !scope->is_private();
+  Cursor cursor = simulation.range(*scope, can_continue ? page->bookmark : request.start_key, request.end_key);
   if (!is_paginated(*page)) return begin_iterator(std::move(cursor));
   QueryResponse response{.id = std::to_string(++iterator_count_)};
   std::size_t bytes = 0;

@@ -184,7 +184,7 @@ void Gateway::endorse(const GrpcStreamPtr& stream, ProposalRequest request, bool
                         .has_transient = opened->has_transient,
                         .only_evaluates = only_evaluates};
   std::make_shared<PlannerHost>(peer_.context(), endorser_, *channel, stream,
-                                std::make_shared<const OpenedProposal>(std::move(*opened)), std::move(call), turn_++)
+                                std::make_shared<const OpenedProposal>(std::move(*opened)), std::move(call), rotation_++)
       ->report_peers();
 }
 

@@ -103,7 +103,7 @@ void Gateway::submit(const GrpcStreamPtr& stream, SubmitRequest request) {
   auto& left = submission->left;
   for (const Organisation& one : config.orderers)
     for (const std::string& address : one.addresses) left.push_back({address, one.msp_id});
-  if (!left.empty()) std::ranges::rotate(left, left.begin() + static_cast<std::ptrdiff_t>(turn_++ % left.size()));
+  if (!left.empty()) std::ranges::rotate(left, left.begin() + static_cast<std::ptrdiff_t>(rotation_++ % left.size()));
   if (config.consensus != ConsensusKind::raft)
     submission->lacking += faulty_weight_max(config.consensus, config.consenters.size());
   if (peer_.context().own_orderer(config.id)) left.push_back({});

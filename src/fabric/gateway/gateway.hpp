@@ -34,7 +34,7 @@ class Gateway {
   Peer& peer_;
   Endorser& endorser_;
   const Broadcast to_own_orderer_;
-  std::size_t turn_ = 0;  // spreads the work over peers and orderers
+  std::size_t rotation_ = 0;  // spreads the work over peers and orderers
 };
 
 }  // namespace hanse::fabric

@@ -54,7 +54,7 @@ Result<void> OrderedChannel::start_consenter() {
     if (is_connected) heard_ms_[peer] = context_.runtime.steady_ms();
     consenter_->on_peer(peer, is_connected);
   });
-  syncs_.emplace(0).start(context_.runtime, node::StrandKind::sync, [this] { return sync_turn(); });
+  syncs_.emplace(0).start(context_.runtime, node::StrandKind::sync, [this] { return sync_once(); });
   had_quorum_ms_ = context_.runtime.steady_ms();
   log_.info("the channel has {} block(s), and is ordered by {}", height(), config()->describe_consensus());
   consenter_->start();
@@ -86,7 +86,7 @@ void OrderedChannel::fail_with(const Error& error) {
   due_ms_ = context_.runtime.steady_ms() + kOpenAgainMs;
 }
 
-std::chrono::milliseconds OrderedChannel::sync_turn() {
+std::chrono::milliseconds OrderedChannel::sync_once() {
   std::vector<SyncPoint> points;
   syncs_->take_all(points);
   if (points.empty()) return node::kUntilWoken;

@@ -66,7 +66,7 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   bool has_named_tls_key() const;
   void request_genesis();
   void fail_with(const Error& error);
-  std::chrono::milliseconds sync_turn();
+  std::chrono::milliseconds sync_once();
 
   OrdererContext& context_;
   const std::string id_;

@@ -21,7 +21,7 @@ void BlockPuller::tick() {
   if (own_ && own_ != own) drop_source("it orders the channel no more");
   else if (stream_ && own && own->height() >= next_ && now_ms - heard_ms_ < kWithheldAfterMs) {
     drop_source("");
-    turn_ = 0;
+    rotation_ = 0;
   } else if (now_ms - heard_ms_ > kWithheldAfterMs && std::ranges::any_of(discovery_.alive(), is_ahead))
     drop_source("other peers have later blocks");
   else if (stream_ && awaits_header_ && now_ms - heard_ms_ > kHeaderWithinMs) drop_source("it does not answer");
@@ -36,7 +36,7 @@ void BlockPuller::tick() {
 void BlockPuller::choose_source() {
   const ChannelConfig& config = *state_.config;
   heard_ms_ = context_.runtime.steady_ms();
-  if (SourcePtr own = context_.own_orderer(config.id); own && (turn_ == 0 || own->height() > next_)) {
+  if (SourcePtr own = context_.own_orderer(config.id); own && (rotation_ == 0 || own->height() > next_)) {
     own_ = std::move(own);
     source_ = "the orderer of this node";
     if (std::exchange(followed_, own_) != own_)
@@ -53,7 +53,7 @@ void BlockPuller::choose_source() {
     if (one.status.height > next_) sources.emplace_back(one.status.address, one.client);
   if (failure_count_ >= sources.size()) is_served_ = false;
   if (sources.empty()) return void(problem_ = "the configuration names no orderer's address");
-  const auto& [address, peer] = sources[turn_ % sources.size()];
+  const auto& [address, peer] = sources[rotation_ % sources.size()];
   const auto client = peer ? peer : context_.dialer.client(address, config.tls_authorities(config.orderers));
   source_ = address;
   if (!client) return drop_source(client.error().text);
@@ -93,7 +93,7 @@ void BlockPuller::drop_source(const std::string& why) {
     log_.warn("{}", problem_ = problem);
   if (stream_) std::exchange(stream_, nullptr)->cancel();
   own_ = nullptr;
-  ++turn_;
+  ++rotation_;
   failure_count_ += why.empty() ? 0 : 1;
 }
 

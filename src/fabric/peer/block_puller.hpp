@@ -45,7 +45,7 @@ class BlockPuller {
   GrpcStreamPtr stream_;
   std::string source_, problem_;
   std::uint64_t next_, requested_up_to_ = 0;
-  std::size_t turn_ = 0;           // 0: the own orderer's
+  std::size_t rotation_ = 0;           // 0: the own orderer's
   std::size_t failure_count_ = 0;  // of sources, since one has served
   TimeMs heard_ms_ = 0;
   bool awaits_header_ = false, is_served_ = false;

@@ -68,7 +68,7 @@ void PrivateData::distribute(const std::vector<PrivateValue>& values, const Defi
   for (const auto& [scope, part] : by_scope) {
     const Collection* collection = definitions.find(scope);
     if (!collection) return all->end_one(fail(Code::not_found, "the collection {} is not defined", scope.collection));
-    const std::vector<RemotePeer> peers = receivers(discovery_.alive(), *collection, turn_++);
+    const std::vector<RemotePeer> peers = receivers(discovery_.alive(), *collection, rotation_++);
     const std::int64_t required = collection->config.required_peer_count;
     if (std::ssize(peers) < required)
       return all->end_one(fail(Code::unreachable,

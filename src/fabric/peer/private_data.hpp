@@ -60,7 +60,7 @@ class PrivateData {
   Committer& committer_;
   std::map<Scope, Round> rounds_;
   std::map<Scope, std::size_t> missing_counts_;
-  std::size_t turn_ = 0;
+  std::size_t rotation_ = 0;
   bool is_reconciling_ = false;
 };
 

@@ -108,7 +108,7 @@ Committer::Committer(ChannelState state, std::string own_msp_id, SignatureCache&
       routes_(std::move(routes)) {
   for (const Index& index : state_.view->indexes)
     if (!index.is_ready) unbuilt_.push_back(index);
-  jobs_.start(runtime, node::StrandKind::execution, [this] { return turn(); });
+  jobs_.start(runtime, node::StrandKind::execution, [this] { return run_once(); });
 }
 
 void Committer::stop() {
@@ -117,21 +117,21 @@ void Committer::stop() {
   state_.view->store->settle();
 }
 
-std::chrono::milliseconds Committer::turn() {
+std::chrono::milliseconds Committer::run_once() {
   if (is_stopping_) return node::kUntilWoken;
   std::vector<Job> jobs;
   jobs_.take_all(jobs);
-  Result<bool> goes_on = true;
-  if (const auto read = refresh(); !read) goes_on = pass(read);
+  Result<bool> can_continue = true;
+  if (const auto read = refresh(); !read) can_continue = pass(read);
   handle_jobs(jobs);
-  while (goes_on && *goes_on && (validated_ || !blocks_.empty()) && unpublished_.size() < kUnpublishedMax)
-    goes_on = commit_next();
-  Result<void> done = goes_on ? build_indexes() : pass(goes_on);
+  while (can_continue && *can_continue && (validated_ || !blocks_.empty()) && unpublished_.size() < kUnpublishedMax)
+    can_continue = commit_next();
+  Result<void> done = can_continue ? build_indexes() : pass(can_continue);
   if (done) done = publish();
   if (std::exchange(is_failing_, !done) || !done) routes_.failing(done ? "" : done.error().text);
   if (!done) return kTryAgain;
-  if (!unbuilt_.empty() || (*goes_on && !blocks_.empty())) return node::kAtOnce;
-  return *goes_on ? node::kUntilWoken
+  if (!unbuilt_.empty() || (*can_continue && !blocks_.empty())) return node::kAtOnce;
+  return *can_continue ? node::kUntilWoken
                   : std::chrono::milliseconds(std::max<TimeMs>(waits_until_ms_ - runtime_.steady_ms(), 1));
 }
 

@@ -56,7 +56,7 @@ class Committer {
   void push(Job job) { jobs_.push_answer(std::move(job)); }  // any thread; who pushes bounds what is under way
 
  private:
-  std::chrono::milliseconds turn();
+  std::chrono::milliseconds run_once();
   void handle_jobs(std::vector<Job>& jobs);
   Result<bool> commit_next();  // false: it waits for private data
   Result<void> build_indexes();
