@@ -67,7 +67,7 @@ void OrderedChannel::close() {
   if (consenter_ && !consenter_->failure()) consenter_->stop();
   if (syncs_) syncs_->stop();
   if (consenter_ && store_->write({}, true)) store_->settle();
-  ++life_;
+  ++generation_;
   links_.reset();
   syncs_.reset();
   consenter_.reset();
@@ -91,9 +91,9 @@ std::chrono::milliseconds OrderedChannel::sync_once() {
   syncs_->take_all(points);
   if (points.empty()) return node::kUntilWoken;
   context_.service.loop.post(
-      [weak = weak_from_this(), life = life_, point = points.back(), synced = store_->write({}, true)] {
+      [weak = weak_from_this(), generation = generation_, point = points.back(), synced = store_->write({}, true)] {
         const auto self = weak.lock();
-        if (self && self->life_ == life) synced ? self->consenter_->on_synced(point) : self->fail_with(synced.error());
+        if (self && self->generation_ == generation) synced ? self->consenter_->on_synced(point) : self->fail_with(synced.error());
       });
   return node::kAtOnce;
 }
@@ -133,9 +133,9 @@ void OrderedChannel::request_genesis() {
   if (!client) return void(failure_ = client.error().text);
   const Envelope seek = seek_envelope(context_.keys.identity, id_, context_.dialer.certificate_hash(), seek_blocks(0, 0));
   (*client)->call(kOrdererDeliver, encode(seek), std::chrono::seconds(10),
-                  [weak = weak_from_this(), life = life_, address](const net::GrpcAnswer& answer) {
+                  [weak = weak_from_this(), generation = generation_, address](const net::GrpcAnswer& answer) {
                     const auto self = weak.lock();
-                    if (!self || self->life_ != life || self->consenter_) return;
+                    if (!self || self->generation_ != generation || self->consenter_) return;
                     const auto response = answer ? decode<DeliverResponse>(*answer)
                                                  : fail(Code::unreachable, "{}", answer.error().message);
                     const auto genesis = response ? decode<Block>(response->block.value_or("")) : pass(response);

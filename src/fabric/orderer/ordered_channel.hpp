@@ -76,7 +76,7 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   std::unique_ptr<Consenter> consenter_;
   std::optional<ConsenterLinks> links_;
   std::optional<node::StrandQueue<SyncPoint>> syncs_;
-  std::uint64_t life_ = 0;  // counts consenters, so that none hears an answer to the one before
+  std::uint64_t generation_ = 0;  // counts consenters, so that none hears an answer to the one before
   std::optional<Block> joined_with_;
   ConfigPtr joined_config_;  // until the blocks have led there
   std::vector<Consenter::Submission> submissions_;

@@ -68,7 +68,7 @@ Result<OrdererCredentials> read_orderer_credentials(const Settings& settings) {
   return OrdererCredentials{std::move(*own), *by_tls, *admin_tls};
 }
 
-std::vector<CertificateLife> certificate_lives(const Settings& settings) {
+std::vector<CertificateValidity> certificate_validities(const Settings& settings) {
   std::map<std::string, bool> is_own{{settings.admin_ca_file, false}};  // by file
   for (const auto& role : {settings.peer, settings.orderer}) {
     if (!role) continue;
@@ -79,7 +79,7 @@ std::vector<CertificateLife> certificate_lives(const Settings& settings) {
     for (const char* kind : {"cacerts", "intermediatecerts", "tlscacerts", "tlsintermediatecerts"})
       for (const fs::path& file : msp_files_in(msp / kind)) is_own.try_emplace(file, false);
   }
-  std::vector<CertificateLife> lives;
+  std::vector<CertificateValidity> lives;
   for (const auto& [file, own] : is_own)
     if (const auto all = x509::load_certificates(file)) {
       const x509::Certificate first = std::ranges::min(*all, {}, &x509::Certificate::valid_until_s);

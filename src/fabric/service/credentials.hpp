@@ -23,13 +23,13 @@ struct OrdererCredentials : Credentials {
 Result<Credentials> read_credentials(const RoleSettings& role);
 Result<OrdererCredentials> read_orderer_credentials(const Settings& settings);
 
-struct CertificateLife {
+struct CertificateValidity {
   std::string file;
   std::int64_t from_s = 0, until_s = 0;
   bool is_own = false;  // not an authority's
 };
 
 // Of the node's own certificates and their authorities, as far as they can be read.
-std::vector<CertificateLife> certificate_lives(const Settings& settings);
+std::vector<CertificateValidity> certificate_validities(const Settings& settings);
 
 }  // namespace hanse::fabric

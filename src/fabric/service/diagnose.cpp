@@ -62,7 +62,7 @@ void check_settings(const Settings& settings, TimeMs now_ms, ChannelExamination&
   } else {
     lacks(node::kPeerRole);
   }
-  for (const CertificateLife& one : certificate_lives(settings))
+  for (const CertificateValidity& one : certificate_validities(settings))
     if (const auto problem = expiry_problem(one, now_ms)) add(*problem, "certificate", out);
 }
 
@@ -82,7 +82,7 @@ void find_unfinished_setup(const fs::path& folder, ChannelExamination& out) {
 
 }  // namespace
 
-std::optional<port::Problem> expiry_problem(const CertificateLife& certificate, TimeMs now_ms) {
+std::optional<port::Problem> expiry_problem(const CertificateValidity& certificate, TimeMs now_ms) {
   const auto& [file, from_s, until_s, is_own] = certificate;
   const std::int64_t now_s = now_ms / 1000;
   if (now_s < from_s)

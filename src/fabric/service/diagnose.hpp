@@ -8,7 +8,7 @@
 
 namespace hanse::fabric {
 
-std::optional<port::Problem> expiry_problem(const CertificateLife& certificate, TimeMs now_ms);
+std::optional<port::Problem> expiry_problem(const CertificateValidity& certificate, TimeMs now_ms);
 port::Problem lost_store_problem(const node::ChannelFiles& files, const node::ChannelStore& store);
 
 node::ChannelExamination diagnose_files(const node::ChannelFiles& files, TimeMs now_ms);

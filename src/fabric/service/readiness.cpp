@@ -64,7 +64,7 @@ std::string why_not_ready(const Roles& roles, const std::string& channel_id, std
 std::map<std::string, std::string> Readiness::evaluate(const Roles& roles, const ChannelProblems& problems,
                                                     TimeMs steady_ms) {
   std::string of_node;
-  for (const CertificateLife& one : certificates_)
+  for (const CertificateValidity& one : certificates_)
     if (const auto problem = expiry_problem(one, wall_ms());
         problem && one.is_own && problem->severity >= Severity::error)
       of_node += printable(problem->text) + '\n';

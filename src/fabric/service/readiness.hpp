@@ -9,14 +9,14 @@ namespace hanse::fabric {
 
 class Readiness {
  public:
-  explicit Readiness(std::span<const CertificateLife> certificates) : certificates_(certificates) {}  // they outlive it
+  explicit Readiness(std::span<const CertificateValidity> certificates) : certificates_(certificates) {}  // they outlive it
 
   // Of every channel a line for each error among its `problems`, for a role that has yet to meet the others or to catch
   // up, and for each of the node's own certificates that is out of date.
   std::map<std::string, std::string> evaluate(const Roles& roles, const ChannelProblems& problems, TimeMs steady_ms);
 
  private:
-  std::span<const CertificateLife> certificates_;
+  std::span<const CertificateValidity> certificates_;
   std::map<std::string, TimeMs> settled_at_ms_;
 };
 

@@ -89,7 +89,7 @@ struct Service::Impl {
   std::vector<std::unique_ptr<net::GrpcServer>> servers;
   std::optional<ClientTrust> orderer_trust, peer_trust;
   std::unique_ptr<net::HttpServer> admin_server;
-  const std::vector<CertificateLife> certificates = certificate_lives(settings);
+  const std::vector<CertificateValidity> certificates = certificate_validities(settings);
   Marks marks{settings.files};
   std::vector<port::Problem> rejections;  // in the folder of blocks to join
   ProblemReport report{service.metrics, service.log};
@@ -260,7 +260,7 @@ ChannelProblems Service::Impl::find_problems() const {
     for (port::Problem& one : problems) one.text = fmt::format("channel {}, at {}", id, one.text);
   for (const node::ChannelStore& store : settings.files.lost())
     all[store.id].push_back(lost_store_problem(settings.files, store));
-  for (const CertificateLife& one : certificates)
+  for (const CertificateValidity& one : certificates)
     if (const auto problem = expiry_problem(one, wall_ms())) all[""].push_back(*problem);
   all[""].insert(all[""].end(), rejections.begin(), rejections.end());
   if (waiting_packages)

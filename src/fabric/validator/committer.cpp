@@ -11,7 +11,7 @@ namespace hanse::fabric {
 namespace {
 
 constexpr TimeMs kFetchTimeoutMs = 2'000;  // then the block is committed, and its private data is fetched later
-constexpr TimeMs kTransientLifeMs = 3'600'000, kSweepEveryMs = 600'000;
+constexpr TimeMs kTransientTtlMs = 3'600'000, kSweepEveryMs = 600'000;
 constexpr std::size_t kUnpublishedMax = 8, kIndexRowsAtOnce = 2'000;
 constexpr auto kTryAgain = std::chrono::milliseconds(1000);
 
@@ -146,7 +146,7 @@ void Committer::handle_jobs(std::vector<Job>& jobs) {
   };
   if (now - swept_at_ms_ > kSweepEveryMs) {
     swept_at_ms_ = now;
-    writer.drop_transient(now - kTransientLifeMs);
+    writer.drop_transient(now - kTransientTtlMs);
   }
   for (Job& job : jobs) {
     if (auto* next = std::get_if<NextBlock>(&job)) {
