@@ -7,7 +7,7 @@
 namespace hanse::fabric {
 namespace {
 
-constexpr std::size_t kResultsAtOnce = 100, kAnswerBytesMax = 96u << 20, kIteratorsMax = 10'000;
+constexpr std::size_t kResultsPerBatch = 100, kAnswerBytesMax = 96u << 20, kIteratorsMax = 10'000;
 
 // A count of 0 is encoded too, because the Node.js shim takes metadata without any bytes for missing.
 struct PageMetadata {
@@ -175,7 +175,7 @@ std::string StateRequests::next_results(const std::string& id) {
   QueryResponse response{.id = id};
   std::size_t bytes = 0;
   if (!iterator.ahead) iterator.ahead = next();
-  for (; iterator.ahead && response.results.size() < kResultsAtOnce && bytes < kAnswerBytesMax / 2;
+  for (; iterator.ahead && response.results.size() < kResultsPerBatch && bytes < kAnswerBytesMax / 2;
        iterator.ahead = next())
     bytes += response.results.emplace_back(TextValue{std::move(*iterator.ahead)}).text.size();
   response.has_more = iterator.ahead.has_value();

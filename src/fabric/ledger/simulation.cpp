@@ -9,7 +9,7 @@
 namespace hanse::fabric {
 namespace {
 
-constexpr std::size_t kRowsAtOnce = 128;
+constexpr std::size_t kRowsPerBatch = 128;
 
 StateKey as_stored(const StateKey& key) { return {key.scope, key.scope.is_private() ? digest_of(key.key) : key.key}; }
 
@@ -91,9 +91,9 @@ std::function<std::optional<Simulation::Row>()> Simulation::rows_between(std::st
     if (rows.empty()) {
       reader_.scan(first, last, [&](std::string_view key, std::string_view value) {
         rows.emplace_back(key, value);
-        return rows.size() < kRowsAtOnce;
+        return rows.size() < kRowsPerBatch;
       });
-      first = rows.size() < kRowsAtOnce ? last : rows.back().first + '\0';
+      first = rows.size() < kRowsPerBatch ? last : rows.back().first + '\0';
     }
     if (rows.empty()) return std::nullopt;
     Row row = std::move(rows.front());

@@ -7,7 +7,7 @@
 namespace hanse::fabric {
 namespace {
 
-constexpr std::size_t kRefsAtOnce = 1000, kAnswerBytesMax = 64u << 20;
+constexpr std::size_t kRefsPerBatch = 1000, kAnswerBytesMax = 64u << 20;
 
 // Calls `done` once: with the first failure, or when all parts have succeeded.
 struct Joined {
@@ -159,7 +159,7 @@ void PrivateData::scan_missing(const Scope& scope, RowReader& reader, std::vecto
   std::size_t row_count = 0;
   reader.scan(prefix + std::exchange(round.up_to, {}), end_of(prefix),
               [&](std::string_view key, std::string_view value) {
-                if (row_count++ == kRefsAtOnce) {
+                if (row_count++ == kRefsPerBatch) {
                   round.up_to = key.substr(prefix.size());
                   return false;
                 }

@@ -9,7 +9,7 @@
 namespace hanse::fabric {
 namespace {
 
-constexpr std::size_t kQueuedBytesMax = 1u << 20, kBlocksAtOnce = 64, kSeeksMax = 16, kSeekBytesMax = 64u << 10;
+constexpr std::size_t kQueuedBytesMax = 1u << 20, kBlocksPerBatch = 64, kSeeksMax = 16, kSeekBytesMax = 64u << 10;
 
 // The stream owns it; the source and the loop only know of it.
 struct Feed : std::enable_shared_from_this<Feed> {
@@ -18,7 +18,7 @@ struct Feed : std::enable_shared_from_this<Feed> {
 
   void run() {
     for (std::size_t count = 0; stream.is_open() && stream.queued_bytes() < kQueuedBytesMax && send_next();)
-      if (++count == kBlocksAtOnce) return run_soon();
+      if (++count == kBlocksPerBatch) return run_soon();
   }
 
   void run_soon() {

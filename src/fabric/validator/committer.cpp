@@ -12,7 +12,7 @@ namespace {
 
 constexpr TimeMs kFetchTimeoutMs = 2'000;  // then the block is committed, and its private data is fetched later
 constexpr TimeMs kTransientTtlMs = 3'600'000, kSweepEveryMs = 600'000;
-constexpr std::size_t kUnpublishedMax = 8, kIndexRowsAtOnce = 2'000;
+constexpr std::size_t kUnpublishedMax = 8, kIndexRowsPerBatch = 2'000;
 constexpr auto kTryAgain = std::chrono::milliseconds(1000);
 
 // An id stands for its first transaction, unless another one of the same block is valid.
@@ -226,7 +226,7 @@ Result<void> Committer::build_indexes() {
   const auto known = std::ranges::find(view->indexes, index_id(unbuilt_.back()), index_id);
   const Index& index = known == view->indexes.end() ? unbuilt_.back() : *known;
   LedgerWriter writer(*view);
-  const bool is_ready = index.is_ready || writer.build_more(index, kIndexRowsAtOnce);
+  const bool is_ready = index.is_ready || writer.build_more(index, kIndexRowsPerBatch);
   auto written = write(std::move(writer));
   has_old_indexes_ = true;
   if (written && is_ready) unbuilt_.pop_back();

@@ -11,7 +11,7 @@
 namespace hanse::fabric {
 namespace {
 
-constexpr std::size_t kTogether = 32;  // transactions whose signatures fill the lanes several times
+constexpr std::size_t kTxsPerBatch = 32;  // transactions whose signatures fill the lanes several times
 
 struct CommittedWrite {
   std::string chaincode, collection, key;
@@ -223,9 +223,9 @@ Result<ValidatedBlock> validate_block(Block block, const ChannelState& channel, 
   const std::span<const std::string> envelopes = block.data->envelopes;  // they stay where they are
   ValidatedBlock validated{std::move(block)};
   validated.transactions.resize(envelopes.size());
-  std::vector<Result<void>> pieces((envelopes.size() + kTogether - 1) / kTogether);
+  std::vector<Result<void>> pieces((envelopes.size() + kTxsPerBatch - 1) / kTxsPerBatch);
   runtime.for_each(pieces.size(), [&](std::size_t piece) {
-    const std::size_t first = piece * kTogether, count = std::min(kTogether, envelopes.size() - first);
+    const std::size_t first = piece * kTxsPerBatch, count = std::min(kTxsPerBatch, envelopes.size() - first);
     pieces[piece] =
         check_transactions(envelopes.subspan(first, count), channel, cache, std::span(validated.transactions).subspan(first, count));
   });
