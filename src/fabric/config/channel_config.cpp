@@ -235,10 +235,10 @@ Result<void> ChannelConfig::check(const std::string& path, const IdentityPtr& si
   return found->check(signer ? Signers(signer) : Signers());
 }
 
-Result<void> ChannelConfig::check_access(const std::string& resource, const std::string& otherwise,
+Result<void> ChannelConfig::check_access(const std::string& resource, const std::string& fallback,
                                          const IdentityPtr& signer) const {
   const auto replaced = acls.policies.find(resource);
-  std::string path = replaced == acls.policies.end() ? otherwise : replaced->second.text;
+  std::string path = replaced == acls.policies.end() ? fallback : replaced->second.text;
   if (!path.starts_with('/')) path = "/Channel/Application/" + path;
   const auto allowed = check(path, signer);
   if (allowed) return {};

@@ -36,7 +36,7 @@ struct ChannelConfig {
   // Whether that policy lets one signer through, whose signature holds. Errors: refused.
   Result<void> check(const std::string& path, const IdentityPtr& signer) const;
   // The same for a resource such as "event/Block", whose policy the channel may have replaced.
-  Result<void> check_access(const std::string& resource, const std::string& otherwise, const IdentityPtr& signer) const;
+  Result<void> check_access(const std::string& resource, const std::string& fallback, const IdentityPtr& signer) const;
   const Organisation* organisation(const std::string& msp_id) const;  // of peers
   std::string tls_authorities(const std::vector<Organisation>& of) const;
   bool has_capability(const std::string& name) const { return application_capabilities.names.contains(name); }

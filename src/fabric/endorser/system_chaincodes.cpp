@@ -134,11 +134,11 @@ Result<void> check_local(const Peer& peer, const Invocation& invocation, Role ro
 }
 
 Result<void> check_in(const Peer& peer, const std::string& channel_id, const std::string& resource,
-                      const char* otherwise, const Invocation& invocation) {
+                      const char* fallback, const Invocation& invocation) {
   const PeerChannel* channel = peer.find(channel_id);
   if (!channel) return reject("Failed to get policy manager for channel [{}]", channel_id);
   const ConfigPtr config = channel->config();
-  return config->check_access(resource, otherwise,
+  return config->check_access(resource, fallback,
                               config->msps->identify(invocation.proposal->signer.creator).value_or(nullptr));
 }
 

@@ -14,6 +14,6 @@ void call_lifecycle(Peer& peer, const Invocation& invocation, std::move_only_fun
 Result<std::string> call_proofs(const Peer& peer, const Invocation& invocation);
 Result<void> check_local(const Peer& peer, const Invocation& invocation, Role role);  // by the peer's own MSP
 Result<void> check_in(const Peer& peer, const std::string& channel_id, const std::string& resource,
-                      const char* otherwise, const Invocation& invocation);
+                      const char* fallback, const Invocation& invocation);
 
 }  // namespace hanse::fabric

@@ -31,12 +31,12 @@ struct MemberReader {
   }
 
   template <class T>
-  T number(const Json& in, const char* name, T otherwise) {
+  T number(const Json& in, const char* name, T fallback) {
     constexpr auto kMax = static_cast<std::uint64_t>(std::numeric_limits<T>::max());
     const Json* value = find(in, name, &Json::is_number_unsigned, "a whole number from 0 on, without quotes");
     if (status && value && value->get<std::uint64_t>() > kMax)
       status = fail(Code::bad_config, "{} must be {} at most", name, kMax);
-    return value ? value->get<T>() : otherwise;
+    return value ? value->get<T>() : fallback;
   }
 
   Result<void> status;

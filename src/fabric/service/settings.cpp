@@ -36,17 +36,17 @@ struct Reading {
     return std::string(value);
   }
 
-  std::uint16_t port(std::string_view section, std::string_view key, std::uint64_t otherwise) {
-    const std::uint64_t number = unwrap(file.number_or(section, key, otherwise, 1, 65535));
+  std::uint16_t port(std::string_view section, std::string_view key, std::uint64_t fallback) {
+    const std::uint64_t number = unwrap(file.number_or(section, key, fallback, 1, 65535));
     if (number > 65535) reject(section, key, fmt::format("is needed, for {} is no port", number));
     return static_cast<std::uint16_t>(number);
   }
 
   std::string path(const std::string& text) const { return (std::filesystem::path(folder) / text).lexically_normal(); }
 
-  std::optional<RoleSettings> role(std::string_view section, std::uint16_t usual_port) {
+  std::optional<RoleSettings> role(std::string_view section, std::uint16_t default_port) {
     if (file.keys(section).empty()) return std::nullopt;
-    RoleSettings role{port(section, "port", usual_port), text(section, "msp_id"), path(text(section, "msp")),
+    RoleSettings role{port(section, "port", default_port), text(section, "msp_id"), path(text(section, "msp")),
                       path(text(section, "tls_cert")), path(text(section, "tls_key"))};
     role.requires_client_auth = unwrap(file.flag_or(section, "client_auth", false));
     if (const auto named = file.text_or(section, "client_ca", ""); !named.empty()) {

@@ -7,7 +7,7 @@
 
 namespace hanse::fabric {
 
-inline constexpr const char* kUsualChannel = "mychannel";
+inline constexpr const char* kDefaultChannel = "mychannel";
 
 // Errors: bad_config, where a channel could neither reach the organisation's nodes nor ever change it.
 Result<FabricMspConfig> check_organisation(Result<FabricMspConfig> msp, const std::string& folder);
@@ -28,7 +28,7 @@ Result<CreatedChannel> create_channel(const LocalNetwork& network, const std::st
                                       bool joins);
 
 struct ChaincodePlan {
-  std::string channel_id = kUsualChannel, name;
+  std::string channel_id = kDefaultChannel, name;
   std::string package;     // to install; empty: none
   std::string package_id;  // to approve
   std::string policy;      // as people write one; empty: the channel's

@@ -102,18 +102,18 @@ Result<void> prepare_development(const std::string& home, const NetworkPlan& pla
   const auto network = written ? LocalNetwork::open(home) : pass(written);
   if (!network) return pass(network);
   const auto has_channels = [](const LocalNode& node) { return !node.settings.files.stores().empty(); };
-  if (std::error_code absent; fs::exists(fmt::format("{}/{}.block", home, kUsualChannel), absent) ||
+  if (std::error_code absent; fs::exists(fmt::format("{}/{}.block", home, kDefaultChannel), absent) ||
                               std::ranges::any_of((*network)->nodes(), has_channels))
     return {};
   const ConsensusKind consensus = nodes->size() >= 4 ? ConsensusKind::pbft : ConsensusKind::raft;
-  const auto created = create_channel(**network, home, {.id = kUsualChannel, .consensus = consensus}, true);
+  const auto created = create_channel(**network, home, {.id = kDefaultChannel, .consensus = consensus}, true);
   return created ? Result<void>() : pass(created);
 }
 
 Result<ConfigPtr> deploy_sample(LocalNetwork& network) {
-  const LocalNode* peer = TRY(network.peer_of("", kUsualChannel));
-  ConfigPtr config = TRY(network.config(*peer, kUsualChannel));
-  if (!network.query_peer(*peer, {kUsualChannel, "_lifecycle", {"QueryChaincodeDefinition", encode(DefinitionName{"basic"})}}))
+  const LocalNode* peer = TRY(network.peer_of("", kDefaultChannel));
+  ConfigPtr config = TRY(network.config(*peer, kDefaultChannel));
+  if (!network.query_peer(*peer, {kDefaultChannel, "_lifecycle", {"QueryChaincodeDefinition", encode(DefinitionName{"basic"})}}))
     TRY(deploy(network, {.name = "basic"}, make_package(kSampleType, kSampleType, {})));
   return config;
 }

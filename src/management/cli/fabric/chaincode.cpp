@@ -72,9 +72,9 @@ Result<cli::Answer> chaincode_call(const ChaincodeOptions& options, bool submits
 Result<cli::Answer> finish_development(const std::string& home) {
   const auto network = TRY(LocalNetwork::open(home));
   const ConfigPtr config = TRY(deploy_sample(*network));
-  std::string text = fmt::format("\nFabric channel {} with the chaincode basic, ordered by {}\n", kUsualChannel,
+  std::string text = fmt::format("\nFabric channel {} with the chaincode basic, ordered by {}\n", kDefaultChannel,
                                  config->describe_consensus());
-  Json json{{"channel", kUsualChannel}, {"chaincode", "basic"}, {"organizations", home + "/organizations"}};
+  Json json{{"channel", kDefaultChannel}, {"chaincode", "basic"}, {"organizations", home + "/organizations"}};
   for (const LocalNode* peer : network->peers()) {
     text += fmt::format("  {}  {}\n", peer->settings.peer->msp_id, peer->settings.peer_address);
     json["peers"].push_back({{"mspId", peer->settings.peer->msp_id}, {"address", peer->settings.peer_address}});

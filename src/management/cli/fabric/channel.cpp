@@ -158,7 +158,7 @@ void add_channel_update(cli::Commands& commands, cli::Command& channel) {
 }
 
 struct ProveOptions {
-  std::string tx_id, folder, channel_id = kUsualChannel;
+  std::string tx_id, folder, channel_id = kDefaultChannel;
 };
 
 Result<cli::Answer> channel_prove(const ProveOptions& options) {
