@@ -51,13 +51,13 @@ std::vector<ChannelStore> channels_of(const ChannelFiles& files) {
   return stores;
 }
 
-std::vector<ChannelStore> lacking_stores(const ChannelFiles& backup, const ChannelFiles& files) {
+std::vector<ChannelStore> missing_stores(const ChannelFiles& backup, const ChannelFiles& files) {
   std::vector<ChannelStore> stores = channels_of(backup);
   std::erase_if(stores, [&](const ChannelStore& store) { return !node::can_fill(files.folder_of(store)); });
   return stores;
 }
 
-std::vector<fs::path> lacking_packages(const ChannelFiles& backup, const ChannelFiles& files) {
+std::vector<fs::path> missing_packages(const ChannelFiles& backup, const ChannelFiles& files) {
   std::vector<fs::path> packages = packages_in(backup.packages_folder());
   std::erase_if(packages, [&](const fs::path& package) {
     return is_there(files.packages_folder() / package.filename()) ||
@@ -157,13 +157,13 @@ Result<BackedUpChannels> restore_all(const ChannelFiles& backup, ConfigFile& fac
                                      const node::RestoreOptions& options) {
   const ChannelFiles files{config.folder};
   BackedUpChannels all;
-  for (const ChannelStore& store : lacking_stores(backup, files)) {
+  for (const ChannelStore& store : missing_stores(backup, files)) {
     const auto one = restore(backup, facts, config, store, options);
     if (!one) return pass(one);
     all.push_back(*one);
   }
   Result<void> done;
-  for (const fs::path& package : lacking_packages(backup, files))
+  for (const fs::path& package : missing_packages(backup, files))
     if (done) done = node::copy_file_atomically(package, files.install_folder() / package.filename());
   if (done && lacks_settings(backup, files))
     done = node::copy_file_atomically(backup.settings_file(), files.settings_file());
@@ -211,7 +211,7 @@ Result<BackedUpChannels> back_up_channels(const node::NodeConfig& config, const 
 }
 
 bool lacks_any_of(const ChannelFiles& backup, const ChannelFiles& files) {
-  return !lacking_stores(backup, files).empty() || !lacking_packages(backup, files).empty() ||
+  return !missing_stores(backup, files).empty() || !missing_packages(backup, files).empty() ||
          lacks_settings(backup, files);
 }
 

@@ -188,7 +188,7 @@ Result<bool> Committer::commit_next() {
       return true;
     }
     validated_ = std::move(*validated);
-    auto wanted = lacking();
+    auto wanted = missing_private_data();
     waits_until_ms_ = wanted.empty() ? 0 : runtime_.steady_ms() + kFetchTimeoutMs;
     if (!wanted.empty()) routes_.fetch(std::move(wanted));
   }
@@ -207,7 +207,7 @@ Result<bool> Committer::commit_next() {
   return true;
 }
 
-std::vector<PrivateRef> Committer::lacking() const {
+std::vector<PrivateRef> Committer::missing_private_data() const {
   RowReader reader(*state_.view);
   std::vector<PrivateRef> refs;
   for (const Change& change : validated_->changes) {

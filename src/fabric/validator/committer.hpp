@@ -60,7 +60,7 @@ class Committer {
   void handle_jobs(std::vector<Job>& jobs);
   Result<bool> commit_next();  // false: it waits for private data
   Result<void> build_indexes();
-  std::vector<PrivateRef> lacking() const;
+  std::vector<PrivateRef> missing_private_data() const;
   Result<void> write(LedgerWriter writer);
   Result<void> refresh();  // the state, after a write
   Result<void> publish();
