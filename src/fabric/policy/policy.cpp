@@ -60,7 +60,7 @@ Result<void> check_rule(const SignaturePolicy& rule, std::size_t principal_count
 
 // Greedy and in order, as in Fabric: a rule takes the first signer that fits, and all rules are tried even when enough
 // hold. A better search would accept transactions that other peers refuse.
-bool satisfies(const SignaturePolicy& rule, std::span<const Principal> principals, std::span<const IdentityPtr> signers,
+bool assign_signers(const SignaturePolicy& rule, std::span<const Principal> principals, std::span<const IdentityPtr> signers,
                Used& used) {
   if (rule.signed_by) {
     for (std::size_t i = 0; i < signers.size(); ++i)
@@ -72,7 +72,7 @@ bool satisfies(const SignaturePolicy& rule, std::span<const Principal> principal
   }
   std::int64_t count = 0;
   for (const SignaturePolicy& below : rule.n_out_of->rules)
-    if (Used tried = used; satisfies(below, principals, signers, tried)) {
+    if (Used tried = used; assign_signers(below, principals, signers, tried)) {
       used = tried;
       ++count;
     }
@@ -159,7 +159,7 @@ std::size_t Policy::count_satisfied(const Signers& signers) const {
 
 bool Policy::is_satisfied_by(const Signers& signers) const {
   Used used;
-  return rule_ ? satisfies(*rule_, principals_, signers.all(), used) : count_satisfied(signers) >= threshold_;
+  return rule_ ? assign_signers(*rule_, principals_, signers.all(), used) : count_satisfied(signers) >= threshold_;
 }
 
 Result<void> Policy::check(const Signers& signers) const {

@@ -92,7 +92,7 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
     const bool is_new_source = std::exchange(source_, source) != source;
     signer_ = std::move(signer);
     authorised_by_ = nullptr;
-    if (!may_read()) return;
+    if (!authorise_reader()) return;
     if (!seek_.start || !seek_.stop) return end(Status::bad_request);
     const std::uint64_t height = source_->height();
     const auto first = number_of(*seek_.start, 0, height), last = number_of(*seek_.stop, first.value_or(0), height);
@@ -112,7 +112,7 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
     return position.oldest ? std::optional(oldest) : std::nullopt;
   }
 
-  bool may_read() {
+  bool authorise_reader() {
     const ConfigPtr config = source_->config();
     if (!config) {
       end(Status::service_unavailable);
@@ -137,7 +137,7 @@ class Delivery : public std::enable_shared_from_this<Delivery> {
   }
 
   bool send_next() {
-    if (!is_admitted_ || !may_read()) return false;
+    if (!is_admitted_ || !authorise_reader()) return false;
     if (next_ >= source_->height()) {
       if (seek_.fails_if_not_ready) end(Status::not_found);
       return false;
