@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The packages that are installed at a peer, and a session with each that is in use. A service is dialled, and a
-// program is started, at its first invocation and again after it has gone.
+// Manages the packages installed at a peer, and one session for each package in use. The first invocation connects to
+// the service or starts the process, and a later one does so again after a disconnect. Use it only on the loop.
 //
-// A program registers on the chaincode port under a name with a random part, so that no other process of the machine
-// can take its place. In development any process may, under any name: that is how `hanse chaincode run` comes in.
+// A process registers on the chaincode port under a partly random name, so no other local process can impersonate it.
+// In development mode any process may register under any name, which `hanse chaincode run` relies on.
 #pragma once
 #include <deque>
 #include <list>
@@ -19,8 +19,8 @@ namespace hanse::fabric {
 
 struct ChaincodeSettings {
   std::string folder, msp_id;
-  std::string own_address;  // of the chaincode port
-  TlsIdentity tls;          // shown to a service that asks for a certificate, unless its package has one
+  std::string own_address;  // The address of this peer's chaincode port.
+  TlsIdentity tls;  // The client certificate for services whose package does not contain one.
   std::map<std::string, std::string> variables;
   bool builds = false, is_development = false;
   TimeMs timeout_ms = 30'000;
@@ -31,7 +31,7 @@ class Chaincodes {
   Chaincodes(ChaincodeSettings settings, SessionContext context, Log log)
       : settings_(std::move(settings)), context_(std::move(context)), log_(std::move(log)) {}
 
-  void load();  // a package that cannot be read is logged
+  void load();  // Loads the installed packages. Logs and skips those that cannot be read.
   void tick();
   net::GrpcMethods methods();
 
@@ -54,7 +54,7 @@ class Chaincodes {
     Completed completed;
   };
   struct Launch {
-    std::shared_ptr<Session> session;  // second owners: its stream's handlers
+    std::shared_ptr<Session> session;  // The stream's handlers share ownership.
     std::vector<Waiting> waiting;
     std::string secret_name;
     std::unique_ptr<net::GrpcClient> client;
@@ -84,7 +84,7 @@ class Chaincodes {
   std::map<std::string, Package> packages_;
   std::map<std::string, Launch> launches_;
   std::list<Exiting> exiting_;
-  std::deque<std::pair<std::string, Installed>> installs_;  // the first is under way
+  std::deque<std::pair<std::string, Installed>> installs_;  // The first entry is in progress.
   std::jthread installer_;
 };
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// One call of a chaincode within a transaction, and what the chaincode may ask of the ledger meanwhile.
+// One call of a chaincode within a transaction, and the ledger requests that the chaincode makes during the call.
 #pragma once
 #include "fabric/ledger/run_query.hpp"
 #include "fabric/lifecycle/definitions.hpp"
@@ -10,14 +10,14 @@ namespace hanse::fabric {
 
 // Chaincodes that call each other share the proposal, and on one channel the simulation too.
 struct Invocation {
-  ChannelState channel;  // without a view: the proposal names no channel
+  ChannelState channel;  // Its view is null if the proposal names no channel.
   std::shared_ptr<Simulation> simulation;
   std::shared_ptr<const OpenedProposal> proposal;
   IdentityPtr creator;
   std::string chaincode;
   ChaincodeInput input;
   bool is_nested = false;
-  const std::vector<Index>* indexes = nullptr;  // of the installed package, if there is one; read only on the loop
+  const std::vector<Index>* indexes = nullptr;  // Points into the installed package, if any. Read it only on the loop.
 
   const std::string& tx_id() const { return proposal->channel.tx_id; }
 };
@@ -27,19 +27,19 @@ struct Completion {
   std::optional<ChaincodeEvent> event;
 };
 
-// execution_failed: the chaincode has ended with an ERROR of that text.
+// Receives the result of an invocation. The code execution_failed means that the chaincode sent an ERROR message.
 using Completed = std::move_only_function<void(Result<Completion>)>;
 
 inline constexpr std::size_t kQueryResultsMax = 100'000;
 
-// The requests that need nothing but the simulation. Each gives the payload of its RESPONSE.
+// Handles the shim requests that need only the simulation. Each handler returns the payload of the RESPONSE message.
 class StateRequests {
  public:
   explicit StateRequests(const Invocation& invocation) : invocation_(invocation) {}
 
   Result<std::string> answer(ShimType type, std::string_view payload);
 
-  // A rich query runs elsewhere, between these two. Public rows enter the read set as they are handed out.
+  // The caller runs the query off the loop between these two calls. Public rows enter the read set when they are sent.
   Result<QueryArguments> begin_rich_query(const QueryRequest& request, const Page& page);
   std::string finish_rich_query(const Scope& scope, const Page& page, QueryResults results);
 
@@ -71,6 +71,6 @@ inline std::size_t size_of(const Page& page) {
   return page.size > 0 ? std::min<std::size_t>(page.size, kQueryResultsMax) : kQueryResultsMax;
 }
 
-std::string_view name_of(ShimType type);  // of a request; empty: it is none
+std::string_view name_of(ShimType type);  // Returns the name of a request type, or "" for any other type.
 
 }  // namespace hanse::fabric

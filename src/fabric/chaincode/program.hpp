@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Chaincode as a program of this machine, built by the toolchain in PATH: go, npm, or mvn or gradle. It dials the peer.
+// Builds chaincode with the toolchain in PATH (go, npm, mvn or gradle) and runs it as a process that dials the peer.
 #pragma once
 #include <sys/types.h>
 
@@ -13,30 +13,31 @@
 namespace hanse::fabric {
 
 struct ChaincodeProgram {
-  std::string type;        // golang, node or java
-  std::string source;      // its folder
-  std::string path;        // of a Go program's main package; empty: the folder itself
-  std::string output;      // a folder for what is built beside the source
-  bool is_edited = false;  // a developer's own folder, not that of a package
+  std::string type;  // One of golang, node and java.
+  std::string source;  // The source directory.
+  std::string path;  // The main package of a Go program. Empty means the source directory.
+  std::string output;  // The directory for build output that is kept outside the source.
+  bool is_edited = false;  // True if the source is a developer's working directory, not an unpacked package.
 };
 
-// Each is run in the source's folder. A word NAME=VALUE before the program's name sets a variable.
+// A command that runs in the source directory. Leading NAME=VALUE arguments set environment variables.
 using Argv = std::vector<std::string>;
 std::vector<Argv> build_steps(const ChaincodeProgram& program);
 Argv start_command(const ChaincodeProgram& program, const std::string& peer_address);
 
-Result<std::string> type_of_source(const std::string& folder);  // by go.mod, package.json, pom.xml or build.gradle
+// Detects the chaincode type from go.mod, package.json, pom.xml or build.gradle.
+Result<std::string> type_of_source(const std::string& folder);
 
-// Errors: execution_failed with the beginning and the end of what the toolchain said, not_found, timeout.
+// Runs the build steps. Errors: not_found, timeout, execution_failed (with the start and end of the build output).
 Result<void> build(const ChaincodeProgram& program, const std::stop_token& stop);
 
-// Ends with its owner, with all that it has started.
+// A running chaincode. The destructor kills the process and its children.
 class ChaincodeProcess {
  public:
   struct Peer {
     std::string address, msp_id;
-    std::string name;      // that it registers with
-    std::string log_file;  // is appended to; empty: the chaincode inherits stdout and stderr
+    std::string name;  // The chaincode registers under this name.
+    std::string log_file;  // Output is appended to this file. If empty, the process inherits stdout and stderr.
   };
 
   static Result<ChaincodeProcess> start(const ChaincodeProgram& program, const Peer& peer);

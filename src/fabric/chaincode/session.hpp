@@ -17,21 +17,21 @@ struct SessionContext {
   net::IoLoop& loop;
   node::Runtime& runtime;
   node::Jobs& queries;
-  std::stop_token stop;  // of the queries
-  // A chaincode calls another one: "name", or "name/channel".
+  std::stop_token stop;  // Cancels running queries.
+  // Handles a call from one chaincode to another. The target is "name" or "name/channel".
   std::function<void(const Invocation& caller, const std::string& name, ChaincodeInput input, Completed)> invoke;
 };
 
 class Session : public std::enable_shared_from_this<Session> {
  public:
-  Session(const SessionContext& context, GrpcStreamPtr stream);  // tells the chaincode that it is registered
+  Session(const SessionContext& context, GrpcStreamPtr stream);  // Confirms the registration to the chaincode.
 
   bool is_open() const { return stream_->is_open(); }
   bool is_idle() const { return running_.empty(); }
   void invoke(Invocation invocation, TimeMs deadline_ms, Completed completed);
   void on_message(ShimMessage message);
   void expire(TimeMs now_ms);
-  void end();  // with all that runs
+  void end();  // Closes the stream and fails all running invocations.
 
  private:
   struct Running {
@@ -41,10 +41,10 @@ class Session : public std::enable_shared_from_this<Session> {
     StateRequests requests{invocation};
     TimeMs deadline_ms;
     Completed completed;
-    bool is_waiting = false;  // for the answer to a request
+    bool is_waiting = false;  // True while a request of the chaincode is pending.
   };
-  using RunningPtr = std::shared_ptr<Running>;      // second owner: a request that is answered later
-  using Key = std::pair<std::string, std::string>;  // channel and transaction
+  using RunningPtr = std::shared_ptr<Running>;  // A pending request shares ownership.
+  using Key = std::pair<std::string, std::string>;  // The channel id and the transaction id.
 
   void reply(const Key& key, ShimType request, Result<std::string> answer);
   std::move_only_function<void(Result<std::string>)> reply_later(const Key& key, const RunningPtr& running,

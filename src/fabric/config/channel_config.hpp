@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The configuration of a channel at one sequence, read from its tree. It never changes; any thread.
+// The parsed configuration of a channel at one sequence number. It is immutable, so any thread may read it.
 #pragma once
 #include "fabric/msp/msp.hpp"
 #include "fabric/msp/signatures.hpp"
@@ -13,31 +13,32 @@ inline constexpr const char *kApplication = "Application", *kOrderer = "Orderer"
 inline constexpr const char *kReaders = "/Channel/Application/Readers", *kWriters = "/Channel/Application/Writers";
 
 struct Organisation {
-  std::string group;  // its name in the tree
+  std::string group;  // The name of its group in the configuration tree.
   std::string msp_id;
-  std::vector<std::string> addresses;  // of its anchor peers, or of its orderers
+  std::vector<std::string> addresses;  // The addresses of its anchor peers or its orderers.
 };
 
 struct ConsenterEntry {
-  std::uint32_t id = 0;  // under BFT
+  std::uint32_t id = 0;  // Set only under BFT.
   std::string address;
-  std::string identity;  // under BFT, serialized
-  PublicKey tls_key;     // Identity::key_id of its client certificate
-  PublicKey vote_key;    // under BFT that of its identity, else the same
+  std::string identity;  // A SerializedIdentity. Set only under BFT.
+  PublicKey tls_key;  // The Identity::key_id of its TLS client certificate.
+  PublicKey vote_key;  // The key of `identity` under BFT, and `tls_key` under Raft.
   bool operator==(const ConsenterEntry&) const = default;
 };
 
 struct ChannelConfig {
-  // Errors: bad_config, and not_supported for a capability or a kind of consensus that is not known.
+  // Parses and validates a configuration. Errors: bad_config, not_supported (an unknown capability or consensus type).
   static Result<std::shared_ptr<const ChannelConfig>> from(std::string channel_id, Config tree);
   static Result<std::shared_ptr<const ChannelConfig>> from(const Block& config_block);
 
-  PolicyPtr policy(const std::string& path) const;  // "/Channel/Application/Writers"; null: there is none
-  // Whether that policy lets one signer through, whose signature holds. Errors: refused.
+  // Returns the policy at a path such as "/Channel/Application/Writers", or null if there is none.
+  PolicyPtr policy(const std::string& path) const;
+  // Fails with refused unless the signer alone satisfies the policy. The caller must have verified the signature.
   Result<void> check(const std::string& path, const IdentityPtr& signer) const;
-  // The same for a resource such as "event/Block", whose policy the channel may have replaced.
+  // Like check(), for a resource such as "event/Block". Uses the policy `fallback` unless an ACL names another.
   Result<void> check_access(const std::string& resource, const std::string& fallback, const IdentityPtr& signer) const;
-  const Organisation* organisation(const std::string& msp_id) const;  // of peers
+  const Organisation* organisation(const std::string& msp_id) const;  // Returns the peer organisation, or null.
   std::string tls_authorities(const std::vector<Organisation>& of) const;
   bool has_capability(const std::string& name) const { return application_capabilities.names.contains(name); }
   std::string describe_consensus() const;
@@ -55,9 +56,9 @@ struct ChannelConfig {
   BatchSize batch;
 };
 
-using ConfigPtr = std::shared_ptr<const ChannelConfig>;  // shared by all that work at its sequence
+using ConfigPtr = std::shared_ptr<const ChannelConfig>;  // All readers of this sequence share ownership.
 
-// The signer, if it is known and its signature holds; else nobody.
+// Returns the signer's identity, or null if the identity is unknown or the signature is invalid.
 IdentityPtr signer_of(const ChannelConfig& config, SignatureCache& cache, const std::string& serialized,
                       MessageParts message, std::string_view signature);
 

@@ -1,23 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// How a configuration changes: an update names the versions that it read and the elements that it writes, and each
-// changed element's own policy must have signed.
+// Configuration updates. An update lists the versions that it read and the elements that it writes. Its signatures must
+// satisfy the mod_policy of every element that it changes.
 #pragma once
 #include "fabric/config/channel_config.hpp"
 
 namespace hanse::fabric {
 
-// What an envelope of type CONFIG_UPDATE makes of the configuration. Errors: bad_request, in Fabric's words.
+// Returns the configuration that results from a CONFIG_UPDATE envelope. Errors: bad_request, with Fabric's message.
 Result<ConfigPtr> apply_update(const ChannelConfig& config, const Envelope& update, SignatureCache& cache);
 
-// What a ConfigUpdate would do with enough signatures, a line for each element: "adds /Channel/Application/Org3MSP".
-// Errors: those of apply_update() that no signature would mend.
+// Describes a ConfigUpdate with one line per changed element, such as "adds /Channel/Application/Org3MSP". Fails like
+// apply_update(), except that it checks no signatures.
 Result<std::vector<std::string>> preview_update(const ChannelConfig& config, std::string_view config_update);
 
-// The data of an envelope of type CONFIG, which must follow from its own last update.
+// Returns the configuration in a ConfigEnvelope. Fails unless applying its last_update to `config` produces it.
 Result<ConfigPtr> next_config(const ChannelConfig& config, std::string_view config_envelope, SignatureCache& cache);
 
-// The update that leads from one tree to another, whose versions do not count. None: they are equal.
+// Returns the update that turns `from` into `to`, or nothing if they are equal. Ignores the versions in `to`.
 std::optional<ConfigUpdate> compute_update(const std::string& channel_id, const ConfigGroup& from,
                                            const ConfigGroup& to);
 

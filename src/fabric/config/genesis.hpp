@@ -24,7 +24,7 @@ struct ChannelPlan {
 
 Block genesis_block(const ChannelPlan& plan);
 
-// Parts of a tree, also for who changes one.
+// Returns the configuration group of a peer organisation, with the default policies.
 ConfigGroup organisation_group(const PeerOrganisationPlan& plan);
 // Returns the consenters in the Orderer group of a valid configuration. Under Raft they have no id and no identity.
 std::vector<BftConsenter> get_consenters(const ConfigGroup& orderer, ConsensusKind kind);

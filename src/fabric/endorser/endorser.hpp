@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A proposal is checked, run on the channel's latest state, and its results are signed.
+// The endorser checks a proposal, simulates it on the latest state and signs the result. Use it only on the loop.
 #pragma once
 #include "fabric/peer/peer.hpp"
 
@@ -8,26 +8,28 @@ namespace hanse::fabric {
 
 inline constexpr const char* kEndorseAtHeight = "/hanse.Peer/Endorse";
 
-// What a gateway sends another peer. That one waits a moment for the blocks which the gateway's peer has, or their
-// results would differ.
+// A gateway's request to another peer. That peer waits briefly until it reaches `height`, so that both peers simulate
+// on the same state.
 struct ProposalAtHeight {
   SignedProposal proposal;
   std::uint64_t height = 0;
   static void fields(auto& self, auto&& field) { field(1, self.proposal), field(2, self.height); }
 };
 
-using ProposalPtr = std::shared_ptr<const OpenedProposal>;  // shared by the gateway and each invocation
+using ProposalPtr = std::shared_ptr<const OpenedProposal>;  // The gateway and each invocation share ownership.
 
 class Endorser {
  public:
-  // An error: the proposal is not admitted. What fails after that is a response with the status 500.
+  // Receives an error if the proposal is rejected before simulation. A later failure is a response with status 500.
   using Endorsed = std::move_only_function<void(Result<ProposalResponse>)>;
 
   explicit Endorser(Peer& peer);
 
   net::GrpcMethods methods();
   std::size_t running_count() const { return running_count_; }
+  // Waits briefly for `height`, then simulates and signs. May call `then` before it returns.
   void process(const ProposalPtr& proposal, std::uint64_t height, Endorsed then);
+  // Runs a call from one chaincode to `target`, which is "name" or "name/channel".
   void invoke_for(const Invocation& caller, const std::string& target, ChaincodeInput input, Completed completed);
 
  private:

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a peer signs of a valid transaction, for a contract of a group to read: verifiers/solidity/ChannelProof.sol.
+// A peer's signed statement about a valid transaction. Contracts verify it with verifiers/solidity/ChannelProof.sol.
 #pragma once
 #include "fabric/wire/transaction.hpp"
 
@@ -12,7 +12,7 @@ struct Statement {
   std::string commit_hash, chaincode, result, event_name, event_payload;
 };
 
-// As Solidity's abi.encode() of the struct. Its first byte is 0, which begins none of Fabric's signed messages.
+// Encodes like Solidity's abi.encode(). The first byte is 0, so the result is never a valid Fabric message.
 std::string abi_encoded(const Statement& statement);
 
 struct SignedStatement {

@@ -9,10 +9,11 @@ namespace hanse::fabric {
 
 void invoke_system_chaincode(Peer& peer, const Invocation& invocation, Completed completed);
 
-// For the sources of this module. An error is a response with the status 500, or 404 for not_found of `_lifecycle`.
+// These are internal to the module. An error becomes status 500, or 404 if `_lifecycle` returns not_found.
 void call_lifecycle(Peer& peer, const Invocation& invocation, std::move_only_function<void(Result<std::string>)> then);
 Result<std::string> call_proofs(const Peer& peer, const Invocation& invocation);
-Result<void> check_local(const Peer& peer, const Invocation& invocation, Role role);  // by the peer's own MSP
+// Fails unless the proposal's creator has this role in the peer's local MSP.
+Result<void> check_local(const Peer& peer, const Invocation& invocation, Role role);
 Result<void> check_in(const Peer& peer, const std::string& channel_id, const std::string& resource,
                       const char* fallback, const Invocation& invocation);
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// `gateway.Gateway`: the one service that Fabric's SDKs call. It gathers endorsements from this peer and others, hands
-// transactions to an orderer, and tells of commits and events.
+// The `gateway.Gateway` service, which Fabric's SDKs call. It collects endorsements, submits transactions to an
+// orderer, and reports commits and chaincode events. Use it only on the loop.
 #pragma once
 #include "fabric/endorser/endorser.hpp"
 
@@ -20,10 +20,10 @@ class Gateway {
  private:
   struct Submission;
 
-  // endorsing.cpp
+  // Defined in endorsing.cpp.
   void endorse(const GrpcStreamPtr& stream, ProposalRequest request, bool only_evaluates);
 
-  // gateway.cpp
+  // Defined in gateway.cpp.
   void submit(const GrpcStreamPtr& stream, SubmitRequest request);
   void submit_to_next(const std::shared_ptr<Submission>& submission);
   void commit_status(const GrpcStreamPtr& stream, const SignedRequest& request);
@@ -34,7 +34,7 @@ class Gateway {
   Peer& peer_;
   Endorser& endorser_;
   const Broadcast to_own_orderer_;
-  std::size_t rotation_ = 0;  // spreads the work over peers and orderers
+  std::size_t rotation_ = 0;  // Spreads requests over peers and orderers.
 };
 
 }  // namespace hanse::fabric

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a transaction keeps of a range that it read: the keys and versions, or of more than `degree` the top of a tree
-// of hashes over them, as Fabric builds it.
+// Records the result of a range query for phantom detection. Up to `degree` reads are kept as keys and versions. More
+// are summarised as the top level of a Merkle tree, exactly as in Fabric.
 #pragma once
 #include "fabric/wire/transaction.hpp"
 
@@ -13,7 +13,7 @@ class RangeDigest {
 
   explicit RangeDigest(std::uint32_t degree = kDegree) : degree_(degree) {}
   void add(KeyRead read);
-  void finish(RangeQuery& into) &&;  // sets `reads` or `summary`
+  void finish(RangeQuery& into) &&;  // Sets either `reads` or `summary`, or neither if nothing was read.
 
  private:
   void add_leaf();

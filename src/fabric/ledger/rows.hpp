@@ -28,7 +28,7 @@ enum class RowTag : std::uint8_t {
 };
 
 struct Scope {
-  std::string chaincode, collection;  // without a collection: the public state
+  std::string chaincode, collection;  // An empty collection means the public state.
   bool is_private() const { return !collection.empty(); }
   auto operator<=>(const Scope&) const = default;
   static void fields(auto& self, auto&& field) { field(1, self.chaincode), field(2, self.collection); }
@@ -40,7 +40,7 @@ struct StateKey {
   auto operator<=>(const StateKey&) const = default;
 };
 
-// Of a collection `value` is a hash, and `private_key` is set where this peer has the private value.
+// In a collection, `value` is a hash, and `private_key` is the plain key if this peer has the private value.
 struct StateRow {
   Version version;
   std::string value;
@@ -57,7 +57,7 @@ struct TxLocation {
   static void fields(auto& self, auto&& field) { field(1, self.version), field(2, self.code); }
 };
 
-// What events, filtered blocks and people need of a transaction.
+// The summary of a validated transaction that events, filtered blocks and the console use.
 struct TxOutcome {
   std::string tx_id;
   HeaderType type{};
@@ -92,7 +92,7 @@ struct LedgerHead {
   }
 };
 
-// One private write, as its transaction shows it.
+// Identifies one private write by the hashes in its transaction.
 struct PrivateRef {
   std::string tx_id;
   Version version;
@@ -119,10 +119,10 @@ struct TransientRow {
 
 struct Index {
   Scope scope;
-  IndexDefinition definition;  // its names are not stored: indexes that differ only in those share their entries
+  IndexDefinition definition;  // Names are not stored, so indexes that differ only in name share entries.
   bool is_ready = false;
   std::string built_up_to;
-  std::string collation;  // the collation_version() of its entries
+  std::string collation;  // The collation_version() that wrote its entries.
   static void fields(auto& self, auto&& field) {
     field(1, self.scope);
     field(2, self.definition.field_names);
@@ -136,16 +136,19 @@ struct Index {
 std::string row_key(RowTag tag, std::string_view rest = {});
 std::string row_key(RowTag tag, std::uint64_t number);
 std::string row_key(RowTag tag, const Scope& scope, std::string_view key = {});
+// Returns the prefix that all versions of a key share.
 std::string versions_key(RowTag tag, const Scope& scope,
-                         std::string_view key);          // what all versions of a key begin with
-std::string row_key(RowTag tag, const PrivateRef& ref);  // transient, private_write, missing
+                         std::string_view key);
+// Returns a key for the tag transient, private_write or missing.
+std::string row_key(RowTag tag, const PrivateRef& ref);
 std::string history_key(const StateKey& key, const Version& version);
 std::string index_id(const Index& index);
-std::string end_of(std::string prefix);  // the first key that does not begin with it
+std::string end_of(std::string prefix);  // Returns the first key after all keys with this prefix.
 
-PrivateRef ref_of(const PrivateValue& value);  // without a version
+PrivateRef ref_of(const PrivateValue& value);  // Hashes the key and the value. Leaves the version at zero.
 
 inline constexpr const char* kKeyPolicy = "VALIDATION_PARAMETER";
-std::string_view key_policy_of(const std::optional<StateRow>& row);  // empty: it has none
+// Returns the encoded key-level endorsement policy, or "" if the key has none.
+std::string_view key_policy_of(const std::optional<StateRow>& row);
 
 }  // namespace hanse::fabric

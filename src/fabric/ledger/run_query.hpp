@@ -10,24 +10,24 @@ namespace hanse::fabric {
 struct QueryArguments {
   Scope scope;
   std::string query;
-  std::vector<IndexDefinition> indexes;  // that the chaincode's package declares for the scope
-  std::size_t count_max = 1;             // at least 1
-  std::string bookmark;                  // if not empty, it replaces the bookmark inside the query
+  std::vector<IndexDefinition> indexes;  // The indexes that the chaincode's package declares for the scope.
+  std::size_t count_max = 1;  // Must be at least 1.
+  std::string bookmark;  // If not empty, it replaces the bookmark inside the query.
 };
 
 struct QueryRow {
   std::string key, value;
-  Version version;  // only for public state
+  Version version;  // Set only for public state.
 };
 
 struct QueryResults {
   std::vector<QueryRow> rows;
-  std::string bookmark;  // resumes after the rows; "nil" for an empty first page
+  std::string bookmark;  // Resumes after these rows. It is "nil" for an empty first page.
   std::size_t scanned_count = 0;
 };
 
-// Errors: bad_request (the query or the bookmark), too_large (more than 256 MiB), timeout (`is_cancelled` returned
-// true), and those of the store.
+// Returns one page of results. Errors: bad_request (the query or the bookmark), too_large (more than 256 MiB), timeout
+// (`is_cancelled` returned true), and those of the database.
 Result<QueryResults> run_query(const LedgerView& view, const QueryArguments& arguments,
                                const std::function<bool()>& is_cancelled);
 

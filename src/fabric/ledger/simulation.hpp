@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A transaction that runs on a view and changes nothing: what it reads and writes is noted for its endorsement. It does
-// not see its own writes. One thread.
+// Simulates a transaction on a view and records its read-write set, without changing the ledger. As in Fabric, a
+// transaction does not see its own writes. Not thread-safe.
 #pragma once
 #include <deque>
 #include <set>
@@ -12,11 +12,11 @@
 
 namespace hanse::fabric {
 
-// Gives its next result, encoded; none: there are no more. Valid while its simulation is.
+// Returns the next encoded result, or nothing at the end. A cursor must not outlive its simulation.
 using Cursor = std::function<std::optional<std::string>()>;
 
 struct Simulated {
-  std::string results;  // a ReadWriteSet
+  std::string results;  // An encoded ReadWriteSet.
   std::vector<PrivateValue> private_values;
   ChaincodeInterest interest;
 };
@@ -29,22 +29,26 @@ class Simulation {
   Simulation(const Simulation&) = delete;
   const ViewPtr& view() const { return view_; }
 
-  // Empty: there is none. Errors: not_found (this peer has only the hash of a private value).
+  // Records a read and returns the value, or "" if absent. Fails with not_found if this peer has only its hash.
   Result<std::string> value(const StateKey& key);
-  void record_read(const StateKey& key, const Version& version);  // of a row that the caller knows in this view
+  // Records a read without accessing the database. `version` must be the key's version in this view.
+  void record_read(const StateKey& key, const Version& version);
   std::string value_hash(const StateKey& key);
   std::vector<MetadataEntry> metadata(const StateKey& key);
 
-  // Errors: bad_request (after a query that no validator can repeat), too_large.
-  Result<void> put(const StateKey& key, std::string value, bool is_purge = false);  // an empty value deletes
+  // Records a write; an empty value deletes. Errors: bad_request (after a private or paginated query), too_large.
+  Result<void> put(const StateKey& key, std::string value, bool is_purge = false);
   Result<void> put_metadata(const StateKey& key, MetadataEntry entry);
 
-  // Of KeyValues from `start` up to `end`, which may be empty. Those of the public state count as read.
+  // Iterates over the KeyValues in [start, end). An empty `end` is unbounded. Public results enter the read set.
   Cursor range(const Scope& scope, const std::string& start, const std::string& end);
-  std::string key_after(const Scope& scope, const std::string& key, const std::string& end);  // it does not count
-  Cursor history(const StateKey& key);  // of KeyModifications, the latest first
+  // Returns the next key before `end`, or "" if there is none. Records no read.
+  std::string key_after(const Scope& scope, const std::string& key, const std::string& end);
+  Cursor history(const StateKey& key);  // Iterates over the key's KeyModifications, newest first.
+  // A private or paginated query cannot be validated, so it fails after a write and forbids later writes.
   Result<void> record_query(const Scope& scope, bool is_paginated);
 
+  // Returns the read-write set. Call it once. Fails if a database read has failed or a key policy is malformed.
   Result<Simulated> finish();
 
  private:

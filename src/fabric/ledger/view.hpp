@@ -11,19 +11,19 @@
 namespace hanse::fabric {
 
 struct LedgerView {
-  // Errors: io, corrupt.
+  // Takes a snapshot. Copies the list of indexes from `same_indexes` unless that is null. Errors: io, corrupt.
   static Result<std::shared_ptr<const LedgerView>> of(std::shared_ptr<kv::KvStore> store,
                                                       const LedgerView* same_indexes = nullptr);
 
-  std::shared_ptr<kv::KvStore> store;  // shared with the committer, which a view may outlive
+  std::shared_ptr<kv::KvStore> store;  // Shared with the committer, which a view may outlive.
   std::unique_ptr<kv::Snapshot> rows;
   LedgerHead head;
   std::vector<Index> indexes;
 };
 
-using ViewPtr = std::shared_ptr<const LedgerView>;  // shared by all who read at that block
+using ViewPtr = std::shared_ptr<const LedgerView>;  // All readers at this height share ownership.
 
-// After a failure of the store rows read as absent. Nothing that was read may be used before status() has been asked.
+// Reads a view. A read that fails looks like an absent entry, so callers must check status() before using any result.
 class RowReader {
  public:
   using Visit = std::function<bool(std::string_view key, std::string_view value)>;
@@ -32,7 +32,8 @@ class RowReader {
   explicit RowReader(const LedgerView& view) : rows_(*view.rows) {}
 
   std::optional<std::string> bytes(std::string_view key);
-  void scan(std::string_view first, std::string_view last, const Visit& visit);  // until `visit` answers false
+  // Visits the entries in [first, last) in key order, until `visit` returns false.
+  void scan(std::string_view first, std::string_view last, const Visit& visit);
   void scan(const std::string& prefix, const Visit& visit) { scan(prefix, end_of(prefix), visit); }
 
   template <class T>
@@ -56,7 +57,7 @@ class RowReader {
   std::optional<BlockOutcome> outcome(std::uint64_t number) {
     return row<BlockOutcome>(row_key(RowTag::outcome, number));
   }
-  std::optional<KeyWrite> private_write(const PrivateRef& ref);  // committed, or still transient
+  std::optional<KeyWrite> private_write(const PrivateRef& ref);  // Finds a committed or transient private write.
 
   const Result<void>& status() const { return status_; }
 

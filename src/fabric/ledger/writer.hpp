@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Changes to a view, which later reads here see, on their way into one batch. Indexes follow the values.
+// Collects changes to a view in one write batch and keeps the indexes up to date. Later changes see earlier ones.
 #pragma once
 #include "fabric/ledger/view.hpp"
 #include "fabric/wire/block.hpp"
@@ -15,21 +15,24 @@ class LedgerWriter {
 
   void put(std::string key, std::string value) { changed_[std::move(key)] = std::move(value); }
   void erase(std::string key) { changed_[std::move(key)] = std::nullopt; }
+  // Writes straight to the batch. Unlike with put(), later changes do not see the entry.
   void add(std::string_view key, std::string_view value) {
     batch_.put(as_bytes(key), as_bytes(value));
-  }  // is not read here
+  }
   void add_block(const Block& block);
   void set_public(const StateKey& key, const std::optional<StateRow>& row);
 
-  // A write to a collection. Its value is taken from the transient rows, or noted as missing. A peer that is no member
-  // keeps no value, not even one that it has endorsed.
+  // Applies a hashed write to a collection. Takes the private value from the transient store, or records it as missing.
+  // A peer that is not a member keeps no value, even if it endorsed the write.
   void set_hashed(const PrivateRef& ref, std::optional<StateRow> row, bool writes_value, bool is_purge, bool is_member);
   void expire_at(std::uint64_t block, const PrivateRef& ref);
   void expire(std::uint64_t block);
-  void add_missing(const PrivateRef& ref, const KeyWrite& write);  // that fits the hashes
+  // Stores a private write if it is recorded as missing. The caller must have checked it against the hashes.
+  void add_missing(const PrivateRef& ref, const KeyWrite& write);
   void drop_transient(std::int64_t before_ms);
 
-  bool build_more(Index index, std::size_t row_count);  // true: it is ready
+  // Indexes up to `row_count` more entries. Returns true if the index is then complete.
+  bool build_more(Index index, std::size_t row_count);
 
   Result<kv::WriteBatch> finish() &&;
 
@@ -44,7 +47,7 @@ class LedgerWriter {
   RowReader reader_;
   std::map<std::string, std::optional<std::string>> changed_;
   std::map<std::string, std::shared_ptr<const Indexer>>
-      indexers_;  // by index id; shared_ptr allows the incomplete type
+      indexers_;  // By index id. A shared_ptr allows the incomplete type.
   kv::WriteBatch batch_;
 };
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The functions of `_lifecycle` that concern a channel: each organisation approves a definition, and it is committed
-// once enough have. Errors have Fabric's words; not_found is its status 404.
+// The channel functions of `_lifecycle`. Each organisation approves a definition, which can be committed once enough
+// have approved. Errors use Fabric's messages, and not_found corresponds to status 404.
 #pragma once
 #include "fabric/lifecycle/definitions.hpp"
 

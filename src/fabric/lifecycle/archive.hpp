@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A .tar.gz in memory: its regular files by name, without a leading "./".
+// Reads and writes .tar.gz archives in memory.
 #pragma once
 #include <map>
 #include <string>
@@ -13,8 +13,10 @@ inline constexpr std::size_t kUnpackedBytesMax = 512u << 20;
 
 using Files = std::map<std::string, std::string>;
 
-// Errors: bad_encoding, too_large, bad_request (a name that leads out of its folder).
+// Returns the regular files by name, without a leading "./". Skips links, directories and sparse files. Errors:
+// bad_encoding, too_large, bad_request (a name that is too long or escapes the directory).
 Result<Files> unpack(std::string_view archive);
-std::string pack(const Files& files);  // the same bytes for the same files, whose names have under 100 bytes
+// Always returns the same bytes for the same files. Names must be shorter than 100 bytes.
+std::string pack(const Files& files);
 
 }  // namespace hanse::fabric

@@ -7,8 +7,8 @@
 
 namespace hanse::fabric {
 
-// Gives what `peer` makes of the same file, since approvals agree only if their bytes do. Errors begin with `name`:
-// bad_encoding, bad_config.
+// Produces the same bytes as Fabric's `peer` command, because approvals match only if their bytes do. Error messages
+// start with `name`. Errors: bad_encoding, bad_config.
 Result<CollectionConfigs> parse_collections(std::string_view saved, std::string_view name);
 
 }  // namespace hanse::fabric

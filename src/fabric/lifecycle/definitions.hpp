@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The chaincodes of a channel as of one block, with their policies read. They never change; any thread.
+// A channel's chaincode definitions and parsed policies at one height. They are immutable, so any thread may read them.
 #pragma once
 #include <set>
 
@@ -9,13 +9,14 @@
 
 namespace hanse::fabric {
 
-PolicyPtr policy_of(const ApplicationPolicy& policy, const ChannelConfig& config);  // null: it cannot be read
+// Returns the policy, or null if it is malformed or refers to a policy that the channel lacks.
+PolicyPtr policy_of(const ApplicationPolicy& policy, const ChannelConfig& config);
 
 struct Collection {
   StaticCollection config;
-  PolicyPtr members;                     // null: nobody
-  std::set<std::string> organisations;   // named by `members`; only peers that it admits are sent the data
-  std::optional<PolicyPtr> endorsement;  // none: the chaincode's counts
+  PolicyPtr members;  // If null, the collection has no members.
+  std::set<std::string> organisations;  // The MSPs that `members` names. Use admits() to authorise a peer.
+  std::optional<PolicyPtr> endorsement;  // If not set, the chaincode's policy applies.
 
   bool admits(const IdentityPtr& client) const { return members && members->is_satisfied_by(Signers(client)); }
 };
@@ -30,22 +31,22 @@ Result<void> check_plugins(const DefinitionArgs& definition);
 
 struct Definition {
   DefinitionArgs committed;
-  PolicyPtr endorsement;  // null: it cannot be read, so nothing satisfies it
+  PolicyPtr endorsement;  // Null if the policy is malformed. No endorsement satisfies it then.
   std::map<std::string, Collection> collections;
-  std::optional<std::string> package_id;  // none: this peer's organisation has not approved the definition
-  bool lacks_approval = false;            // its organisation has approved, and this peer has only the hashes of that
+  std::optional<std::string> package_id;  // Not set unless this peer's organisation has approved the definition.
+  bool lacks_approval = false;  // True if this peer has only the hashes of its organisation's approval.
 };
 
 struct Definitions {
-  // Errors: those of the store.
+  // Reads all committed definitions. Fails only if the database does.
   static Result<std::shared_ptr<const Definitions>> read(ViewPtr view, const ChannelConfig& config,
                                                          const std::string& own_msp_id);
 
-  const Definition* find(const std::string& name) const;  // also `_lifecycle`
-  const Collection* find(const Scope& scope) const;       // also implicit ones
+  const Definition* find(const std::string& name) const;  // Also finds `_lifecycle`. Returns null if undefined.
+  const Collection* find(const Scope& scope) const;  // Also finds implicit collections.
 
   std::map<std::string, Definition> chaincodes;
-  std::map<StateKey, Version> sequences;  // of their rows, which every transaction reads
+  std::map<StateKey, Version> sequences;  // Caches the versions of the sequence keys, which every transaction reads.
   Definition lifecycle;
   std::map<std::string, Collection> implicit;
   bool has_expiry = false;
@@ -55,7 +56,7 @@ struct Definitions {
 struct ChannelState {
   ViewPtr view;
   ConfigPtr config;
-  std::shared_ptr<const Definitions> definitions;  // shared by the states between two changes
+  std::shared_ptr<const Definitions> definitions;  // Consecutive states share unchanged definitions.
 };
 
 }  // namespace hanse::fabric

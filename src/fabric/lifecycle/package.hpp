@@ -7,7 +7,7 @@
 
 namespace hanse::fabric {
 
-// connection.json
+// The contents of connection.json.
 struct ServiceAddress {
   std::string address, domain, root_cert, client_cert, client_key;
   bool needs_tls = false;
@@ -15,10 +15,10 @@ struct ServiceAddress {
 
 struct Package {
   std::string id, label;
-  std::string type;  // in lower case: ccaas, golang, node, java, or sample for the one in this program
-  std::string path;  // of a Go program's main package
+  std::string type;  // In lower case: ccaas, golang, node, java, or sample for the built-in chaincode.
+  std::string path;  // The main package of a Go program.
   ServiceAddress service;
-  std::vector<Index> indexes;  // their scopes name no chaincode
+  std::vector<Index> indexes;  // The chaincode name in their scopes is empty.
 };
 
 struct OpenedPackage {
@@ -26,11 +26,11 @@ struct OpenedPackage {
   Files code;
 };
 
-// `variables` take the place of {{.name}} in connection.json. Errors: bad_request, and those of unpack().
+// Parses a package, substituting `variables` for {{.name}} in connection.json. Errors: bad_request, those of unpack().
 Result<OpenedPackage> open_package(std::string_view bytes, const std::map<std::string, std::string>& variables = {});
 std::string make_package(const std::string& label, const std::string& type, const Files& code);
 
-// Letters and digits, and after the first of them also the characters in `others`.
+// Returns true if `name` is a letter or digit followed by letters, digits and characters in `others`.
 bool is_made_of(std::string_view name, std::string_view others);
 
 }  // namespace hanse::fabric

@@ -11,24 +11,24 @@ namespace hanse::fabric {
 inline constexpr const char* kLifecycle = "_lifecycle";
 inline constexpr std::string_view kImplicitCollection = "_implicit_org_";
 
-Scope implicit_scope(const std::string& msp_id);  // of `_lifecycle`
+Scope implicit_scope(const std::string& msp_id);  // Returns the organisation's implicit collection in `_lifecycle`.
 StateKey sequence_key(const std::string& chaincode);
-// Where Fabric 1 defined a chaincode. Its peers still look there for one that is not defined, and note that they did.
+// Returns the key of a Fabric 1 definition. Fabric's peers read it for an undefined chaincode, so read sets include it.
 inline StateKey legacy_key(const std::string& chaincode) { return {{"lscc"}, chaincode}; }
 
-// The first error is kept, and what could not be read counts as absent.
+// Reads and writes records through a simulation. A failed read looks absent, and status() returns the first error.
 class LifecycleRecords {
  public:
   explicit LifecycleRecords(Simulation& simulation) : simulation_(simulation) {}
 
-  std::int64_t sequence(const std::string& name);  // 0: it is not defined
+  std::int64_t sequence(const std::string& name);  // Returns 0 if the chaincode is not defined.
   std::optional<DefinitionArgs> committed(const std::string& name);
   void depend_on(const std::string& name);
   std::optional<DefinitionArgs> approved(const std::string& msp_id, const std::string& name, std::int64_t sequence);
-  // This peer has only the hash of the approval, or of the package that was named last.
+  // Returns true if this peer has only the hash of the approval or of its latest package id.
   bool lacks_approval(const std::string& msp_id, const std::string& name, std::int64_t sequence);
-  std::vector<std::string> names(const Scope& scope);  // in a collection "name#sequence"
-  // The fields in which that organisation's approval differs; none: it has approved.
+  std::vector<std::string> names(const Scope& scope);  // Lists the records. Approvals are named "name#sequence".
+  // Returns the fields in which the organisation's approval differs. An empty list means that it has approved.
   std::vector<std::string> mismatches(const std::string& msp_id, const DefinitionArgs& definition);
 
   void commit(const DefinitionArgs& definition);
@@ -56,6 +56,6 @@ class LifecycleRecords {
   Result<void> status_;
 };
 
-std::string package_id_of(const DefinitionArgs& approval);  // empty: it names none
+std::string package_id_of(const DefinitionArgs& approval);  // Returns "" if the approval names no package.
 
 }  // namespace hanse::fabric

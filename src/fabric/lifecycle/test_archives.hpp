@@ -11,7 +11,7 @@
 
 namespace hanse::fabric {
 
-// One gzip stream of `count` times `bytes`.
+// Returns one gzip stream that contains `bytes` repeated `count` times.
 inline std::string gzip_of(std::string bytes, std::size_t count = 1) {
   z_stream stream{};
   CHECK(deflateInit2(&stream, 1, Z_DEFLATED, 16 + MAX_WBITS, 8, Z_RLE) == Z_OK);

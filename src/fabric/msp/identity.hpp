@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Who somebody is in a channel: a certificate, and what its organisation's MSP makes of it.
+// An identity in a channel: a certificate, and the validity and roles that its organisation's MSP assigns to it.
 #pragma once
 #include <memory>
 
@@ -11,31 +11,31 @@ namespace hanse::fabric {
 
 struct Unit {
   std::string name;
-  std::string certifiers;  // SHA-256 over the certificates of the authorities, from the issuer to the root
+  std::string certifiers;  // The SHA-256 of the CA certificates from the issuer to the root.
   bool operator==(const Unit&) const = default;
 };
 
 struct Identity {
-  std::string msp_id, name;  // the common name
-  std::string serialized;    // as it came
-  Hash fingerprint;          // the same for every encoding and signature of the certificate
-  std::string problem;       // why the MSP does not accept it; empty: it does
-  unsigned roles = 0;        // a bit for each Role
+  std::string msp_id, name;  // `name` is the certificate's common name.
+  std::string serialized;  // The SerializedIdentity, exactly as received.
+  Hash fingerprint;  // Independent of the certificate's encoding and signature.
+  std::string problem;  // The reason why the MSP rejects the identity. Empty if it is valid.
+  unsigned roles = 0;  // Has one bit for each Role.
   std::vector<Unit> units;
   std::int64_t valid_until_s = 0;
   x509::Pkey key;
   std::optional<PublicKey> p256_key;
-  std::string other_key;  // the DER SubjectPublicKeyInfo of a key that is not P-256
-  PublicKey key_id;       // `p256_key`, or hashed_key_id(other_key)
+  std::string other_key;  // The DER SubjectPublicKeyInfo of a key that is not P-256.
+  PublicKey key_id;  // Equals `p256_key`, or hashed_key_id(other_key).
 
   bool is_valid() const { return problem.empty(); }
   bool has(Role role) const { return (roles >> static_cast<unsigned>(role) & 1) != 0; }
   bool has_expired(std::int64_t now_ms) const { return now_ms / 1000 > valid_until_s; }
 };
 
-using IdentityPtr = std::shared_ptr<const Identity>;  // shared by the cache of an MspSet and those who asked it
+using IdentityPtr = std::shared_ptr<const Identity>;  // The cache of an MspSet and its callers share ownership.
 
-// What the certificate alone says; no MSP has judged it. Errors: bad_certificate.
+// Parses a certificate without validating it against an MSP. Errors: bad_certificate.
 Result<Identity> read_identity(const std::string& msp_id, std::string_view pem);
 Hash fingerprint_of(X509* certificate);
 std::optional<PublicKey> p256_key_of(const EVP_PKEY* key);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The membership service providers of a channel: which certificates belong to which organisation, and in which role.
-// Nothing here reads a clock, so all peers judge alike; expiry is checked where a request enters. Any thread.
+// The membership service providers (MSPs) of a channel map certificates to organisations and roles. They never read a
+// clock, so all peers get the same result; expiry is checked where a request arrives. Thread-safe.
 #pragma once
 #include <mutex>
 #include <unordered_map>
@@ -12,15 +12,16 @@ namespace hanse::fabric {
 
 class Msp {
  public:
-  static Result<Msp> from(FabricMspConfig config);  // Errors: bad_config
+  static Result<Msp> from(FabricMspConfig config);  // Fails with bad_config if the configuration is invalid.
 
   const FabricMspConfig& config() const { return config_; }
   const std::string& id() const { return config_.name; }
-  Result<Identity> identify(std::string_view pem) const;  // also those that it does not accept
-  std::string tls_authorities() const;                    // PEM
+  // Also succeeds for a certificate that the MSP rejects, so callers must check Identity::is_valid().
+  Result<Identity> identify(std::string_view pem) const;
+  std::string tls_authorities() const;  // Returns the TLS CA certificates as PEM.
 
  private:
-  using Chain = std::vector<x509::X509Handle>;  // from a certificate to its root
+  using Chain = std::vector<x509::X509Handle>;  // Runs from a certificate to its root.
 
   Result<Chain> chain_of(X509* certificate) const;
   Result<Unit> unit_of(const UnitIdentifier& identifier) const;
@@ -33,7 +34,7 @@ class Msp {
   std::vector<x509::CrlHandle> revocation_lists_;
   std::vector<Hash> admins_;
   std::vector<Unit> units_;
-  std::vector<std::pair<Role, Unit>> node_units_;  // without certifiers: of any authority
+  std::vector<std::pair<Role, Unit>> node_units_;  // A unit without certifiers matches any CA.
 };
 
 class MspSet {
@@ -41,7 +42,7 @@ class MspSet {
   MspSet(std::map<std::string, Msp> msps, bool allows_ed25519)
       : msps_(std::move(msps)), allows_ed25519_(allows_ed25519) {}
 
-  // Of a SerializedIdentity. Errors: it is malformed, or of an unknown organisation.
+  // Like Msp::identify(), for a SerializedIdentity. Fails if it is malformed or its organisation is unknown.
   Result<IdentityPtr> identify(const std::string& serialized) const;
   const Msp* find(const std::string& id) const;
 
@@ -49,7 +50,7 @@ class MspSet {
   const std::map<std::string, Msp> msps_;
   const bool allows_ed25519_;
   mutable std::mutex mutex_;
-  mutable std::unordered_map<std::string, IdentityPtr> recent_, earlier_;  // two generations
+  mutable std::unordered_map<std::string, IdentityPtr> recent_, earlier_;  // A cache with two generations.
 };
 
 }  // namespace hanse::fabric

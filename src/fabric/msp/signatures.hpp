@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Signatures as Fabric has them: ECDSA over SHA-256, in DER and with a low s, or Ed25519. Those of P-256 are checked
-// many at a time, and a process checks none twice: its orderer and its peer see the same ones.
+// Fabric's signatures: ECDSA over SHA-256, in DER and with a low s, or Ed25519. P-256 signatures are verified in
+// batches. Recent valid ones are cached, because the orderer and the peer of a node see the same signatures.
 #pragma once
 #include <mutex>
 #include <span>
@@ -14,9 +14,10 @@ using MessageParts = std::initializer_list<std::string_view>;
 using RawSignature = FixedBytes<64>;  // r ‖ s
 
 std::string der_of(const RawSignature& signature);
-std::optional<RawSignature> raw_signature_of(std::string_view der);  // none: malformed, or a high s
+// Returns nothing if the encoding is malformed or s is high.
+std::optional<RawSignature> raw_signature_of(std::string_view der);
 
-// A signature that waits for its check. One of another curve than P-256 is checked when this is made.
+// A signature to verify. For keys other than P-256, the constructor verifies it and sets `is_valid` immediately.
 struct SignatureCheck {
   SignatureCheck(const Identity& signer, MessageParts message, std::string_view signature);
   SignatureCheck(const PublicKey& key, const Hash& digest, const RawSignature& signature)
@@ -28,30 +29,30 @@ struct SignatureCheck {
   std::optional<bool> is_valid;
 };
 
-// Any thread.
+// Verifies signatures and remembers up to 65,536 valid ones. Thread-safe.
 class SignatureCache {
  public:
-  void check(std::span<SignatureCheck> checks);  // gives each its `holds`
+  void check(std::span<SignatureCheck> checks);  // Sets `is_valid` in every check.
   bool verify(SignatureCheck one);
   void add(const SignatureCheck& good);
 
  private:
   std::mutex mutex_;
-  std::vector<Hash> good_ = std::vector<Hash>(1u << 16);  // a later one takes the place of an earlier one
+  std::vector<Hash> good_ = std::vector<Hash>(1u << 16);  // A new entry evicts the one in its slot.
 };
 
-// One's own certificate and key. Any thread.
+// A certificate with its private key. Thread-safe.
 class Signer {
  public:
-  // Errors: bad_certificate, bad_key (also that of another certificate).
+  // Loads PEM texts. Errors: bad_certificate, bad_key (also if the key does not match the certificate).
   static Result<Signer> from(const std::string& msp_id, std::string_view certificate, std::string_view key);
   // Like from(), but also accepts an RSA key. Fabric allows RSA for TLS, but not for MSP identities.
   static Result<Signer> from_tls(std::string_view certificate, std::string_view key);
 
   const Identity& identity() const { return *identity_; }
   std::string sign(MessageParts message) const;
-  RawSignature sign_digest(const Hash& digest) const;  // of a P-256 key
-  SignatureHeader new_header() const;                  // with a random nonce
+  RawSignature sign_digest(const Hash& digest) const;  // Requires a P-256 key.
+  SignatureHeader new_header() const;  // Returns a header with this identity and a random nonce.
   Envelope envelope(const ChannelHeader& channel, std::string data) const;
 
  private:
@@ -59,7 +60,7 @@ class Signer {
   std::string sign_by_ecdsa(const Hash& digest) const;
 
   IdentityPtr identity_;
-  std::shared_ptr<EVP_PKEY> key_;  // shared by copies
+  std::shared_ptr<EVP_PKEY> key_;  // Copies of the signer share ownership.
 };
 
 }  // namespace hanse::fabric

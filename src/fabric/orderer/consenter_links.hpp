@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// How the consenters of a channel reach each other: each keeps a stream to every other one, on the port that the
-// configuration names, and only sends on it. A sender is known by the key of its TLS client certificate.
+// The connections between the consenters of a channel. Each consenter opens one outgoing stream to every other, at the
+// address in the configuration. The key of the TLS client certificate identifies the sender.
 #pragma once
 #include "fabric/transport/transport.hpp"
 #include "protocol/types.hpp"
@@ -18,12 +18,12 @@ class ConsenterLinks {
   ConsenterLinks(const ConsenterLinks&) = delete;
   ~ConsenterLinks();
 
-  // Makes the links those to the consenters of these configurations, and dials the ones that are down and due.
+  // Keeps links to exactly the consenters of these configurations, and redials broken links whose delay has passed.
   void update(const std::vector<ConfigPtr>& configs, const NodeId& self, TimeMs now_ms);
   void send(const std::optional<NodeId>& to, BytesView message);
 
   std::optional<NodeId> consenter_with(const net::TlsPeer& peer) const;
-  void dial_soon(const NodeId& consenter);  // it has just dialled this one
+  void dial_soon(const NodeId& consenter);  // Skips the redial delay. Call it when that consenter connects.
   std::size_t connected_count() const;
   // Returns the protocol version that the consenter announced last, or 0 if it has not been reached yet.
   std::uint64_t protocol_version(const NodeId& consenter) const;
@@ -36,7 +36,7 @@ class ConsenterLinks {
     GrpcStreamPtr stream;
     bool is_connected = false;
     TimeMs due_ms = 0;
-    std::string problem;  // the last one that was logged
+    std::string problem;  // The error that was logged last.
     std::uint64_t protocol_version = 0;
   };
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A channel at an orderer: its consenter with a store, a clock and links. A strand syncs the store. After a failed
-// write the consenter begins again from what is durable.
+// A channel at an orderer: its consenter, database, clock and links. A strand syncs the database. After a failed write,
+// the consenter restarts from its durable state.
 //
-// An orderer that joins with a later configuration than the first asks the consenters named there for block 0, and
-// fetches all blocks with their certificates. It orders nothing before they have led to the block that it was given.
+// An orderer that joins with a later configuration block requests block 0 from the consenters named there, and then
+// fetches all blocks with their certificates. It orders nothing until it has reached the block that it joined with.
 #pragma once
 #include "fabric/consenter/consenter.hpp"
 #include "fabric/orderer/consenter_links.hpp"
@@ -27,8 +27,8 @@ struct OrdererContext {
 
 struct OrderingStatus {
   std::string relation,
-      status;           // as osnadmin shows them: consenter or follower; active, onboarding, inactive or failed
-  std::string problem;  // for people; empty: there is none
+      status;  // As in osnadmin: consenter or follower; active, onboarding, inactive or failed.
+  std::string problem;  // A message for the operator. Empty if there is no problem.
   bool is_of_disk = false;
 };
 
@@ -37,7 +37,7 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   OrderedChannel(OrdererContext& context, std::string id);
   ~OrderedChannel() override { close(); }
 
-  Result<void> open(const Block* joined_with);  // null: it has joined before
+  Result<void> open(const Block* joined_with);  // Pass null to reopen a channel that was joined earlier.
   void close();
   void tick();
 
@@ -45,7 +45,8 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   std::uint64_t height() const override { return consenter_ ? consenter_->height() : 0; }
   Result<std::string> block(std::uint64_t number) const override;
   Result<Block> opened_block(std::uint64_t number) const override;
-  bool has_heard(const NodeId& consenter) const;  // lately; one that hangs stays connected
+  // Returns true if the consenter has sent a message recently. A connection alone does not show that it is alive.
+  bool has_heard(const NodeId& consenter) const;
   OrderingStatus status() const;
   bool is_ordering() const;
   // Returns the consenters that vote and that this orderer hears, itself included.
@@ -54,12 +55,12 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   std::vector<std::string> outdated_nodes(const ChannelConfig& next) const;
   // Returns the configuration that the orderer joined with while it is still fetching the blocks before it, else null.
   const ConfigPtr& onboarding_config() const { return joined_config_; }
-  const Consenter* consenter() const { return consenter_.get(); }       // null: it does not run
-  const std::shared_ptr<kv::KvStore>& store() const { return store_; }  // null: it is not open
+  const Consenter* consenter() const { return consenter_.get(); }  // Returns null unless it is running.
+  const std::shared_ptr<kv::KvStore>& store() const { return store_; }  // Returns null unless it is open.
   std::size_t waiting_count() const { return consenter_ ? consenter_->status().pending : 0; }
 
   void submit(Consenter::Submission submission);
-  void accept_link(const GrpcStreamPtr& stream);  // which has named this channel
+  void accept_link(const GrpcStreamPtr& stream);  // Accepts an incoming stream that has named this channel.
 
  private:
   Result<void> start_consenter();
@@ -76,14 +77,14 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   std::unique_ptr<Consenter> consenter_;
   std::optional<ConsenterLinks> links_;
   std::optional<node::StrandQueue<SyncPoint>> syncs_;
-  std::uint64_t generation_ = 0;  // counts consenters, so that none hears an answer to the one before
+  std::uint64_t generation_ = 0;  // Counts restarts, so that a new consenter receives no callback of an old one.
   std::optional<Block> joined_with_;
-  ConfigPtr joined_config_;  // until the blocks have led there
+  ConfigPtr joined_config_;  // Reset once the ledger has reached this configuration.
   std::vector<Consenter::Submission> submissions_;
   std::map<NodeId, TimeMs> heard_ms_;
   std::vector<std::weak_ptr<net::GrpcStream>> incoming_;
   std::string failure_;
-  bool is_disk_failing_ = false;  // while the store is not open
+  bool is_disk_failing_ = false;  // Meaningful only while the database is closed.
   TimeMs due_ms_ = 0, had_quorum_ms_ = 0;
   std::size_t genesis_tries_ = 0;
 };

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The ordering service of a node: the channels that it has joined, and what it lets into them.
+// The ordering service of a node: its channels, and the admission of envelopes. Use it only on the loop.
 #pragma once
 #include "access/net/http/http_message.hpp"
 #include "fabric/orderer/ordered_channel.hpp"
@@ -15,14 +15,16 @@ class Orderer {
   explicit Orderer(OrdererContext context) : context_(std::move(context)) {}
   ~Orderer();
 
-  void start();  // a channel that does not open is tried again, and holds up no other
+  void start();  // Opens all channels. One that fails is retried and does not block the others.
   net::GrpcMethods methods();
 
-  Result<void> join(const Block& config_block);  // Errors: in_use (it has joined), bad_config, not_supported, io
+  // Joins the block's channel. Errors: in_use (already joined), bad_config, not_supported, io.
+  Result<void> join(const Block& config_block);
   Result<void> remove(const std::string& channel_id);
   std::shared_ptr<OrderedChannel> find(const std::string& channel_id) const;
   const Channels& channels() const { return channels_; }
-  std::size_t waiting_count() const { return waiting_count_; }  // envelopes in no block, at the last tick
+  // Returns the number of envelopes that were waiting for a block at the last tick.
+  std::size_t waiting_count() const { return waiting_count_; }
   const OrdererKeys& keys() const { return context_.keys; }
 
   void broadcast(Envelope envelope, std::move_only_function<void(BroadcastResponse)> reply);
@@ -40,7 +42,7 @@ class Orderer {
   bool is_ticking_ = false;
 };
 
-// The REST calls of osnadmin, below /participation/v1/.
+// Handles osnadmin's REST requests under /participation/v1/.
 void answer_participation(Orderer& orderer, const net::HttpRequest& request,
                           std::move_only_function<void(net::HttpResponse)> reply);
 

@@ -11,8 +11,8 @@ namespace hanse::fabric {
 inline constexpr const char* kGetVoters = "/hanse.Orderer/Voters";
 
 struct VotersResponse {
-  std::vector<std::string> vote_keys;  // empty if the orderer does not order the channel at the moment
-  std::string identity;                // the SerializedIdentity with which the orderer signs blocks
+  std::vector<std::string> vote_keys;  // Empty if the orderer is not ordering the channel.
+  std::string identity;  // The SerializedIdentity with which the orderer signs blocks.
   static void fields(auto& self, auto&& field) {
     field(1, self.vote_keys);
     field(2, self.identity);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Where a peer's blocks come from: the orderer in its own node, else the channel's orderers, else other peers. A source
-// that fails, sends a bad block, or keeps back blocks that other peers have, gives way to the next. Another node is
-// first asked for its newest header, by which it shows that it serves even when no block is due.
+// Fetches a peer's blocks from the local orderer, else from the channel's orderers, else from other peers. It switches
+// to the next source if one fails, sends an invalid block, or withholds blocks that other peers have. It first requests
+// a remote source's newest header, which shows that the source works even if the channel is idle.
 #pragma once
 #include "fabric/peer/discovery.hpp"
 #include "fabric/validator/committer.hpp"
@@ -11,7 +11,7 @@ namespace hanse::fabric {
 
 class BlockPuller {
  public:
-  // All of them outlive it; `state` is the channel's latest.
+  // All references must outlive this object. The caller keeps `state` up to date.
   BlockPuller(PeerContext& context, const ChannelState& state, PeerDiscovery& discovery, Committer& committer, Log log)
       : context_(context),
         state_(state),
@@ -21,12 +21,14 @@ class BlockPuller {
         next_(state.view->head.height) {}
 
   void tick();
-  void pull();  // as much as the committer has room for
+  void pull();  // Fetches as many blocks as the committer has capacity for.
   void on_rejected(const Error& why);
 
   std::uint64_t received_height() const { return next_; }
-  const std::string& problem() const { return problem_; }  // of the last source that failed, until another serves
-  bool is_served() const { return is_served_; }            // false until a source serves, and once all have failed
+  // Returns the error of the last source that failed, or "" once another source works.
+  const std::string& problem() const { return problem_; }
+  // Returns false until a source works, and again after all sources have failed.
+  bool is_served() const { return is_served_; }
 
  private:
   void choose_source();
@@ -45,8 +47,8 @@ class BlockPuller {
   GrpcStreamPtr stream_;
   std::string source_, problem_;
   std::uint64_t next_, requested_up_to_ = 0;
-  std::size_t rotation_ = 0;           // 0: the own orderer's
-  std::size_t failure_count_ = 0;  // of sources, since one has served
+  std::size_t rotation_ = 0;  // Selects the source. 0 is the local orderer.
+  std::size_t failure_count_ = 0;  // Counts the sources that have failed in a row.
   TimeMs heard_ms_ = 0;
   bool awaits_header_ = false, is_served_ = false;
 };

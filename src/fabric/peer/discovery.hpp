@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The other peers of a channel. Each second a peer tells every address that it knows how far it is and which chaincodes
-// it runs, and hears the same, with the addresses that the other knows. It begins with the anchor peers.
+// Discovers the other peers of a channel, starting from the anchor peers. Every second a peer sends its height and
+// chaincodes to each known address. The response has the other peer's status and the addresses that it knows.
 //
-// All that peers send each other is an envelope that the sender's MSP identity signed, bound to its TLS certificate. A
-// peer's address is the one that it signed, so private data goes to nobody who only claims to be of an organisation.
+// Every message between peers is an envelope signed by the sender's MSP identity and bound to its TLS certificate. A
+// peer signs its own address, so private data never goes to a host that merely claims to belong to an organisation.
 #pragma once
 #include <set>
 
@@ -18,7 +18,7 @@ struct PeerStatus {
   std::string address;
   std::uint64_t height = 0;
   std::vector<std::string> chaincodes, others;
-  bool waits = false;  // of a question: it is answered at its height
+  bool waits = false;  // In a request, tells the receiver to reach `height` before it responds.
   std::uint32_t protocol_version = 0;
   static void fields(auto& self, auto&& field) {
     field(1, self.address), field(2, self.height), field(3, self.chaincodes), field(4, self.others);
@@ -39,22 +39,23 @@ class PeerDiscovery {
       : context_(context), log_(std::move(log)), own_(std::move(own)) {}
 
   void set_config(ConfigPtr config);
-  // `then` comes when all have answered or failed. They answer once they have as many blocks as this peer.
+  // Exchanges status with all peers. If `then` is set, each peer first catches up with this one, and `then` is called
+  // once all have responded or failed.
   void probe_all(std::function<void()> then = {});
   std::string answer(const IdentityPtr& peer, const PeerStatus& reported);
 
   std::vector<RemotePeer> alive() const;
   std::string signed_message(std::string data) const;
 
-  // The sender and the data of another peer's message; no sender: it is refused. `shown` is the hash of the certificate
-  // of the connection that it came on, where it is a request.
+  // open() authenticates a peer's message and passes on its sender and data. The sender is null if it is rejected. For
+  // a request, `shown` is the hash of the connection's client certificate; for a response it is null.
   using Opened = std::move_only_function<void(IdentityPtr, std::string data)>;
   void open(std::string_view message, const Hash* shown, Opened then) const;
 
  private:
   struct Contact {
-    RemotePeer remote;          // without an identity while it does not answer
-    unsigned pending_count = 0;  // that are open
+    RemotePeer remote;  // Its identity is null while the peer is unresponsive.
+    unsigned pending_count = 0;  // Counts the probes in progress.
     bool is_self = false;
     TimeMs heard_of_ms = 0;
     std::string problem;
@@ -70,7 +71,7 @@ class PeerDiscovery {
   ConfigPtr config_;
   std::string authorities_;
   std::set<std::string> seeds_;
-  std::map<std::string, Contact> contacts_;  // by address
+  std::map<std::string, Contact> contacts_;  // By address.
 };
 
 }  // namespace hanse::fabric

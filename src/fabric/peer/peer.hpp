@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A peer: the channels that it has joined, their blocks as streams, and what other peers may ask.
+// A peer: its channels, the Deliver service, and the requests of other peers. Use it only on the loop.
 #pragma once
 #include "fabric/peer/peer_channel.hpp"
 
@@ -13,13 +13,15 @@ class Peer {
   Peer(PeerContext context, Msp own_msp);
   ~Peer();
 
-  void start();  // a channel that does not open is logged, and holds up no other
+  void start();  // Opens all channels. One that fails is logged and does not block the others.
   net::GrpcMethods methods();
 
-  Result<void> join(const Block& genesis);  // Errors: in_use (it has joined), bad_config, not_supported, io
+  // Joins a channel with its block 0. Errors: in_use (already joined), bad_config, not_supported, io.
+  Result<void> join(const Block& genesis);
   PeerChannel* find(const std::string& channel_id) const;
   const Channels& channels() const { return channels_; }
-  const std::map<std::string, std::string>& unopened() const { return unopened_; }  // channels, and why
+  // Returns the error of each channel that failed to open.
+  const std::map<std::string, std::string>& unopened() const { return unopened_; }
 
   const PeerContext& context() const { return context_; }
   const MspSet& own_msp() const { return own_msp_; }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A channel at a peer: its latest state, those who wait for its blocks, and the parts that keep it going. A peer leaves
-// no channel while it runs, so all of them may be referred to for as long as the loop turns.
+// A channel at a peer: its latest state, the requests that wait for blocks, and the components that fetch and commit
+// them. A running peer never leaves a channel, so references stay valid while the loop runs.
 #pragma once
 #include "fabric/peer/block_puller.hpp"
 #include "fabric/peer/private_data.hpp"
@@ -13,7 +13,7 @@ class PeerChannel final : public BlockSource {
  public:
   PeerChannel(PeerContext& context, ChannelState state);
 
-  void tick();  // four times a second
+  void tick();  // Must be called four times per second.
   void stop() { committer_.stop(); }
   void on_packages_changed();
 
@@ -25,12 +25,13 @@ class PeerChannel final : public BlockSource {
   PeerStatus status() const;
   std::uint64_t received_height() const { return puller_.received_height(); }
   bool is_served() const { return puller_.is_served(); }
-  std::uint64_t earlier_height() const { return heights_.front(); }  // two meetings ago: a peer that has less is behind
+  // Returns this peer's height two probe rounds ago. A peer that reports less is behind.
+  std::uint64_t earlier_height() const { return heights_.front(); }
   std::vector<port::Problem> problems() const;
 
-  // Calls `then` once the blocks are committed that have arrived, and those up to `height`; or after two seconds.
+  // Calls `then` once `height` is reached and the blocks already received are committed, or after two seconds.
   void when_current(std::uint64_t height, std::move_only_function<void()> then);
-  // The stream is answered when the transaction is committed, unless it has ended by then.
+  // Responds on the stream when the transaction is committed, unless the stream has ended by then.
   void watch_commit_status(const std::string& tx_id, const GrpcStreamPtr& stream);
 
   PeerDiscovery& discovery() { return discovery_; }

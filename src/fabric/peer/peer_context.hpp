@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What all channels of a peer work with. It outlives them.
+// The dependencies that all channels of a peer share. The context must outlive the channels.
 #pragma once
 #include "fabric/chaincode/chaincodes.hpp"
 #include "fabric/transport/deliver.hpp"
@@ -14,9 +14,10 @@ struct PeerContext {
   Chaincodes& chaincodes;
   Signer signer;
   std::string folder;
-  std::string address;                                                  // at which other peers reach this one
-  std::vector<std::string> bootstrap;                                   // of other peers, beside the anchor peers
-  std::function<SourcePtr(const std::string& channel_id)> own_orderer;  // null: none in this node has the channel
+  std::string address;  // Other peers reach this peer at this address.
+  std::vector<std::string> bootstrap;  // Peers to contact in addition to the anchor peers.
+  // Must be set. Returns null if this node does not order the channel.
+  std::function<SourcePtr(const std::string& channel_id)> own_orderer;
   bool requires_client_auth = false;
 
   const std::string& msp_id() const { return signer.identity().msp_id; }

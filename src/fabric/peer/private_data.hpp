@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Private data between peers. An endorser hands it to some members of the collection before it answers. A peer that
-// lacks it at the block asks for it, and what nobody had then is asked for again from time to time. It goes only to
-// peers that satisfy the collection's member policy, and is accepted only if it matches the hashes in the block.
+// Distributes private data. An endorser pushes it to some members of the collection before it responds. A peer that
+// lacks it at commit fetches it, and periodically retries what is still missing. The data goes only to peers that
+// satisfy the collection's member policy, and is accepted only if it matches the hashes in the block.
 #pragma once
 #include "fabric/peer/discovery.hpp"
 #include "fabric/validator/committer.hpp"
@@ -26,24 +26,25 @@ class PrivateData {
  public:
   using Done = std::move_only_function<void(Result<void>)>;
 
-  // All of them outlive it; `state` is the channel's latest.
+  // All references must outlive this object. The caller keeps `state` up to date.
   PrivateData(PeerContext& context, const ChannelState& state, PeerDiscovery& discovery, Committer& committer)
       : context_(context), state_(state), discovery_(discovery), committer_(committer) {}
 
-  // Done when it is durable here and at as many other peers as its collections require.
+  // Calls `done` when the values are durable here and at as many other peers as their collections require, or on
+  // failure.
   void distribute(const std::vector<PrivateValue>& values, const Definitions& definitions, Done done);
   void fetch_for_block(std::vector<PrivateRef> refs);
   void reconcile();
-  // How many keys of chaincodes are known to lack their present value.
+  // Returns, for each collection, the number of keys whose current value is known to be missing.
   const std::map<Scope, std::size_t>& missing_counts() const { return missing_counts_; }
 
-  // For another peer.
+  // These handle the kPushPrivate and kFetchPrivate requests of an authenticated peer.
   void handle_push(std::string_view values, Done done);
   std::string handle_fetch(const IdentityPtr& peer, std::string_view refs) const;
 
  private:
   struct Search;
-  struct Round {  // through the missing values of a collection
+  struct Round {  // The progress of one scan through a collection's missing values.
     std::string up_to, counted_key;
     std::size_t key_count = 0;
   };

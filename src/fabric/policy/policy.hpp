@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Who must have signed. A policy is judged on identities whose signatures were checked before.
+// Signature policies and implicit meta policies. They are evaluated on identities whose signatures are already
+// verified.
 #pragma once
 #include <span>
 
@@ -8,7 +9,7 @@
 
 namespace hanse::fabric {
 
-inline constexpr std::size_t kSignersMax = 256;  // further ones do not count
+inline constexpr std::size_t kSignersMax = 256;  // Further signers are ignored.
 inline constexpr std::string_view kRoleNames[] = {"member", "admin", "client", "peer", "orderer"};
 
 struct Principal {
@@ -17,12 +18,12 @@ struct Principal {
   Role role = Role::member;
   Unit unit;
   Hash fingerprint;
-  std::vector<Principal> all;  // of a combined one
+  std::vector<Principal> all;  // The parts of a combined principal.
 
   bool is(const Identity& identity) const;
 };
 
-// Valid identities, each once, in the order in which they signed.
+// A list of distinct, valid identities in signing order. add() ignores all others.
 class Signers {
  public:
   Signers() = default;
@@ -36,14 +37,15 @@ class Signers {
 
 class Policy {
  public:
-  // Errors: bad_config.
+  // Compiles a signature policy. Errors: bad_config.
   static Result<Policy> from(const SignaturePolicyEnvelope& envelope);
-  // Over the policies of that name in the groups below; null: a group has none.
+  // Compiles an implicit meta policy. `below` has each subgroup's policy of that name, or null if the subgroup has
+  // none.
   static Result<Policy> from(const ImplicitMetaPolicy& meta, std::vector<std::shared_ptr<const Policy>> below);
 
   bool is_satisfied_by(const Signers& signers) const;
-  Result<void> check(const Signers& signers) const;  // refused, in Fabric's words
-  std::string text() const;                          // "OutOf(2, 'Org1MSP.peer', …)"
+  Result<void> check(const Signers& signers) const;  // Fails with refused and Fabric's message unless satisfied.
+  std::string text() const;  // Returns a text such as "OutOf(2, 'Org1MSP.peer', …)".
   const std::vector<Principal>& principals() const { return principals_; }
 
  private:
@@ -56,7 +58,7 @@ class Policy {
   std::vector<std::shared_ptr<const Policy>> below_;
 };
 
-using PolicyPtr = std::shared_ptr<const Policy>;  // shared by a configuration, the policies above, and definitions
+using PolicyPtr = std::shared_ptr<const Policy>;  // Shared by configurations, parent policies and definitions.
 
 MspPrincipal principal_of(const std::string& msp_id, Role role);
 SignaturePolicyEnvelope n_out_of(std::size_t n, std::vector<MspPrincipal> principals);

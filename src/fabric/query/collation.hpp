@@ -13,9 +13,10 @@ using Json = nlohmann::json;
 
 inline constexpr int kJsonDepthMax = 100;
 
-std::optional<Json> parse_object(std::string_view text);  // none: no JSON object, or too deep
+// Returns nothing if the text is not a JSON object or is nested too deeply.
+std::optional<Json> parse_object(std::string_view text);
 
-// Keys compare as their values do, and none is the beginning of another.
+// Returns a key that sorts bytewise as the value does in CouchDB. No key is a prefix of another.
 std::string collation_key(const Json& value);
 
 // Stored keys can be compared with new ones only while this stays the same.

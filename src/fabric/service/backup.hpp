@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A node's channels in its backup (node/folder/recovery/backup.hpp): each store as of one moment, the marks, the packages and
-// fabric.ini. Builds are left out: a restored package waits in fabric/install, and the peer installs it again.
+// Backs up and restores a node's channels: a snapshot of each database, the marks, the packages and fabric.ini. Build
+// output is omitted, so a restore puts the packages into fabric/install, and the peer installs them again.
 #pragma once
 #include <map>
 
@@ -12,12 +12,13 @@
 
 namespace hanse::fabric {
 
-using OpenStores = std::map<node::ChannelStore, std::shared_ptr<kv::KvStore>>;  // shared with their channels
+using OpenStores = std::map<node::ChannelStore, std::shared_ptr<kv::KvStore>>;  // Shared with the channels.
 
-// All stores into a new folder on the same disk. Those that are not open are opened for it.
+// Copies all databases into a new directory on the same disk. Temporarily opens those that are not in `open`.
 Result<void> copy_stores(const node::ChannelFiles& files, const OpenStores& open, const std::string& to);
 
-// `copy` puts the stores into the copy_folder() of ChannelFiles::copy_name(). Adds a section to `facts` for each.
+// Backs up the channels and appends a section for each database to `facts`. `copy` must put the databases into the
+// copy_folder() of ChannelFiles::copy_name().
 Result<node::BackedUpChannels> back_up_channels(const node::NodeConfig& config, const node::ChannelFiles& backup,
                                                 const std::function<Result<void>()>& copy, std::string& facts);
 

@@ -10,26 +10,26 @@ struct Credentials {
   Msp msp;
   Signer signer;
   TlsIdentity tls;
-  std::shared_ptr<const net::TlsContext> server_tls;  // shared with the server
-  std::string client_cas;  // PEM: the CAs that client_auth trusts besides those of the channels; empty if it is off
+  std::shared_ptr<const net::TlsContext> server_tls;  // Shared with the server.
+  std::string client_cas;  // The PEM CAs that client_auth trusts besides the channels'. Empty if it is off.
 };
 
 struct OrdererCredentials : Credentials {
   Signer by_tls;
-  std::shared_ptr<const net::TlsContext> admin_tls;  // shared with the server
+  std::shared_ptr<const net::TlsContext> admin_tls;  // Shared with the server.
 };
 
-// Errors name the file: io, bad_encoding, bad_config, bad_certificate, bad_key.
+// Reads and checks the files of a role. Errors name the file: io, bad_encoding, bad_config, bad_certificate, bad_key.
 Result<Credentials> read_credentials(const RoleSettings& role);
 Result<OrdererCredentials> read_orderer_credentials(const Settings& settings);
 
 struct CertificateValidity {
   std::string file;
   std::int64_t from_s = 0, until_s = 0;
-  bool is_own = false;  // not an authority's
+  bool is_own = false;  // False for a CA certificate.
 };
 
-// Of the node's own certificates and their authorities, as far as they can be read.
+// Returns the validity periods of the node's certificates and their CAs. Skips files that cannot be read.
 std::vector<CertificateValidity> certificate_validities(const Settings& settings);
 
 }  // namespace hanse::fabric

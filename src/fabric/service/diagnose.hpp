@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What is wrong with the files of a node's channels. `hanse doctor` and the running node say it in the same words.
+// Finds problems in a node's Fabric files. `hanse doctor` and the running node share these messages.
 #pragma once
 #include "fabric/service/credentials.hpp"
 #include "node/folder/channel_reports.hpp"

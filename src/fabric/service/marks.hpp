@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The marks by which a node remembers its channels when their stores are gone (node/folder/channel_stores.hpp). That of
-// a peer is empty. That of an orderer says what a restore must know of the newest configuration that it was in.
+// Marker files record which channels a node has joined, even if their databases are lost. A peer's mark is empty. An
+// orderer's mark has what a restore must know about the newest configuration that the orderer was in.
 #pragma once
 #include "fabric/config/channel_config.hpp"
 #include "node/folder/channel_stores.hpp"
@@ -10,7 +10,7 @@ namespace hanse::fabric {
 
 struct OrdererMark {
   std::uint64_t sequence = 0;
-  bool is_dispensable = false;  // the other consenters are a quorum
+  bool is_dispensable = false;  // True if the other consenters form a quorum.
   auto operator<=>(const OrdererMark&) const = default;
 };
 
@@ -23,8 +23,8 @@ class Marks {
 
   explicit Marks(node::ChannelFiles files) : files_(std::move(files)) {}
 
-  // Marks these, and removes the marks of those that have left since the last call. A mark that cannot be written is
-  // tried again at the next call.
+  // Writes the marks of `joined`, and removes those of channels that the node has left since the last call. A failed
+  // write is retried at the next call.
   void update(const Joined& joined);
 
  private:

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What is wrong with a running node's channels, and how the log and the metrics are told. On the loop.
+// Finds problems of running channels and reports them in the log and the metrics. Use it only on the loop.
 #pragma once
 #include "fabric/orderer/orderer.hpp"
 #include "fabric/peer/peer.hpp"
@@ -10,14 +10,14 @@ namespace hanse::fabric {
 
 struct Roles {
   net::IoLoop& loop;
-  const Peer* peer;  // null: the node is none
+  const Peer* peer;  // Each pointer is null if the node lacks that role.
   const Orderer* orderer;
 };
 
-// Of every channel; the empty name has those of no single one.
+// Problems by channel id. The empty id has those that concern the whole node.
 using ChannelProblems = std::map<std::string, std::vector<port::Problem>>;
 
-ChannelProblems problems_of(const Roles& roles);  // each text begins with the role: "its peer: …"
+ChannelProblems problems_of(const Roles& roles);  // Each message starts with the role, as in "its peer: …".
 
 class ProblemReport {
  public:
@@ -34,7 +34,7 @@ class ProblemReport {
   };
   Registry& metrics_;
   const Log log_;
-  std::map<std::string, Reported> reported_;  // also of channels that have left
+  std::map<std::string, Reported> reported_;  // Also keeps channels that the node has left.
   std::map<std::string, Gauge*> quorum_margins_;
 };
 

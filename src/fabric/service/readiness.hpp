@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Whether a load balancer may send a channel's clients to this node. On the loop.
+// Decides whether a load balancer may send a channel's clients to this node. Use it only on the loop.
 #pragma once
 #include "fabric/service/credentials.hpp"
 #include "fabric/service/problems.hpp"
@@ -9,10 +9,11 @@ namespace hanse::fabric {
 
 class Readiness {
  public:
-  explicit Readiness(std::span<const CertificateValidity> certificates) : certificates_(certificates) {}  // they outlive it
+  // `certificates` must outlive this object.
+  explicit Readiness(std::span<const CertificateValidity> certificates) : certificates_(certificates) {}
 
-  // Of every channel a line for each error among its `problems`, for a role that has yet to meet the others or to catch
-  // up, and for each of the node's own certificates that is out of date.
+  // Returns why each channel is not ready, with one line per reason: an error in `problems`, a role that has not yet
+  // connected or caught up, or a certificate of this node outside its validity period.
   std::map<std::string, std::string> evaluate(const Roles& roles, const ChannelProblems& problems, TimeMs steady_ms);
 
  private:

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// All of Fabric that a node runs, on a thread of its own and with its own ports and stores. It shares only the worker
-// pool, the log and the metrics with the node's groups.
+// Runs a node's Fabric peer and orderer on their own thread, with their own ports and databases. They share only the
+// worker pool, the log and the metrics with the node's groups.
 #pragma once
 #include <memory>
 
@@ -17,15 +17,17 @@ struct Roles;
 
 class Service {
  public:
-  // Null where the folder has no fabric.ini. Errors: bad_config, bad_certificate, bad_key, io (a port is taken).
+  // Returns null if the directory has no fabric.ini. Errors: bad_config, bad_certificate, bad_key, io (a port is in
+  // use).
   static Result<std::unique_ptr<Service>> start(const std::string& node_folder, node::Runtime& runtime,
                                                 Registry& metrics, const Log& log);
   ~Service();
 
+  // The peer and the orderer live as long as the service. Access them only on Roles::loop.
   Roles roles() const;
-  port::Caller<port::HealthPort> health();                         // for callers that stop before it; any thread
-  std::string why_not_ready(const std::string& channel_id) const;  // a line for each reason; any thread
-  // For a backup, as fabric::copy_stores(). Any thread but its own.
+  port::Caller<port::HealthPort> health();  // Thread-safe. The result must not outlive the service.
+  std::string why_not_ready(const std::string& channel_id) const;  // Returns one line per reason. Thread-safe.
+  // Copies the databases for a backup, like fabric::copy_stores(). Must not be called on the service's own thread.
   Result<void> copy_stores(const std::string& to) const;
 
  private:

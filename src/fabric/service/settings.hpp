@@ -18,7 +18,7 @@ struct RoleSettings {
   std::uint16_t port = 0;
   std::string msp_id, msp_folder, tls_cert_file, tls_key_file;
   bool requires_client_auth = false;
-  std::string client_ca_file;  // CAs of clients, in addition to the TLS CAs of the MSP and the channels; may be empty
+  std::string client_ca_file;  // Optional client CAs in addition to the TLS CAs of the MSP and the channels.
 };
 
 struct Settings {
@@ -37,7 +37,7 @@ struct Settings {
 
   std::optional<RoleSettings> orderer;
   std::uint16_t admin_port = 0;
-  std::string admin_ca_file;  // empty: the TLS authorities of the orderer's MSP
+  std::string admin_ca_file;  // If empty, the TLS CAs of the orderer's MSP are used.
 };
 
 inline std::string settings_file_in(const std::string& node_folder) {
@@ -45,7 +45,7 @@ inline std::string settings_file_in(const std::string& node_folder) {
 }
 inline bool has_settings(const std::string& node_folder) { return node::ChannelFiles{node_folder}.has_settings(); }
 
-// Paths come back ready to open. Errors name file, line and key: io, bad_config.
+// Reads fabric.ini and resolves its relative paths. Errors name the file, line and key: io, bad_config.
 Result<Settings> load_settings(const std::string& node_folder);
 Result<Settings> parse_settings(std::string_view saved, const std::string& node_folder);
 

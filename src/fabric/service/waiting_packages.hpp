@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The packages in fabric/install, where a restore puts them. The peer installs one after the other, and removes each
-// file afterwards. One that fails stays for the next start.
+// Installs the packages that a restore has put into fabric/install, one at a time, and removes each file afterwards. A
+// package that fails to install is kept for the next start.
 #pragma once
 #include <filesystem>
 
@@ -11,7 +11,7 @@ namespace hanse::fabric {
 
 std::vector<std::filesystem::path> packages_in(const std::string& folder);
 
-// On the loop.
+// Use it only on the loop.
 class WaitingPackages {
  public:
   WaitingPackages(const Peer& peer, const std::string& folder) : peer_(peer), waiting_(packages_in(folder)) {

@@ -1,22 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Blocks as a stream. A client that reads slowly is sent blocks as it takes them, from the store: it holds up nobody,
-// and costs the memory of one block and a mebibyte.
+// The Deliver service streams blocks from the database at the client's pace. A slow client delays no other client, and
+// uses at most one block plus 1 MiB of memory.
 #pragma once
 #include "fabric/transport/transport.hpp"
 
 namespace hanse::fabric {
 
-// A channel at an orderer or at a peer. Those who follow it share it, so that it may be removed under them.
+// The blocks of a channel at an orderer or a peer. Subscribers share ownership, so a channel can be removed at any
+// time.
 class BlockSource {
  public:
   virtual ~BlockSource() = default;
-  virtual ConfigPtr config() const = 0;  // null: it does not run
+  virtual ConfigPtr config() const = 0;  // Returns null unless the channel is running.
   virtual std::uint64_t height() const = 0;
   virtual Result<std::string> block(std::uint64_t number) const = 0;
   virtual Result<Block> opened_block(std::uint64_t number) const;
 
-  // `wake` is called after each new block until it answers false.
+  // Calls `wake` after each new block, until it returns false.
   void follow(std::function<bool()> wake);
 
  protected:
@@ -29,23 +30,23 @@ class BlockSource {
 
 using SourcePtr = std::shared_ptr<BlockSource>;
 
-// Calls `send_next` whenever the stream has room and the source may have more. It answers whether to go on at once.
-// Returns what makes it look again.
+// Calls `send_next` whenever the stream has capacity and the source may have new blocks, and repeats while it returns
+// true. Returns a function that triggers another attempt.
 std::function<void()> feed(net::IoLoop& loop, const GrpcStreamPtr& stream, BlockSource& source,
                            std::function<bool()> send_next);
 
 struct DeliverRules {
   std::function<SourcePtr(const std::string& channel_id)> find;
   std::function<Result<void>(const ChannelConfig&, const IdentityPtr&)> admits;
-  // None: the whole block.
+  // Builds the response for a block. If not set, the whole block is sent.
   std::function<Result<DeliverResponse>(const BlockSource&, std::uint64_t number, const IdentityPtr&)> render;
-  bool requires_tls_binding = false;  // a request must carry the hash of its connection's client certificate
+  bool requires_tls_binding = false;  // If true, a request must carry the hash of its TLS client certificate.
 };
 
 net::GrpcHandler deliver_method(const ServiceContext& service, DeliverRules rules);
 
 SeekInfo seek_blocks(std::uint64_t first, std::uint64_t last);
-SeekInfo seek_newest_header();  // is answered at once, also where the channel is idle
+SeekInfo seek_newest_header();  // Returns a request that gets an immediate response even on an idle channel.
 Envelope seek_envelope(const Signer& signer, const std::string& channel_id, const std::string& certificate_hash,
                        const SeekInfo& seek);
 

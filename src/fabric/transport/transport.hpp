@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a peer and an orderer work with. Both live on one loop, so nothing of theirs needs a lock; what takes long goes
-// to strands and jobs, and comes back through the loop.
+// The infrastructure that a peer and an orderer share. Both run on one event loop, so their state needs no locks. Slow
+// work runs on strands and jobs, which post their results back to the loop.
 #pragma once
 #include "access/net/grpc/grpc.hpp"
 #include "base/log.hpp"
@@ -21,12 +21,12 @@ std::int64_t wall_ms();
 // in which a consenter's TLS key is not P-256.
 inline constexpr std::uint32_t kProtocolVersion = 1;
 
-// Signatures that arrive in one turn of the loop are checked together. Answers come in the order of the questions.
+// Verifies the signatures that arrive in one iteration of the loop as a batch. Callbacks run later, in request order.
 class SignatureQueue {
  public:
   SignatureQueue(net::IoLoop& loop, SignatureCache& cache) : loop_(loop), cache_(cache) {}
 
-  // Calls `then` with the signer, or with null if it is unknown or the signature does not hold.
+  // Calls `then` with the signer, or with null if the signer is unknown or the signature is invalid.
   void check(const MspSet& msps, const std::string& signer, MessageParts message, std::string_view signature,
              std::move_only_function<void(IdentityPtr)> then);
   SignatureCache& cache() { return cache_; }
@@ -41,19 +41,20 @@ class SignatureQueue {
 };
 
 struct TlsIdentity {
-  net::PemFile certificate, key;  // without paths there is no TLS
+  net::PemFile certificate, key;  // Empty paths disable TLS.
 };
 
-using ClientPtr = std::shared_ptr<net::GrpcClient>;  // shared by all who call that address
+using ClientPtr = std::shared_ptr<net::GrpcClient>;  // All callers of an address share one client.
 
 class Dialer {
  public:
-  // `reached_at`: where to connect instead of an address; the server's certificate must still name the address.
+  // `reached_at` maps an address to the one to connect to. The server's certificate must still name the original.
   Dialer(net::IoLoop& loop, TlsIdentity own, std::map<std::string, std::string> reached_at);
 
-  // Errors: bad_config (the address, or no authority).
+  // Returns a cached client that trusts the PEM CAs in `authorities`. Errors: bad_config (an invalid address, or no
+  // CA).
   Result<ClientPtr> client(const std::string& address, const std::string& authorities);
-  const std::string& certificate_hash() const { return certificate_hash_; }  // empty without TLS
+  const std::string& certificate_hash() const { return certificate_hash_; }  // Returns "" without TLS.
   const TlsIdentity& own() const { return own_; }
 
  private:
@@ -64,13 +65,13 @@ class Dialer {
   std::map<std::pair<std::string, std::string>, ClientPtr> clients_;
 };
 
-// Of a node. All of it outlives its peer and its orderer.
+// The dependencies that a node's peer and orderer share. All of them must outlive both.
 struct ServiceContext {
   net::IoLoop& loop;
   SignatureQueue& signatures;
   Registry& metrics;
   Log log;
-  std::int64_t time_window_ms = 900'000;  // how far the time of a request may be from this machine's
+  std::int64_t time_window_ms = 900'000;  // The largest accepted difference between a request's time and the clock.
 
   bool is_timely(const ChannelHeader& header) const;
 };

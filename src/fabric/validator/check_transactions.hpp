@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What can be said of a transaction by the state before its block alone: its form, its signatures, and whether its
-// endorsers satisfy the policies. Any number of transactions are examined at once, on any threads.
+// The checks that depend only on the state before a block: a transaction's format, signatures and endorsement policies.
+// They may run for many transactions in parallel.
 #pragma once
 #include "fabric/lifecycle/definitions.hpp"
 
@@ -14,7 +14,7 @@ struct RecordedRead {
 
 struct RecordedWrite {
   StateKey key;
-  std::optional<KeyWrite> value;  // its own key is left empty
+  std::optional<KeyWrite> value;  // Its `key` member is left empty.
   std::optional<std::vector<MetadataEntry>> metadata;
   std::optional<StateRow> committed;
 };
@@ -22,17 +22,19 @@ struct RecordedWrite {
 struct CheckedTransaction {
   TxOutcome outcome;
   Timestamp timestamp;
-  bool is_in_ledger = false;  // its id
+  bool is_in_ledger = false;  // True if an earlier block has a transaction with this id.
   std::vector<RecordedRead> reads;
   std::vector<std::pair<Scope, RangeQuery>> ranges;
   std::vector<RecordedWrite> writes;
-  std::string config;  // a ConfigEnvelope
+  std::string config;  // The ConfigEnvelope of a configuration transaction.
 
   bool is_valid() const { return outcome.code == ValidationCode::valid; }
-  bool reject(ValidationCode code, std::string reason);  // false
+  // Marks the transaction invalid with this code and reason. Always returns false, so that a check can return it.
+  bool reject(ValidationCode code, std::string reason);
 };
 
-// Errors: those of the store.
+// Writes one result per envelope to `out`. An invalid transaction is not an error: this fails only if the database
+// does.
 Result<void> check_transactions(std::span<const std::string> envelopes, const ChannelState& channel, SignatureCache& cache,
                      std::span<CheckedTransaction> out);
 

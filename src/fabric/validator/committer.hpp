@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The one writer of a channel's store at a peer, on a strand of its own. It judges blocks and commits them, and keeps
-// private data that waits for its block. Nothing is told before it is durable.
+// The only writer of a channel's database at a peer. On its own strand, it validates and commits blocks and stores
+// private data until its block arrives. It publishes a block only once the block is durable.
 #pragma once
 #include <atomic>
 #include <deque>
@@ -13,21 +13,22 @@
 
 namespace hanse::fabric {
 
-using OutcomePtr = std::shared_ptr<const BlockOutcome>;  // shared by all who follow the channel
+using OutcomePtr = std::shared_ptr<const BlockOutcome>;  // All subscribers of the channel share ownership.
 
-// Each is called on the strand.
+// These callbacks run on the committer's strand.
 struct CommitterRoutes {
   std::function<void(ChannelState, std::vector<OutcomePtr>)> published;
-  std::function<void(std::vector<PrivateRef>)> fetch;  // the next block waits a moment for a Fetched
-  std::function<void(const Error&)> rejected;           // a block; those behind it are dropped
-  std::function<void(std::string)> failing;            // the store; empty: it works again
+  // Requests missing private data. The block waits up to two seconds for a Fetched job.
+  std::function<void(std::vector<PrivateRef>)> fetch;
+  std::function<void(const Error&)> rejected;  // Reports an invalid block. Later queued blocks are dropped.
+  std::function<void(std::string)> failing;  // Reports a database error, or "" after recovery.
 };
 
 class Committer {
  public:
   struct NextBlock {
     Block block;
-    bool is_trusted = false;  // from this process's own orderer
+    bool is_trusted = false;  // True for the local orderer's blocks, whose signatures need no check.
   };
   struct Transient {
     std::vector<PrivateValue> values;
@@ -44,25 +45,27 @@ class Committer {
   };
   using Job = std::variant<NextBlock, Transient, Fetched, Reconciled, WantedIndexes>;
 
-  // The ledger in that store. An empty store takes `genesis`. Errors: corrupt, io, bad_config.
+  // Returns the state of the ledger. Writes `genesis` first if the database is empty. Errors: corrupt, io, bad_config,
+  // not_found (the database is empty and `genesis` is null).
   static Result<ChannelState> open(const std::shared_ptr<kv::KvStore>& store, const Block* genesis,
                                    const std::string& own_msp_id);
 
   Committer(ChannelState state, std::string own_msp_id, SignatureCache& cache, node::Runtime& runtime,
             CommitterRoutes routes);
   ~Committer() { stop(); }
-  void stop();  // what has arrived may be left uncommitted
+  void stop();  // Stops the strand. Queued blocks may remain uncommitted.
 
-  void push(Job job) { jobs_.push_answer(std::move(job)); }  // any thread; who pushes bounds what is under way
+  // Thread-safe. The queue has no limit, so callers must bound the jobs that they have in progress.
+  void push(Job job) { jobs_.push_answer(std::move(job)); }
 
  private:
   std::chrono::milliseconds run_once();
   void handle_jobs(std::vector<Job>& jobs);
-  Result<bool> commit_next();  // false: it waits for private data
+  Result<bool> commit_next();  // Returns false while the block waits for private data.
   Result<void> build_indexes();
   std::vector<PrivateRef> missing_private_data() const;
   Result<void> write(LedgerWriter writer);
-  Result<void> refresh();  // the state, after a write
+  Result<void> refresh();  // Reloads the parts of state_ that a write has made stale.
   Result<void> publish();
 
   ChannelState state_;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Which transactions of a block are valid. They are examined in parallel; then, in their order, each must have read
-// what is still there. The result is the same on every peer.
+// Decides which transactions of a block are valid. They are checked in parallel, and then in block order for duplicates
+// and read conflicts. The result is the same on every peer.
 #pragma once
 #include "fabric/validator/check_transactions.hpp"
 #include "node/runtime/runtime.hpp"
@@ -11,24 +11,24 @@ namespace hanse::fabric {
 struct Change {
   StateKey key;
   Version version;
-  std::optional<StateRow> row;  // none: it is deleted
+  std::optional<StateRow> row;  // Not set if the key is deleted.
   bool writes_value = false, is_purge = false;
 };
 
 struct ValidatedBlock {
-  Block block;  // with its filter and commit hash
+  Block block;  // Its metadata includes the transaction filter and the commit hash.
   std::vector<CheckedTransaction> transactions;
-  std::vector<Change> changes;  // of the valid ones, in order
-  ConfigPtr next_config;        // null: it stays
+  std::vector<Change> changes;  // The writes of the valid transactions, in order.
+  ConfigPtr next_config;  // Null unless this is a configuration block.
   std::string commit_hash;
 
   PrivateRef ref_of(const Change& change) const;
 };
 
-// That it follows the state's last block, and that the orderers signed it. Errors: refused.
+// Fails with refused unless the block extends the ledger, matches its data hash and satisfies BlockValidation.
 Result<void> check_block(const Block& block, const ChannelState& channel, SignatureCache& cache);
 
-// Errors: those of the store; refused for a configuration that does not follow from the present one.
+// Validates a block without writing it. Errors: those of the database, refused (an invalid configuration transaction).
 Result<ValidatedBlock> validate_block(Block block, const ChannelState& channel, SignatureCache& cache,
                                 node::Runtime& runtime);
 

@@ -30,7 +30,7 @@ enum class HeaderType : std::int32_t {
   deliver_seek_info = 5,
 };
 
-// The places in BlockMetadata.
+// Indexes into BlockMetadata::slots.
 inline constexpr std::size_t kSignaturesSlot = 0, kLastConfigSlot = 1, kFilterSlot = 2, kCommitHashSlot = 4,
                              kSlotCount = 5;
 

@@ -150,13 +150,13 @@ struct ConfigUpdateEnvelope {
   static void fields(auto& self, auto&& field) { field(1, self.config_update), field(2, self.signatures); }
 };
 
-// HashingAlgorithm and BatchTimeout.
+// Encodes any message whose only field is a string, such as HashingAlgorithm and BatchTimeout.
 struct TextValue {
   std::string text;
   static void fields(auto& self, auto&& field) { field(1, self.text); }
 };
 
-// BlockDataHashingStructure.
+// Encodes BlockDataHashingStructure.
 struct NumberValue {
   std::uint32_t number = 0;
   static void fields(auto& self, auto&& field) { field(1, self.number); }

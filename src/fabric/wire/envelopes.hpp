@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Hashes of blocks and transactions, and envelopes taken apart.
+// Hashes blocks and transactions, and decodes the nested messages of envelopes and proposals.
 #pragma once
 #include <initializer_list>
 
@@ -11,19 +11,19 @@ namespace hanse::fabric {
 
 Hash sha256_of(std::initializer_list<std::string_view> parts);
 Hash sha256_of_all(std::span<const std::string_view> parts);
-std::string digest_of(std::string_view bytes);  // SHA-256, as fields hold it
+std::string digest_of(std::string_view bytes);  // Returns the SHA-256 as 32 raw bytes.
 
 std::string tx_id_of(const SignatureHeader& header);
 std::string proposal_hash_of(const Header& header, std::string_view payload_without_transient);
 
-std::string der_of(const BlockHeader& header);  // what is hashed and signed
+std::string der_of(const BlockHeader& header);  // Returns the ASN.1 encoding that is hashed and signed.
 inline std::string hash_of(const BlockHeader& header) { return digest_of(der_of(header)); }
 std::string hash_of(const BlockData& data);
 
-// The data hash covers the envelopes end to end, so it fixes their borders only if each is in its one encoding.
+// The data hash covers the concatenated envelopes, so it fixes their boundaries only if each is canonically encoded.
 bool is_canonical_envelope(std::string_view bytes);
 
-// decode(), with Fabric's words before the cause.
+// Like decode(), but starts an error message with Fabric's "error unmarshalling NAME".
 template <class T>
 Result<T> unmarshal(std::string_view bytes, std::string_view name) {
   auto message = decode<T>(bytes);
@@ -31,7 +31,7 @@ Result<T> unmarshal(std::string_view bytes, std::string_view name) {
   return message;
 }
 
-// The error with `context` before it.
+// Returns the error with `context` prefixed to its message.
 std::unexpected<Error> within(std::string_view context, const Error& error);
 
 struct OpenedPayload {
@@ -53,16 +53,16 @@ struct OpenedProposal {
 };
 Result<OpenedProposal> open_proposal(SignedProposal proposal);
 
-// The payload of a transaction, for its client to sign.
+// Returns the payload of a transaction, which the client must sign. It contains no transient data.
 std::string transaction_payload(const OpenedProposal& proposal, EndorsedAction action);
 
-ChaincodeAction action_in(std::string_view envelope);  // of a transaction that was found valid
+ChaincodeAction action_in(std::string_view envelope);  // The transaction must have passed validation.
 
 Result<std::uint64_t> last_config_of(const Block& block);
 bool is_channel_id(std::string_view text);
 Timestamp timestamp_at(std::int64_t time_ms);
 
-std::string_view name_of(ValidationCode code);  // "MVCC_READ_CONFLICT"
+std::string_view name_of(ValidationCode code);  // Returns Fabric's name, such as "MVCC_READ_CONFLICT".
 std::string_view name_of(Status status);
 std::string name_of(HeaderType type);
 

@@ -45,7 +45,7 @@ struct ChaincodeSource {
   static void fields(auto& self, auto&& field) { field(1, self.unavailable), field(2, self.package_id); }
 };
 
-// To approve, check and commit.
+// The arguments for approving a definition, checking its commit readiness and committing it.
 struct DefinitionArgs {
   std::int64_t sequence = 0;
   std::string name, version, endorsement_plugin, validation_plugin, validation_parameter;
@@ -117,7 +117,7 @@ struct ChaincodeName {
   static void fields(auto& self, auto&& field) { field(1, self.name), field(2, self.version); }
 };
 
-// Also the answers of lscc.
+// Also encodes the responses of lscc.
 struct ChaincodeNames {
   std::vector<ChaincodeName> chaincodes;
   static void fields(auto& self, auto&& field) { field(1, self.chaincodes); }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Requests and answers of the gRPC services, and their paths.
+// The requests, responses and paths of the gRPC services.
 #pragma once
 #include "fabric/wire/transaction.hpp"
 
@@ -89,7 +89,7 @@ struct DeliverResponse {
   }
 };
 
-// Of Endorse and Evaluate.
+// The request of Endorse and of Evaluate.
 struct ProposalRequest {
   std::string tx_id, channel_id;
   SignedProposal proposal;
@@ -163,7 +163,7 @@ struct AnyMessage {
   static void fields(auto& self, auto&& field) { field(1, self.type_url), field(2, self.value); }
 };
 
-// google.rpc.Status
+// Encodes google.rpc.Status.
 struct RpcStatus {
   std::int32_t code = 0;
   std::string message;

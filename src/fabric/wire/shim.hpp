@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a peer and a chaincode say to each other.
+// The messages of the shim protocol between a peer and a chaincode.
 #pragma once
 #include "fabric/wire/transaction.hpp"
 
@@ -58,7 +58,7 @@ struct ShimAbilities {
   }
 };
 
-// Of every request that names one key, a query's text, or an iterator.
+// Encodes every request that names one key, query or iterator.
 struct KeyRequest {
   std::string key, collection;
   static void fields(auto& self, auto&& field) { field(1, self.key), field(2, self.collection); }
@@ -75,7 +75,7 @@ struct TextList {
   static void fields(auto& self, auto&& field) { field(1, self.items); }
 };
 
-// Also PutState and PutStateMetadata, which have no type.
+// Also encodes PutState and PutStateMetadata, which have no type.
 struct WriteRecord {
   std::string key, value, collection;
   std::optional<MetadataEntry> metadata;
@@ -96,7 +96,7 @@ struct MetadataEntries {
   static void fields(auto& self, auto&& field) { field(1, self.entries); }
 };
 
-// In an answer `size` is the count of what was fetched.
+// In a response, `size` is the number of records fetched.
 struct Page {
   std::int32_t size = 0;
   std::string bookmark;

@@ -29,7 +29,7 @@ enum class ValidationCode : std::uint8_t {
   invalid_other_reason = 255,
 };
 
-// Of a Response. From kRefused on it is not endorsed.
+// Values of Response::status. A response at or above kErrorThreshold is not endorsed.
 inline constexpr std::int32_t kOk = 200, kErrorThreshold = 400, kFailed = 500;
 
 // Returns true for the chaincodes that are built into every peer.
@@ -183,7 +183,7 @@ struct Version {
   static void fields(auto& self, auto&& field) { field(1, self.block), field(2, self.tx); }
 };
 
-// Of a collection the key is its SHA-256, here and in the next three.
+// In a collection, KeyRead, KeyWrite and MetadataWrite have the SHA-256 of the key.
 struct KeyRead {
   std::string key;
   std::optional<Version> version;

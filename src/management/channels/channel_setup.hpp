@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What makes a channel of the nodes in a folder, and puts a chaincode on it. For the sources of this module.
+// The steps that create a channel from the nodes in a directory and define a chaincode on it.
 #pragma once
 #include "management/channels/local_network.hpp"
 #include "fabric/config/genesis.hpp"
@@ -9,17 +9,18 @@ namespace hanse::fabric {
 
 inline constexpr const char* kDefaultChannel = "mychannel";
 
-// Errors: bad_config, where a channel could neither reach the organisation's nodes nor ever change it.
+// Returns `msp`. Fails with bad_config if a channel could not connect to the organisation's nodes or update its MSP.
 Result<FabricMspConfig> check_organisation(Result<FabricMspConfig> msp, const std::string& folder);
 Result<BftConsenter> consenter_of(const LocalNode& node, std::uint32_t id);
-Result<Block> genesis_of(const LocalNetwork& network, ChannelPlan plan);  // of all its peers and orderers
+// Returns the genesis block of a channel with all peers and orderers of the network.
+Result<Block> genesis_of(const LocalNetwork& network, ChannelPlan plan);
 
-// Answers for each node "joined" or "joins at its next start". Errors: what a node that runs has answered.
+// Returns "joined" or "joins at its next start" for each node. Fails if a running node rejects the block.
 Result<std::vector<std::string>> join_nodes(const LocalNetwork& network, const std::string& block);
 
 struct CreatedChannel {
   ConfigPtr config;
-  std::vector<std::string> outcomes;  // of join_nodes(); empty if the nodes were not to join
+  std::vector<std::string> outcomes;  // The result of join_nodes(). Empty if joining was not requested.
 };
 
 // Writes FOLDER/ID.block and joins all nodes if `joins`. After an interruption it continues with the same block, which
@@ -29,11 +30,11 @@ Result<CreatedChannel> create_channel(const LocalNetwork& network, const std::st
 
 struct ChaincodePlan {
   std::string channel_id = kDefaultChannel, name;
-  std::string package;     // to install; empty: none
-  std::string package_id;  // to approve
-  std::string policy;      // as people write one; empty: the channel's
+  std::string package;  // The bytes of the package to install, if any.
+  std::string package_id;  // The package id to approve.
+  std::string policy;  // A text for parse_policy(). If empty, the channel's policy applies.
   std::string collections_file;
-  std::string version;  // empty: the committed one where nothing else changes, else the sequence
+  std::string version;  // Defaults to the committed version if nothing else changes, else to the sequence.
   bool init_required = false;
 };
 

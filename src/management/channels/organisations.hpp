@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Fabric organisations for a chain on one machine, one a node, in the folders and under the names of Fabric's test
-// network, so that its samples find their keys.
+// Generates one Fabric organisation per node of a local chain. Directories and names follow Fabric's test network, so
+// that Fabric's samples find their keys.
 #pragma once
 #include <span>
 
@@ -10,7 +10,8 @@
 namespace hanse::fabric {
 
 struct NetworkPlan {
-  std::uint16_t first_port = 7050;  // node i has its orderer 2000 i above, then its peer, its chaincodes and osnadmin
+  // Node i uses four ports from first_port + 2000 * i: orderer, peer, chaincode and osnadmin.
+  std::uint16_t first_port = 7050;
   bool is_development = false;
 };
 

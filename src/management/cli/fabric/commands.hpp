@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Fabric's commands. The program's main joins them with the others.
+// Registers the Fabric commands. Their logic is in management/channels.
 #pragma once
 #include "management/cli/command.hpp"
 #include "management/cli/dev/dev.hpp"
 
 namespace hanse::fabric {
 
-void add_channel(cli::Commands& commands);    // new, join, update, list, prove
-void add_chaincode(cli::Commands& commands);  // run, deploy, invoke, query
-cli::DevExtension dev_extension();            // --fabric
+void add_channel(cli::Commands& commands);  // Adds channel new, join, update, list and prove.
+void add_chaincode(cli::Commands& commands);  // Adds chaincode run, deploy, invoke and query.
+cli::DevExtension dev_extension();  // Returns the --fabric option of `hanse dev`.
 
 }  // namespace hanse::fabric
