@@ -292,13 +292,15 @@ TEST_P(Crash, LosesNothingThatWasSyncedAndKeepsNothingHalf) { run_all(3); }
 bool takes_every_workload() { return std::getenv("HANSE_EVERY_WORKLOAD") != nullptr; }
 
 TEST_P(Crash, NorWithAes) {
-  if (!takes_every_workload() && GetParam() != logs_that_follow_one_another) GTEST_SKIP();
+  if (!takes_every_workload() && GetParam() != logs_that_follow_one_another)
+    GTEST_SKIP() << "too slow for every run: ./dev accept encryption runs this workload";
   cipher_ = encryption::Cipher::aes;
   run_all(6);
 }
 
 TEST_P(Crash, NorWithSm4) {
-  if (!takes_every_workload() && GetParam() != consensus_log_only) GTEST_SKIP();
+  if (!takes_every_workload() && GetParam() != consensus_log_only)
+    GTEST_SKIP() << "too slow for every run: ./dev accept encryption runs this workload";
   cipher_ = encryption::Cipher::sm4;
   run_all(6);
 }

@@ -211,8 +211,12 @@ TEST(HttpServer, ClosesAClientThatDoesNotReadItsAnswers) {
   Served served([](HttpRequest, HttpReply reply) { reply({.body = std::string(32u << 20, 'x')}); }, {.write_ms_max = 200});
   RawClient client(served.server->port());
   client.say(post("x"));
-  while (served.server->connection_count() == 0) std::this_thread::yield();
-  while (served.server->connection_count() != 0) std::this_thread::yield();
+  ASSERT_TRUE(client.hear("\r\n").starts_with("HTTP/1.1 200 "));
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(10);
+  while (served.server->connection_count() != 0 && std::chrono::steady_clock::now() < deadline)
+    std::this_thread::yield();
+  ASSERT_EQ(served.server->connection_count(), 0u);
+  EXPECT_LT(client.hear_all().size(), 32u << 20);
 }
 
 TEST(HttpServer, ClosesAClientThatDripsItsHead) {
