@@ -5,7 +5,7 @@
 // that has ten thousand. At each million: rate, and its ratio to the other's; p99, memory, disk, and how long a start takes.
 //   --millions 10 --nodes 1 --txs 50000 --rounds 3
 import { execFileSync } from 'node:child_process';
-import { Chain, now, option, rpc, until } from '../tests/accept/chain.mjs';
+import { Chain, now, option, rpc, until } from '../tests/e2e/harness/chain.mjs';
 import { bytesWritten, median, peakRssMiB, rssMiB, summary, table, total } from './figures.mjs';
 
 const millions = option('millions', 10), nodes = option('nodes', 1), txs = option('txs', 50_000), rounds = option('rounds', 3);

@@ -4,7 +4,7 @@
 // This build beside an earlier one, in turn: for each figure the ratio of the two, as the median of all rounds and the interval
 // in which it lies with 95 %. Above 1 this build takes more; of tx/s it makes more.
 //   --release 44a8218   --rounds 20   --txs 20000   --seconds 4   --only TEXT: the workloads whose names have it
-import { hanse, option } from '../tests/accept/chain.mjs';
+import { hanse, option } from '../tests/e2e/harness/chain.mjs';
 import { columns, inProcessOf, measureChain, releasedProgram, table, withInterval } from './figures.mjs';
 
 const [release, rounds, txs, seconds] = [option('release', '44a8218'), option('rounds', 20), option('txs', 20_000), option('seconds', 4)];

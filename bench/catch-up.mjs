@@ -5,7 +5,7 @@
 // such blocks.   --rounds 3 --txs 100000
 import { readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { Chain, now, option, until } from '../tests/accept/chain.mjs';
+import { Chain, now, option, until } from '../tests/e2e/harness/chain.mjs';
 import { summary, table } from './figures.mjs';
 
 const rounds = option('rounds', 3), txs = option('txs', 100_000);

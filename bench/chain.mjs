@@ -11,7 +11,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { cpus, loadavg } from 'node:os';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { hanse as program, option, root } from '../tests/accept/chain.mjs';
+import { hanse as program, option, root } from '../tests/e2e/harness/chain.mjs';
 import { columns, measureChain, summary, table } from './figures.mjs';
 
 if (option('form', 'air') !== 'air') {

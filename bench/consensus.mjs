@@ -6,7 +6,7 @@
 // those that work; in one row they get only what these leave.
 //   --only raft|rpbft   --rounds 6   --txs 20000   --seconds 4
 import { execFileSync } from 'node:child_process';
-import { Chain, option, rpc, until } from '../tests/accept/chain.mjs';
+import { Chain, option, rpc, until } from '../tests/e2e/harness/chain.mjs';
 import { median, table, withInterval } from './figures.mjs';
 
 const [rounds, txs, seconds] = [option('rounds', 6), option('txs', 20_000), option('seconds', 4)];

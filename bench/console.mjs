@@ -7,7 +7,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { now, option, sleep, until } from '../tests/accept/chain.mjs';
+import { now, option, sleep, until } from '../tests/e2e/harness/chain.mjs';
 import { go, withBrowser } from '../tests/console/browser.mjs';
 import { api, ask, withChain } from '../tests/console/nodes.mjs';
 import { median, summary, table } from './figures.mjs';

@@ -5,8 +5,8 @@
 // one thread each, in turn. Then transfers and ERC-20 transfers, which are too light to send away, with executors and without.
 //   --executors 2: the curve goes up to so many   --check once|twice   --rounds 20   --heavy 300   --txs 50000   --only heavy|light
 import { join } from 'node:path';
-import { assert, Chain, ethers, now, option, post, rpc, sleep, until } from '../tests/accept/chain.mjs';
-import { deployHeavy, editFile, metric, signHeavy } from '../tests/accept/site/heavy.mjs';
+import { assert, Chain, ethers, now, option, post, rpc, sleep, until } from '../tests/e2e/harness/chain.mjs';
+import { deployHeavy, editFile, metric, signHeavy } from '../tests/e2e/harness/site/heavy.mjs';
 import { median, table, withInterval } from './figures.mjs';
 
 const [most, rounds, count, txs] = [option('executors', 2), option('rounds', 20), option('heavy', 300), option('txs', 50_000)];

@@ -4,7 +4,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Chain, root } from '../tests/accept/chain.mjs';
+import { Chain, root } from '../tests/e2e/harness/chain.mjs';
 
 const status = (pid, key) => Number(readFileSync(`/proc/${pid}/status`, 'utf8').match(new RegExp(`^${key}:\\s+(\\d+)`, 'm'))[1]);
 export const rssMiB = pid => status(pid, 'VmRSS') / 1024;

@@ -3,7 +3,7 @@
 // Four sites of another form beside four Air nodes, in turn: the CPU of all processes a transaction, and the latency at
 // 100 tx/s. Medians of all rounds, with the interval in which they lie with 95 %.
 //   --form pro   --rounds 10   --txs 40000   --seconds 4
-import { option } from '../tests/accept/chain.mjs';
+import { option } from '../tests/e2e/harness/chain.mjs';
 import { measureChain, median, table, withInterval } from './figures.mjs';
 
 const [form, rounds, txs, seconds] = [option('form', 'pro'), option('rounds', 10), option('txs', 40_000), option('seconds', 4)];

@@ -5,7 +5,7 @@
 // what is taken waits, how much is refused. The load generator shares the cores; its CPU is reported apart.
 //   --rounds 5 --txs 150000 --times 3
 import { cpus } from 'node:os';
-import { Chain, option } from '../tests/accept/chain.mjs';
+import { Chain, option } from '../tests/e2e/harness/chain.mjs';
 import { median, peakRssMiB, summary, table } from './figures.mjs';
 
 const rounds = option('rounds', 5), txs = option('txs', 150_000), times = option('times', 3);

@@ -3,7 +3,7 @@
 // Copyright the Hanse authors
 // What a transaction costs one node, by the way in which its client sends it; all ways in turn.
 //   --rounds 3   --txs 30000
-import { Chain, option } from '../tests/accept/chain.mjs';
+import { Chain, option } from '../tests/e2e/harness/chain.mjs';
 import { summary, table } from './figures.mjs';
 
 const [rounds, txs] = [option('rounds', 3), option('txs', 30_000)];

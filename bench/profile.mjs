@@ -6,7 +6,7 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Chain, hanse, option, root, rpc, until } from '../tests/accept/chain.mjs';
+import { Chain, hanse, option, root, rpc, until } from '../tests/e2e/harness/chain.mjs';
 import { table } from './figures.mjs';
 
 const nodes = option('nodes', 4), seconds = option('seconds', 5), load = option('load', 'erc20'), out = option('out', join(root, 'build/profile.svg'));

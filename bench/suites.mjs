@@ -7,7 +7,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Chain, option } from '../tests/accept/chain.mjs';
+import { Chain, option } from '../tests/e2e/harness/chain.mjs';
 import { summary, table, withInterval } from './figures.mjs';
 
 const rounds = option('rounds', 20), txs = option('txs', 20_000);

@@ -5,7 +5,7 @@
 // cannot be shared out bounds the node on any number of cores. Then what a node of four takes while nothing happens.
 //   --release 44a8218   --rounds 6   --txs 60000
 import { readdirSync, readFileSync } from 'node:fs';
-import { Chain, hanse, now, option, sleep } from '../tests/accept/chain.mjs';
+import { Chain, hanse, now, option, sleep } from '../tests/e2e/harness/chain.mjs';
 import { inProcessOf, median, releasedProgram, table, total, withInterval } from './figures.mjs';
 
 const [release, rounds, txs] = [option('release', '44a8218'), option('rounds', 6), option('txs', 60_000)];

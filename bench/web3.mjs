@@ -9,8 +9,8 @@ import { appendFileSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFil
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { accounts, ethers, hanse, option, root, rpc, until } from '../tests/accept/chain.mjs';
-import { compiled } from '../tests/web3/contracts.mjs';
+import { accounts, ethers, hanse, option, root, rpc, until } from '../tests/e2e/harness/chain.mjs';
+import { compiled } from '../tests/conformance/ethereum/web3/contracts.mjs';
 import { summary, table } from './figures.mjs';
 
 const rounds = option('rounds', 5),

@@ -34,8 +34,8 @@ if(EXISTS ${CMAKE_SOURCE_DIR}/sim/hanse_sim_main.cpp)
   target_link_libraries(hanse-sim PRIVATE channel_world module_sim $<$<CONFIG:Release>:PkgConfig::jemalloc>)
   set_target_properties(hanse-sim PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 endif()
-add_executable(hanse-statetest tests/state/hanse_statetest_main.cpp tests/state/case.cpp tests/state/run_file.cpp
-               tests/state/trace_lines.cpp)
+add_executable(hanse-statetest tests/conformance/ethereum/state/hanse_statetest_main.cpp tests/conformance/ethereum/state/case.cpp tests/conformance/ethereum/state/run_file.cpp
+               tests/conformance/ethereum/state/trace_lines.cpp)
 target_link_libraries(hanse-statetest PRIVATE module_computing_tracing module_computing_vm module_storage_commitment CLI11::CLI11 nlohmann_json::nlohmann_json)
 set_target_properties(hanse-statetest PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 
@@ -54,7 +54,7 @@ add_dependencies(keys_test test-device)
 add_dependencies(node_group_test test-device)
 
 # They read options and call: half of their compilation would be to optimise the templates of CLI11.
-set_source_files_properties(sim/hanse_sim_main.cpp tests/state/hanse_statetest_main.cpp
+set_source_files_properties(sim/hanse_sim_main.cpp tests/conformance/ethereum/state/hanse_statetest_main.cpp
                             src/program/hanse_main.cpp PROPERTIES COMPILE_OPTIONS -O1)
 
 # What a script can check of the project itself.
@@ -63,7 +63,7 @@ add_test(NAME tools/tidy COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools
 add_test(NAME tools COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/tools_test)
 
 # Fabric's messages in src/fabric/wire, compared with the published ones.
-add_test(NAME fabric/wire/descriptors COMMAND ${CMAKE_SOURCE_DIR}/tests/fabric/descriptors.mjs)
+add_test(NAME fabric/wire/descriptors COMMAND ${CMAKE_SOURCE_DIR}/tests/conformance/fabric/descriptors.mjs)
 set_tests_properties(fabric/wire/descriptors PROPERTIES RESOURCE_LOCK chains)   # system/fabric installs the same packages
 
 # Every test of the façades once more, with the codec of a site between them and the node.
@@ -107,14 +107,14 @@ endif()
 set_tests_properties(storage/ledger PROPERTIES COST 1000)   # the longest begins first, beside the others
 
 # Without the archive of tests it says so and passes.
-add_test(NAME system/statetests COMMAND ${CMAKE_SOURCE_DIR}/tests/accept/statetests.mjs --sample)
+add_test(NAME system/statetests COMMAND ${CMAKE_SOURCE_DIR}/tests/e2e/statetests.mjs --sample)
 set_tests_properties(system/statetests PROPERTIES ENVIRONMENT HANSE_STATETEST=$<TARGET_FILE:hanse-statetest> TIMEOUT 1200)
 
 # Short whole-system runs: real processes, a real client. The long ones are `./dev accept NAME`. Their bounds on time are
 # for people with a quiet machine; here they only catch what hangs, so one runs beside unit tests.
 if(TARGET hanse)
   function(hanse_acceptance_test name)
-    add_test(NAME system/${name} COMMAND ${CMAKE_SOURCE_DIR}/tests/accept/${name}.mjs ${ARGN})
+    add_test(NAME system/${name} COMMAND ${CMAKE_SOURCE_DIR}/tests/e2e/${name}.mjs ${ARGN})
     set_tests_properties(system/${name} PROPERTIES ENVIRONMENT HANSE=$<TARGET_FILE:hanse> RESOURCE_LOCK chains TIMEOUT 600 SKIP_RETURN_CODE 77)
   endfunction()
   hanse_acceptance_test(crash --rounds 3 --start-up-ms 60000)

@@ -7,7 +7,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import http from 'node:http';
 import https from 'node:https';
 import { join } from 'node:path';
-import { setKey, until } from '../accept/chain.mjs';
+import { setKey, until } from '../e2e/harness/chain.mjs';
 import { go, look, press, see, type, withBrowser } from './browser.mjs';
 import { api, ask, saved, scratch, shell, utf16, withChain } from './nodes.mjs';
 

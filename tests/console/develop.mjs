@@ -3,7 +3,7 @@
 // A developer's first minutes on `hanse dev`, and the same again by the commands that the page shows.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { now, option, rpc } from '../accept/chain.mjs';
+import { now, option, rpc } from '../e2e/harness/chain.mjs';
 import { go, look, press, search, see, shownFor, type, withBrowser } from './browser.mjs';
 import { api, saved, shell, utf16, webPackage, withDev } from './nodes.mjs';
 

@@ -4,7 +4,7 @@
 // in forms, links and commands; and the links of wallets. Nobody has coins at first, and the two governors never get any.
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { accounts, ethers, rpc } from '../accept/chain.mjs';
+import { accounts, ethers, rpc } from '../e2e/harness/chain.mjs';
 import { choose, go, look, press, search, see, type, withBrowser } from './browser.mjs';
 import { ask, shell, withChain } from './nodes.mjs';
 

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { accounts, rpc, until } from '../accept/chain.mjs';
+import { accounts, rpc, until } from '../e2e/harness/chain.mjs';
 import { choose, go, press, see, shownFor, withBrowser } from './browser.mjs';
 import { api, ask, shell, walletAt, withChain } from './nodes.mjs';
 

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Values of every ABI type through the forms; what strangers wrote stays text; large things are shown a page at a time.
 import assert from 'node:assert/strict';
-import { accounts, ethers, rpc, transfer } from '../accept/chain.mjs';
+import { accounts, ethers, rpc, transfer } from '../e2e/harness/chain.mjs';
 import { choose, go, press, search, see, shownFor, type, withBrowser } from './browser.mjs';
 import { api, compile, deploy, saved, shell, utf16, walletAt, withDev } from './nodes.mjs';
 

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accounts, ethers, freePorts, until } from '../accept/chain.mjs';
+import { accounts, ethers, freePorts, until } from '../e2e/harness/chain.mjs';
 import { choose, go, look, press, search, see, shownFor, type, withBrowser } from './browser.mjs';
 import { api, saved, scratch, shell, utf16, walletAt, withChain, withProgram } from './nodes.mjs';
 

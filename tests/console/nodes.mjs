@@ -9,7 +9,7 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { accounts, Chain, ethers, freePorts, hanse, now, root } from '../accept/chain.mjs';
+import { accounts, Chain, ethers, freePorts, hanse, now, root } from '../e2e/harness/chain.mjs';
 
 // Where commands run, as `hanse`.
 export const scratch = mkdtempSync(join(tmpdir(), 'hanse-console-'));

@@ -8,7 +8,7 @@ import { cpSync, mkdirSync, rmSync, statfsSync } from 'node:fs';
 import { createServer as createHttpServer } from 'node:http';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { ethers, rpc, until } from '../accept/chain.mjs';
+import { ethers, rpc, until } from '../e2e/harness/chain.mjs';
 import { choose, go, look, press, search, see, shownFor, type, withBrowser } from './browser.mjs';
 import { api, compile, deploy, scratch, shell, walletAt, withChain } from './nodes.mjs';
 

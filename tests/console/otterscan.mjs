@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // The calls of Otterscan, as its book describes them ("ots namespace spec"), and the lists of the index behind them.
 import assert from 'node:assert/strict';
-import { accounts, ethers, rpc, transfer } from '../accept/chain.mjs';
+import { accounts, ethers, rpc, transfer } from '../e2e/harness/chain.mjs';
 import { api, compile, deploy, walletAt, withDev } from './nodes.mjs';
 
 const SOURCE = `contract Child { constructor() payable {} function peek() external pure returns (uint256) { return 7; } }

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // The page Privacy: both examples run to their end, and the chain holds what the page says and no secret before its time.
 import assert from 'node:assert/strict';
-import { ethers, rpc } from '../accept/chain.mjs';
+import { ethers, rpc } from '../e2e/harness/chain.mjs';
 import { go, look, press, see, type, withBrowser } from './browser.mjs';
 import { withDev } from './nodes.mjs';
 

@@ -44,11 +44,11 @@ function importsByFullNameBecomeRelative() {
 }
 
 function versionsAreThoseThatTheChainIsTestedWith() {
-  const { dependencies } = JSON.parse(read(new URL('../web3/package.json', import.meta.url)));
+  const { dependencies } = JSON.parse(read(new URL('../conformance/ethereum/web3/package.json', import.meta.url)));
   const { devDependencies } = JSON.parse(hardhatProject(plain)['package.json']);
   for (const [name, version] of Object.entries(devDependencies)) assert.equal(version, dependencies[name], name);
   const sdkVersion = pom => /fisco-bcos-java-sdk<\/artifactId>\s*<version>(.+)</.exec(pom)[1];
-  assert.equal(sdkVersion(mavenProject(plain)['pom.xml']), sdkVersion(read(new URL('../fisco/pom.xml', import.meta.url))));
+  assert.equal(sdkVersion(mavenProject(plain)['pom.xml']), sdkVersion(read(new URL('../conformance/fisco/pom.xml', import.meta.url))));
 }
 
 function textStaysText() {

@@ -3,7 +3,7 @@
 // The page Proofs: one of this group without a genesis, and those of the vectors against a given one.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accounts, root } from '../accept/chain.mjs';
+import { accounts, root } from '../e2e/harness/chain.mjs';
 import { look, see, type, withBrowser } from './browser.mjs';
 import { saved, utf16, walletAt, withChain } from './nodes.mjs';
 

@@ -9,7 +9,7 @@ import { createServer as createHttpServer } from 'node:http';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { TLSSocket } from 'node:tls';
-import { until } from '../accept/chain.mjs';
+import { until } from '../e2e/harness/chain.mjs';
 import { api, scratch, shell, withDev } from './nodes.mjs';
 
 const SECRET = 'SEC-of-the-robot', certificate = join(scratch, 'relay.pem');

@@ -7,7 +7,7 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
-import { accounts, transfer, until } from '../accept/chain.mjs';
+import { accounts, transfer, until } from '../e2e/harness/chain.mjs';
 import { api, ask, compile, deploy, walletAt, withChain } from './nodes.mjs';
 
 const SOURCE = 'contract Bell { event Rung(address indexed by); function ring() external { emit Rung(msg.sender); } function crack() external pure { revert("no"); } }';

@@ -7,7 +7,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePorts, hanse, root, rpc, until } from '../accept/chain.mjs';
+import { freePorts, hanse, root, rpc, until } from '../e2e/harness/chain.mjs';
 import { webPackage } from './nodes.mjs';
 import { connect } from './templates/chain.mjs';
 import * as finance from './templates/finance.mjs';

@@ -4,7 +4,7 @@
 // killed in the middle; at the end all four nodes must tell the same. Exit code 0 only if everything holds.
 import { readFileSync } from "node:fs";
 import { Contract, ContractFactory, Interface, JsonRpcProvider, Transaction, keccak256 } from "ethers";
-import { Chain, accounts, sleep } from "../accept/chain.mjs";
+import { Chain, accounts, sleep } from "../e2e/harness/chain.mjs";
 import { longestGapAfter, percentile, sendAll } from "./load.mjs";
 import { compileToken } from "./token.mjs";
 

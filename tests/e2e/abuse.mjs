@@ -6,7 +6,7 @@
 import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { randomBytes } from 'node:crypto';
-const { accept, accounts, assert, post, rpc, transfer, until } = await import('./chain.mjs');
+const { accept, accounts, assert, post, rpc, transfer, until } = await import('./harness/chain.mjs');
 
 const rss = pid => Number(readFileSync(`/proc/${pid}/status`, 'utf8').match(/VmRSS:\s+(\d+)/)[1]) / 1024;
 

@@ -9,7 +9,7 @@ import { readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { Agent, request } from 'node:http';
 import { connect } from 'node:net';
 import { join } from 'node:path';
-const { accept, accounts, assert, ethers, rpc, setKey, sleep, transfer, until } = await import('./chain.mjs');
+const { accept, accounts, assert, ethers, rpc, setKey, sleep, transfer, until } = await import('./harness/chain.mjs');
 const { signNative } = await import('./history/native.mjs');
 
 const curveOrder = 0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141n;

@@ -10,7 +10,7 @@ import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { cpSync, readFileSync, readdirSync, renameSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-const { accept, accounts, assert, freePorts, hanse, option, rpc, setKey, sleep, until } = await import('./chain.mjs');
+const { accept, accounts, assert, freePorts, hanse, option, rpc, setKey, sleep, until } = await import('./harness/chain.mjs');
 
 const logs = '0x600760286000a1';  // init code that logs one topic and 40 bytes
 const heavyBytes = 100_000, heavyCount = option('heavy', 12);

@@ -12,7 +12,7 @@ import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { ask } from '../released/answers.mjs';
 import { goOn } from '../released/go_on.mjs';
-import { accept, assert, hanse, now, option, root, rpc, until } from './chain.mjs';
+import { accept, assert, hanse, now, option, root, rpc, until } from './harness/chain.mjs';
 
 const built = join(root, 'build/arm64'), packages = join(root, 'build/packages/arm64');
 const modules = ['base', 'crypto', 'codec', 'protocol', 'storage/kv'];

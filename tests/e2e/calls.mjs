@@ -9,7 +9,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { accept, accounts, ethers, freePorts, hanse, rpc, until } from './chain.mjs';
+import { accept, accounts, ethers, freePorts, hanse, rpc, until } from './harness/chain.mjs';
 
 const [admin, user, frozen] = accounts;
 const hex = ethers.toQuantity;

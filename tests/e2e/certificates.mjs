@@ -7,8 +7,8 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { connectTls, served } from './tls-client.mjs';
-const { accept, accounts, assert, ethers, hanse, option, rpc, sleep, transfer, until } = await import('./chain.mjs');
+import { connectTls, served } from './harness/tls-client.mjs';
+const { accept, accounts, assert, ethers, hanse, option, rpc, sleep, transfer, until } = await import('./harness/chain.mjs');
 
 const run = (program, ...args) => {
   const { status, stdout, stderr, error } = spawnSync(program, args, { encoding: 'utf8', timeout: 60_000 });

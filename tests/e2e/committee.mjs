@@ -7,7 +7,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { openStored, startInStep } from '../released/stored_chain.mjs';
-import { accept, assert, root, rpc, until } from './chain.mjs';
+import { accept, assert, root, rpc, until } from './harness/chain.mjs';
 
 const auth = '0x0000000000000000000000000000000000001005', config = '0x0000000000000000000000000000000000001000';
 

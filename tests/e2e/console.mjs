@@ -6,7 +6,7 @@
 //   --shots FOLDER          a picture of every page, in both languages
 //   --wait-ms 60000         for anything to appear
 //   --first-block-ms 2000   from starting `hanse dev` to its first block on the screen
-import { option } from './chain.mjs';
+import { option } from './harness/chain.mjs';
 
 for (const stage of option('stages', 'develop,hostile,keys,operate,receivers,fees,access,forms,schemas,proofs,privacy,otterscan').split(',')) {
   const { run } = await import(`../console/${stage}.mjs`);

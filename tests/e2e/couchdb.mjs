@@ -6,7 +6,7 @@
 // COUCHDB_PREFIX names a conda environment with CouchDB. The default is the one that ./dev installs.
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
-import { option } from './chain.mjs';
+import { option } from './harness/chain.mjs';
 import { Generator } from './couchdb/generate.mjs';
 import { CouchDb, isInstalled } from './couchdb/server.mjs';
 import { acceptChannel, load } from './fabric/channel.mjs';

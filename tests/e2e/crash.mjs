@@ -6,7 +6,7 @@
 // seconds. At the end every block is read: each acknowledged transaction ran once, and the balance says so too.
 //   --rounds 50   --start-up-ms 2000 (raise it on a machine that does other work)
 import { once } from 'node:events';
-const { accept, accounts, assert, now, option, post, rpc, sleep, transfer, until } = await import('./chain.mjs');
+const { accept, accounts, assert, now, option, post, rpc, sleep, transfer, until } = await import('./harness/chain.mjs');
 
 const rounds = option('rounds', 50);
 const receiver = accounts[9].address;

@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Random programs and random sequences of transactions, on Hanse and on anvil: every difference is shown with what repeats it.
-import { accept, accounts, assert, option } from './chain.mjs';
-import { Ground } from '../web3/differential/ground.mjs';
-import { Peer, startAnvil } from '../web3/differential/peers.mjs';
-import { comparePrograms, perTransaction } from '../web3/differential/programs.mjs';
-import { compareSequences } from '../web3/differential/sequences.mjs';
-import { Account } from '../web3/differential/signing.mjs';
+import { accept, accounts, assert, option } from './harness/chain.mjs';
+import { Ground } from '../conformance/ethereum/web3/differential/ground.mjs';
+import { Peer, startAnvil } from '../conformance/ethereum/web3/differential/peers.mjs';
+import { comparePrograms, perTransaction } from '../conformance/ethereum/web3/differential/programs.mjs';
+import { compareSequences } from '../conformance/ethereum/web3/differential/sequences.mjs';
+import { Account } from '../conformance/ethereum/web3/differential/signing.mjs';
 
 const seed = option('seed', 1), from = option('from', 0), programs = option('programs', 100_000), sequences = option('sequences', 20_000), shownMax = 10;
 

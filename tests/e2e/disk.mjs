@@ -9,7 +9,7 @@ import { closeSync, openSync, readFileSync, readdirSync, readSync, rmSync, statS
 import { availableParallelism } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-const { accept, accounts, assert, hanse, now, option, rpc, transfer, until } = await import('./chain.mjs');
+const { accept, accounts, assert, hanse, now, option, rpc, transfer, until } = await import('./harness/chain.mjs');
 
 const every = Array.from({ length: 4 }, (_, i) => i);
 const data = (chain, i) => join(chain.dir, `node${i}/groups/group0/data`);

@@ -5,7 +5,7 @@
 // nodes (a leader's own client waits three delays, another node's four). Needs root and TUN devices, and is left out, with a
 // line, where they are not to be had.   --delay-ms 50 --txs 100 --rate 5
 import { execFileSync } from 'node:child_process';
-const { accept, assert, hanse, option } = await import('./chain.mjs');
+const { accept, assert, hanse, option } = await import('./harness/chain.mjs');
 const { World, canMakeNetworks } = await import('./history/world.mjs');
 
 if (!canMakeNetworks()) {

@@ -14,7 +14,7 @@ import { once } from 'node:events';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-const { Client, accept, accounts, assert, hanse, option, rpc, setKey, sleep, until } = await import('./chain.mjs');
+const { Client, accept, accounts, assert, hanse, option, rpc, setKey, sleep, until } = await import('./harness/chain.mjs');
 const { startVault } = await import('./encryption/vault.mjs');
 
 const quick = option('quick', 0), outside = mkdtempSync(join(tmpdir(), 'hanse-keys-'));

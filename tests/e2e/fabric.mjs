@@ -3,7 +3,7 @@
 // Copyright the Hanse authors
 // Fabric's clients and chaincodes against peers and orderers. Each stage is a file in fabric/.
 //   --stages facts,…  --skip upgrade,…
-import { option } from './chain.mjs';
+import { option } from './harness/chain.mjs';
 
 const skipped = option('skip', '').split(',');
 const stages = option('stages', 'facts,replay,developer,queries,administrator,abuse,faults,operator,roles,renewal,stored,proofs,console,'

@@ -4,7 +4,7 @@
 // The leader is killed, stopped (SIGSTOP), or cut off (its packets dropped): commits go on within 600 ms. The cut-off part needs
 // root and iptables and is left out, with a line, where they are not to be had.   --rounds 3 --nodes 4
 import { execFileSync } from 'node:child_process';
-const { accept, accounts, assert, now, option, rpc, sleep, transfer, until } = await import('./chain.mjs');
+const { accept, accounts, assert, now, option, rpc, sleep, transfer, until } = await import('./harness/chain.mjs');
 
 // One sender that always has a transaction waiting at a healthy node; the gap is between two receipts around the fault.
 async function gapAround(chain, healthy, fault) {

@@ -3,8 +3,8 @@
 // Copyright the Hanse authors
 // A client of FISCO BCOS's SDK hears every event once and in order while leaders are killed and its connections break.
 //   --events 10000 --seconds 300   how many, over which time    --pause-ms 8000   between a node's return and the next kill
-import { build, runJava } from '../fisco/sdk.mjs';
-const { accept, assert, option, sleep, until } = await import('./chain.mjs');
+import { build, runJava } from '../conformance/fisco/sdk.mjs';
+const { accept, assert, option, sleep, until } = await import('./harness/chain.mjs');
 
 const events = option('events', 10_000), seconds = option('seconds', 300);
 const missing = build();

@@ -1,15 +1,15 @@
 #!/usr/bin/env node
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The unmodified SDK of FISCO BCOS against a chain of four, from Java and through its C API (tests/fisco). It has its default TLS
+// The unmodified SDK of FISCO BCOS against a chain of four, from Java and through its C API (tests/conformance/fisco). It has its default TLS
 // settings and the certificates that `hanse chain new` wrote.
-//   --java getters,tables     only these areas of tests/fisco/java/hanse/Main.java
-//   --c events,messages       only these areas of tests/fisco/c/main.py
+//   --java getters,tables     only these areas of tests/conformance/fisco/java/hanse/Main.java
+//   --c events,messages       only these areas of tests/conformance/fisco/c/main.py
 //   --tlcp                    with useSMCrypto = "true", against ports that take nothing but TLCP and, from this machine, plain HTTP
 //   --sm                      group0 has the SM suite too, so that all areas run with SM2 and SM3
 //   --sample                  those that take least; left out, with a line that says so, where there is no Java
-import { build, runC, runJava } from '../fisco/sdk.mjs';
-const { accept, assert, option, until } = await import('./chain.mjs');
+import { build, runC, runJava } from '../conformance/fisco/sdk.mjs';
+const { accept, assert, option, until } = await import('./harness/chain.mjs');
 
 const sample = process.argv.includes('--sample');
 const missing = build();

@@ -4,8 +4,8 @@
 // A chain as `hanse chain new` makes it, which its committee governs: a stranger changes nothing, three of four owners
 // decide, also on several changes at once and through people who sign for them, and members come and go by the usual commands
 // where the governance keys are at hand. FISCO BCOS's SDK, where there is Java, governs it as well.
-import { build, runJava } from '../fisco/sdk.mjs';
-const { ethers, accept, assert, rpc, until } = await import('./chain.mjs');
+import { build, runJava } from '../conformance/fisco/sdk.mjs';
+const { ethers, accept, assert, rpc, until } = await import('./harness/chain.mjs');
 
 const consensus = '0x0000000000000000000000000000000000001003';
 const notAuthorised = ethers.toBeHex(ethers.toTwos(-50000n, 256), 32);

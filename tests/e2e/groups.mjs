@@ -6,7 +6,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeFileSync } from 'node:fs';
-const { accept, accounts, assert, rpc, transfer, until } = await import('./chain.mjs');
+const { accept, accounts, assert, rpc, transfer, until } = await import('./harness/chain.mjs');
 
 // A contract that stores one number: PUSH1 0 CALLDATALOAD PUSH1 0 SSTORE STOP, behind five bytes that return it.
 const initCode = '0x6006600c60003960066000f3' + '600035600055';

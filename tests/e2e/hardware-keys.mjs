@@ -11,7 +11,7 @@ import { once } from 'node:events';
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { accept, assert, freePorts, hanse, option, rpc, until } from './chain.mjs';
+import { accept, assert, freePorts, hanse, option, rpc, until } from './harness/chain.mjs';
 
 const PIN = 'pin-of-4711', WAIT_MS = 60_000, quick = process.argv.includes('--quick');
 const IDENTITY = `0x${'4'.padStart(40, '0')}`;  // a built-in contract that takes any call

@@ -5,7 +5,7 @@
 // on, and reads and calls are answered.   --count 12   --gas 3000000000   --seconds 600: it watches no longer
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-const { accept, accounts, assert, ethers, now, option, post, rpc, setKey, sleep, transfer } = await import('./chain.mjs');
+const { accept, accounts, assert, ethers, now, option, post, rpc, setKey, sleep, transfer } = await import('./harness/chain.mjs');
 const { signNative } = await import('./history/native.mjs');
 
 const burner = '0x635b6000566000526004601cf3';   // init code of the endless loop JUMPDEST PUSH1 0 JUMP

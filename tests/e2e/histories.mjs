@@ -8,7 +8,7 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-const { Chain, accounts, now, option, transfer, until } = await import('./chain.mjs');
+const { Chain, accounts, now, option, transfer, until } = await import('./harness/chain.mjs');
 const { check, History } = await import('./history/checker.mjs');
 const { counterOf } = await import('./history/counter.mjs');
 const { planOf } = await import('./history/faults.mjs');

@@ -5,9 +5,9 @@
 // --stride N tries every Nth call.   --syscalls rename,unlink,kill   --stages forms,services,nodes,groups,standby,pair
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accept, assert, option } from './chain.mjs';
-import { requireStrace, runInterrupted } from './interrupt.mjs';
-import { Pair, attempt, expectOutput } from './site/pair.mjs';
+import { accept, assert, option } from './harness/chain.mjs';
+import { requireStrace, runInterrupted } from './harness/interrupt.mjs';
+import { Pair, attempt, expectOutput } from './harness/site/pair.mjs';
 
 const stride = option('stride', 1);
 const syscalls = option('syscalls', 'rename,unlink,kill').split(',');

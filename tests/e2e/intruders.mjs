@@ -6,7 +6,7 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-const { Chain, accept, accounts, assert, hanse, rpc, setKey, sleep, transfer, until } = await import('./chain.mjs');
+const { Chain, accept, accounts, assert, hanse, rpc, setKey, sleep, transfer, until } = await import('./harness/chain.mjs');
 
 const edit = (file, change) => writeFileSync(file, change(readFileSync(file, 'utf8')));
 

@@ -3,7 +3,7 @@
 // Copyright the Hanse authors
 // 100 tx/s offered, loopback, durable: latency p50 at most 15 ms. CPU of all four nodes at most 400 µs per committed signed
 // ERC-20 transfer under load.   --seconds 20
-const { accept, assert, option } = await import('./chain.mjs');
+const { accept, assert, option } = await import('./harness/chain.mjs');
 
 await accept('latency', {}, async chain => {
   chain.start();

@@ -12,7 +12,7 @@ import { readFileSync, readdirSync, readlinkSync, renameSync, rmSync, writeFileS
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-const { Client, accept, accounts, assert, hanse, now, option, root, rpc, sleep, until } = await import('./chain.mjs');
+const { Client, accept, accounts, assert, hanse, now, option, root, rpc, sleep, until } = await import('./harness/chain.mjs');
 
 const Socket = createRequire(join(root, 'tests/demo/package.json'))('ws');
 const PATIENCE_MS = 60_000, older = option('older', '');

@@ -9,7 +9,7 @@ import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
-import { accept, accounts, assert, ethers, hanse, post, rpc } from './chain.mjs';
+import { accept, accounts, assert, ethers, hanse, post, rpc } from './harness/chain.mjs';
 
 const { compileToken } = await import('../demo/token.mjs'); // after chain.mjs has installed solc
 const { abi, bytecode } = compileToken();

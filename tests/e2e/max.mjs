@@ -7,11 +7,11 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accept, accounts, assert, ethers, freePorts, hanse, now, option, rpc, setKey, sleep, transfer, until } from './chain.mjs';
+import { accept, accounts, assert, ethers, freePorts, hanse, now, option, rpc, setKey, sleep, transfer, until } from './harness/chain.mjs';
 import { generator } from './history/faults.mjs';
-import { urlOf } from './site/clients.mjs';
-import { allReady, faults, page, pidOf } from './site/faults.mjs';
-import { deployHeavy, editFile, metric, signHeavy } from './site/heavy.mjs';
+import { urlOf } from './harness/site/clients.mjs';
+import { allReady, faults, page, pidOf } from './harness/site/faults.mjs';
+import { deployHeavy, editFile, metric, signHeavy } from './harness/site/heavy.mjs';
 
 const folderOf = (chain, i) => join(chain.dir, `node${i}`);
 const siteOf = (chain, i) => Object.fromEntries(chain.processes(folderOf(chain, i)).map(one => [one.role === 'node' ? 'node' : one.name, one]));

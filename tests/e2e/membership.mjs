@@ -5,8 +5,8 @@
 // node that led when it all began is removed. Clients of the others, among them FISCO BCOS's SDK where there is Java, send one
 // transaction after another all the while and notice nothing.
 //   --blocks 10000 --gap-ms 5000
-import { build, runJavaAgain } from '../fisco/sdk.mjs';
-const { accept, accounts, assert, Client, now, option, rpc, until } = await import('./chain.mjs');
+import { build, runJavaAgain } from '../conformance/fisco/sdk.mjs';
+const { accept, accounts, assert, Client, now, option, rpc, until } = await import('./harness/chain.mjs');
 
 const isRaft = option('consensus', 'pbft') === 'raft';
 

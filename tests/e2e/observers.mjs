@@ -4,7 +4,7 @@
 // What sealers send to observers for each transaction, first to a few and then to many; all of these keep up.
 //   --few 4 --many 40 --txs 4000 --rate 400
 import { execFileSync } from 'node:child_process';
-const { accept, assert, option, rpc, sleep, until } = await import('./chain.mjs');
+const { accept, assert, option, rpc, sleep, until } = await import('./harness/chain.mjs');
 
 const few = option('few', 4), many = option('many', 40), txs = option('txs', 4000), rate = option('rate', 400);
 const kSealers = 4;

@@ -7,7 +7,7 @@
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-const { accept, accounts, assert, freePorts, hanse, option, rpc, transfer, until } = await import('./chain.mjs');
+const { accept, accounts, assert, freePorts, hanse, option, rpc, transfer, until } = await import('./harness/chain.mjs');
 
 const folder = (chain, i) => join(chain.dir, `node${i}`), group = (chain, i) => join(folder(chain, i), 'groups/group0');
 const log = (chain, i) => readFileSync(join(folder(chain, i), 'log/node.log'), 'utf8');

@@ -8,12 +8,12 @@
 //   --seconds 60      how long each of them takes at least
 //   --gap-ms 5000     how long a client may wait for a receipt
 import { join } from 'node:path';
-import { enterNetwork } from './machines.mjs';
+import { enterNetwork } from './harness/machines.mjs';
 
 enterNetwork();
-const { all, nothingIsShared, Organisation } = await import('./organisation.mjs');
-const { connectTls, served } = await import('./tls-client.mjs');
-const { accounts, assert, now, option, post, rpc, sleep, transfer, until } = await import('./chain.mjs');
+const { all, nothingIsShared, Organisation } = await import('./harness/organisation.mjs');
+const { connectTls, served } = await import('./harness/tls-client.mjs');
+const { accounts, assert, now, option, post, rpc, sleep, transfer, until } = await import('./harness/chain.mjs');
 
 // A client of an organisation, which sends a transfer and asks for its receipt until it has one, then sends the next. When its node
 // refuses that it goes on at the next one's.

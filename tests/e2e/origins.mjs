@@ -8,7 +8,7 @@ import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { join } from 'node:path';
-import { accept, hanse, setKey } from './chain.mjs';
+import { accept, hanse, setKey } from './harness/chain.mjs';
 
 const kOrigin = 'https://app.example', kHost = 'node.example';
 const kUpgrade = { Connection: 'Upgrade', Upgrade: 'websocket', 'Sec-WebSocket-Version': '13', 'Sec-WebSocket-Key': 'AAAAAAAAAAAAAAAAAAAAAA==' };

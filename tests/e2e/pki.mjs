@@ -10,10 +10,10 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { freePorts, hanse, option, setKey, until } from './chain.mjs';
-import { atEveryKillPoint, requireStrace, runInterrupted } from './interrupt.mjs';
-import { startEtcd } from './site/servers.mjs';
-import { connectTls, served } from './tls-client.mjs';
+import { freePorts, hanse, option, setKey, until } from './harness/chain.mjs';
+import { atEveryKillPoint, requireStrace, runInterrupted } from './harness/interrupt.mjs';
+import { startEtcd } from './harness/site/servers.mjs';
+import { connectTls, served } from './harness/tls-client.mjs';
 
 requireStrace();
 const read = file => readFileSync(file, 'utf8');

@@ -9,7 +9,7 @@ import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { accept, accounts, assert, ethers, hanse, now, option, rpc, until } from './chain.mjs';
+import { accept, accounts, assert, ethers, hanse, now, option, rpc, until } from './harness/chain.mjs';
 import { signNative } from './history/native.mjs';
 
 const GWEI = 10n ** 9n, COIN = 10n ** 18n, payee = accounts[9].address;

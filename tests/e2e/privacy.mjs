@@ -11,7 +11,7 @@ import { join, resolve } from 'node:path';
 import { callOf, compare, kindNames } from '../privacy/cases.mjs';
 import { useCommands } from '../privacy/commands.mjs';
 import { paillierCases, programOracle, wedprOracle } from '../privacy/oracles.mjs';
-import { accept, accounts, assert, option, root, rpc, until } from './chain.mjs';
+import { accept, accounts, assert, option, root, rpc, until } from './harness/chain.mjs';
 
 const isSample = process.argv.includes('--sample'), count = option('count', 10_000), signatures = option('signatures', '');
 const kept = readFileSync(join(root, 'tests/privacy/vectors/cases.txt'), 'utf8').trim().split('\n');

@@ -11,12 +11,12 @@ import { createServer } from 'node:http';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
-import { accept, accounts, assert, Client, ethers, hanse, option, root, rpc, until } from './chain.mjs';
+import { accept, accounts, assert, Client, ethers, hanse, option, root, rpc, until } from './harness/chain.mjs';
 
-const tools = join(root, 'tests/web3');
+const tools = join(root, 'tests/conformance/ethereum/web3');
 if (!existsSync(join(tools, 'node_modules'))) execFileSync('npm', ['ci', '--silent', '--no-audit', '--no-fund'], { cwd: tools, stdio: 'inherit' });
 const viem = createRequire(join(tools, 'package.json'))('viem');
-const { foundry } = await import('../web3/programs.mjs');
+const { foundry } = await import('../conformance/ethereum/web3/programs.mjs');
 const { keccak256, encodeRlp, decodeRlp, toBeArray, toBeHex } = ethers;
 
 // Keeps the parent's hash as BLOCKHASH gives it in slot 0, the number in slot 1, and logs once.

@@ -5,7 +5,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { loseDisk } from '../released/stored_chain.mjs';
-import { accept, assert, ethers, hanse, rpc, until } from './chain.mjs';
+import { accept, assert, ethers, hanse, rpc, until } from './harness/chain.mjs';
 
 function expectRejection(...args) {
   const { status, stderr } = spawnSync(hanse, args, { encoding: 'utf8' });

@@ -6,7 +6,7 @@
 import { spawnSync } from 'node:child_process';
 import { renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { Client, accept, accounts, assert, hanse, rpc, until } from './chain.mjs';
+import { Client, accept, accounts, assert, hanse, rpc, until } from './harness/chain.mjs';
 
 const consensusAt = async (chain, node) => JSON.parse(await rpc(chain.native(node), 'getConsensusStatus', 'group0', ''));
 const isSilent = async (chain, node) => /^hanse_votes_lost\{.*\} 1$/m.test(await (await fetch(`${chain.console(node)}/metrics`)).text());

@@ -11,8 +11,8 @@
 //   --keep          keep the directory of a network that fails, with the whole transcript
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { assert, now, option } from './chain.mjs';
-import { requireStrace } from './interrupt.mjs';
+import { assert, now, option } from './harness/chain.mjs';
+import { requireStrace } from './harness/interrupt.mjs';
 import { buildNetwork, describeNetwork } from './operations/build.mjs';
 import { certificateProcedures } from './operations/certificates.mjs';
 import { checkInvariants, checkNothingIsLost, watchLeaders } from './operations/invariants.mjs';

@@ -6,13 +6,13 @@
 import assert from 'node:assert/strict';
 import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accept, freePorts, option, setKey, until } from './chain.mjs';
+import { accept, freePorts, option, setKey, until } from './harness/chain.mjs';
 import { acceptChannel } from './fabric/channel.mjs';
-import { requireStrace } from './interrupt.mjs';
+import { requireStrace } from './harness/interrupt.mjs';
 import { interruptRecovery, interruptStorageCommands } from './recovery/interruptions.mjs';
 import { Operator, kWithinMs } from './recovery/operator.mjs';
 import { runProcedures } from './recovery/procedures.mjs';
-import { Pair, expectOutput } from './site/pair.mjs';
+import { Pair, expectOutput } from './harness/site/pair.mjs';
 
 // node0 is not in `trade`, `idle` has no block, and node1 is a site, so its RPC service answers the probes.
 async function severalGroups(operator) {

@@ -16,7 +16,7 @@ import { goOn } from '../released/go_on.mjs';
 import { neighbours } from '../released/neighbours.mjs';
 import { loseDisk, openStored, startInStep } from '../released/stored_chain.mjs';
 import { compareSurface, surfaceOf } from '../released/surface.mjs';
-import { assert, now, root } from './chain.mjs';
+import { assert, now, root } from './harness/chain.mjs';
 
 const recorded = join(root, 'tests/released'), shared = join(process.env.HANSE_SHARED ?? join(root, '../shared'), 'data/released');
 const foldersIn = folder => (existsSync(folder) ? readdirSync(folder) : []).map(name => join(folder, name)).filter(each => existsSync(join(each, 'chain.tar.xz')));

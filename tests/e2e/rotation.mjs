@@ -4,7 +4,7 @@
 // A committee rotates while clients work, also with a working sealer killed, and no transaction is lost. The dead node leaves,
 // misses its turn and gets no seat until it is back. An idle chain stays idle. `--switch` begins as a PBFT group.
 //   --nodes 7 --working 4 --period 10 --rounds 20 --gap-ms 10000        a large group: --nodes 40 --working 7
-const { accept, accounts, assert, Client, ethers, option, rpc, sleep, until } = await import('./chain.mjs');
+const { accept, accounts, assert, Client, ethers, option, rpc, sleep, until } = await import('./harness/chain.mjs');
 
 const nodes = option('nodes', 7), seats = option('working', 4), period = option('period', 10), rounds = option('rounds', 20);
 const switches = process.argv.includes('--switch');

@@ -5,7 +5,7 @@
 // transactions, calls and traces; long code; FISCO BCOS's contracts for benchmarks. All nodes execute alike.
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accept, accounts, assert, rpc, until } from './chain.mjs';
+import { accept, accounts, assert, rpc, until } from './harness/chain.mjs';
 
 const clock = '0x6942805f555f5260205ff35f52600a6016f3';    // its contract stores TIMESTAMP in slot 0 and answers it
 const zeros = size => `62${size.toString(16).padStart(6, '0')}6000f3`;

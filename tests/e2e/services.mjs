@@ -7,10 +7,10 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accept, accounts, assert, ethers, freePorts, hanse, now, option, rpc, sleep, transfer, until } from './chain.mjs';
+import { accept, accounts, assert, ethers, freePorts, hanse, now, option, rpc, sleep, transfer, until } from './harness/chain.mjs';
 import { generator } from './history/faults.mjs';
-import { RoamingClient, Session, urlOf } from './site/clients.mjs';
-import { allReady, faults, page, pidOf } from './site/faults.mjs';
+import { RoamingClient, Session, urlOf } from './harness/site/clients.mjs';
+import { allReady, faults, page, pidOf } from './harness/site/faults.mjs';
 
 const waitMs = option('wait-ms', 1000), pauseMs = option('pause-ms', 500);
 const siteOf = (chain, i) => Object.fromEntries(chain.processes(join(chain.dir, `node${i}`)).map(one => [one.role === 'node' ? 'node' : one.name, one]));

@@ -6,7 +6,7 @@
 //   --count 10000000: so many of each
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-const { assert, option, root } = await import('./chain.mjs');
+const { assert, option, root } = await import('./harness/chain.mjs');
 
 const count = option('count', 10_000_000);
 const test = process.env.CRYPTO_TEST ?? join(root, 'build/release/crypto_test');

@@ -8,9 +8,9 @@ import { spawnSync } from 'node:child_process';
 import { X509Certificate } from 'node:crypto';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { connectTls, served } from './tls-client.mjs';
+import { connectTls, served } from './harness/tls-client.mjs';
 
-const { accept, accounts, assert, freePorts, hanse, option, rpc, transfer, until } = await import('./chain.mjs');
+const { accept, accounts, assert, freePorts, hanse, option, rpc, transfer, until } = await import('./harness/chain.mjs');
 
 const SM = ['--sm', '--group', 'group0:standard', '--group', 'group1'];
 const logOf = folder => readFileSync(join(folder, 'log/node.log'), 'utf8');

@@ -7,7 +7,7 @@ import { deepStrictEqual as same, rejects } from 'node:assert';
 import { once } from 'node:events';
 import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accept, accounts, assert, Client, now, option, rpc, setKey, sleep, until } from './chain.mjs';
+import { accept, accounts, assert, Client, now, option, rpc, setKey, sleep, until } from './harness/chain.mjs';
 
 const receivers = option('accounts', 20_000), txs = option('txs', receivers), kPatience = 3_600_000;
 const headOf = async (chain, i) => Number(await rpc(chain.web3(i), 'eth_blockNumber'));

@@ -4,9 +4,9 @@
 // Commands work while a node's standby leads, has led last or is on another machine, and no edit gives the pair two leaders.
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accept, assert, option, until } from './chain.mjs';
-import { pidOf } from './site/faults.mjs';
-import { Pair, attempt, expectOutput } from './site/pair.mjs';
+import { accept, assert, option, until } from './harness/chain.mjs';
+import { pidOf } from './harness/site/faults.mjs';
+import { Pair, attempt, expectOutput } from './harness/site/pair.mjs';
 
 // Runs `body` while the member's config.ini has no [failover].
 function withoutFailover(folder, body) {

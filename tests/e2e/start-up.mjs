@@ -3,7 +3,7 @@
 // Copyright the Hanse authors
 // `hanse dev` answers its first RPC in at most 1.0 s with one node and 2.5 s with four, and stops cleanly.
 import { spawn } from 'node:child_process';
-const { assert, hanse, now, rpc, until } = await import('./chain.mjs');
+const { assert, hanse, now, rpc, until } = await import('./harness/chain.mjs');
 
 for (const [nodes, bound] of [[1, 1000], [4, 2500]]) {
   const began = now();

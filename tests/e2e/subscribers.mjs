@@ -6,8 +6,8 @@
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
-const { accept, accounts, assert, ethers, post, rpc, until } = await import('./chain.mjs');
-const { compiled } = await import('../web3/contracts.mjs');
+const { accept, accounts, assert, ethers, post, rpc, until } = await import('./harness/chain.mjs');
+const { compiled } = await import('../conformance/ethereum/web3/contracts.mjs');
 
 const kFilters = 20_000,
   kSilent = 200,

@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { connect } from 'node:net';
 import { join } from 'node:path';
-const { accept, accounts, assert, ethers, post, root, rpc, until } = await import('./chain.mjs');
+const { accept, accounts, assert, ethers, post, root, rpc, until } = await import('./harness/chain.mjs');
 const WebSocketOfNode = createRequire(join(root, 'tests/demo/package.json'))('ws');
 
 // A contract that emits its input as an event: the first word is the topic.

@@ -7,7 +7,7 @@ import { execFile, execFileSync, spawn } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-const { accept, assert, hanse, until } = await import('./chain.mjs');
+const { accept, assert, hanse, until } = await import('./harness/chain.mjs');
 
 const kOwner = 'test0', kFirst = 'test1', kSecond = 'test2';
 

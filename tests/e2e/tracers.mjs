@@ -4,7 +4,7 @@
 // Tracers that clients write in JavaScript, on `hanse dev`: they agree with the tracers that have names, and one that
 // never ends costs its client the time that it asked for and nobody else anything.
 import { Development } from '../released/development.mjs';
-import { accounts, assert, rpc } from './chain.mjs';
+import { accounts, assert, rpc } from './harness/chain.mjs';
 
 const me = accounts[0].address;
 const deploy = code => `0x60${(code.length / 2).toString(16).padStart(2, '0')}80600a5f395ff300${code}`;

@@ -7,7 +7,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-const { accept, accounts, assert, ethers, freePorts, hanse, post, rpc, sleep, until } = await import('./chain.mjs');
+const { accept, accounts, assert, ethers, freePorts, hanse, post, rpc, sleep, until } = await import('./harness/chain.mjs');
 
 const logs = '0x600760286000a1';  // init code that logs one topic and 40 bytes
 const reverts = '0x60056000fd';   // and one that reverts with five

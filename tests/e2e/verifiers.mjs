@@ -7,7 +7,7 @@
 //   --seed N, --rounds N      of the mutations; Java, which is faster, makes ten for each round
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { assert, option, root } from './chain.mjs';
+import { assert, option, root } from './harness/chain.mjs';
 
 const only = option('only', ''), seed = option('seed', 1), rounds = option('rounds', 300);
 

@@ -11,7 +11,7 @@ import { copyFileSync, mkdirSync, mkdtempSync, openSync, readFileSync, renameSyn
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { accept, freePorts, hanse, option, root, until } from './chain.mjs';
+import { accept, freePorts, hanse, option, root, until } from './harness/chain.mjs';
 
 const PIN = '654321', scratch = mkdtempSync(join(tmpdir(), 'hanse-pin-')), at = name => join(scratch, name);
 process.on('exit', () => rmSync(scratch, { recursive: true, force: true }));

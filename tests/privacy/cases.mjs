@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // A case (README.md) as a call of a built-in contract, and the bytes that it must answer.
-import { assert, ethers, post, sleep } from '../accept/chain.mjs';
+import { assert, ethers, post, sleep } from '../e2e/harness/chain.mjs';
 
 const coder = ethers.AbiCoder.defaultAbiCoder();
 const flag = (code, answer) => coder.encode(['int32', 'bool'], [answer === 'yes' ? 0 : code, answer === 'yes']);

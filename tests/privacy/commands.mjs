@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { createPrivateKey } from 'node:crypto';
 import { mkdirSync, openSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ethers, hanse } from '../accept/chain.mjs';
+import { ethers, hanse } from '../e2e/harness/chain.mjs';
 import { ciphertextOf, paillierLibrary } from './oracles.mjs';
 
 class Shell {

@@ -7,7 +7,7 @@ import { randomBytes, randomInt } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { root } from '../accept/chain.mjs';
+import { root } from '../e2e/harness/chain.mjs';
 
 const folder = join(root, 'tests/privacy');
 

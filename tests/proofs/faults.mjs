@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Plants one fault in each of many good proofs. Where a changed header would fail for its signatures alone, the sealers' keys
 // sign it again, so that only the rule in question stands between the proof and its acceptance.
-import { assert, ethers } from '../accept/chain.mjs';
+import { assert, ethers } from '../e2e/harness/chain.mjs';
 
 const { concat, getBytes, hexlify, keccak256, toBeHex, toUtf8Bytes } = ethers;
 

@@ -14,7 +14,7 @@ import { request } from 'node:http';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
-import { accounts, assert, Chain, ethers, hanse, option, until } from '../accept/chain.mjs';
+import { accounts, assert, Chain, ethers, hanse, option, until } from '../e2e/harness/chain.mjs';
 import { plantFaults } from './faults.mjs';
 
 const scratch = mkdtempSync(join(tmpdir(), 'hanse-vectors-')), file = join(scratch, 'proof.json');

@@ -4,7 +4,7 @@
 // and its parameters, or `hanse` and the arguments of a command, in which {web3}, {native} and {dir} stand for the chain's.
 import { execFile, execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { hanse, post } from '../accept/chain.mjs';
+import { hanse, post } from '../e2e/harness/chain.mjs';
 
 const kBatch = 100, kAtOnce = 4;
 

@@ -6,11 +6,11 @@ import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Chain, accounts, assert, freePorts, hanse, post, rpc, setKey, until } from '../accept/chain.mjs';
-import { initCode } from '../accept/history/counter.mjs';
-import { signNative } from '../accept/history/native.mjs';
-import { allReady } from '../accept/site/faults.mjs';
-import { editFile } from '../accept/site/heavy.mjs';
+import { Chain, accounts, assert, freePorts, hanse, post, rpc, setKey, until } from '../e2e/harness/chain.mjs';
+import { initCode } from '../e2e/history/counter.mjs';
+import { signNative } from '../e2e/history/native.mjs';
+import { allReady } from '../e2e/harness/site/faults.mjs';
+import { editFile } from '../e2e/harness/site/heavy.mjs';
 import { ask, compare } from './answers.mjs';
 import { pack } from './stored_chain.mjs';
 

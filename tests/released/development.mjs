@@ -3,7 +3,7 @@
 // `hanse dev` and what test frameworks ask of it, in one session: each question meets what those before it did.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { accounts, freePorts, hanse, rpc, until } from '../accept/chain.mjs';
+import { accounts, freePorts, hanse, rpc, until } from '../e2e/harness/chain.mjs';
 
 const [me, other] = accounts.map(account => account.address.toLowerCase()), nobody = `0x${'aa'.repeat(20)}`, word = `0x${'7'.padStart(64, '0')}`;
 const typed = { domain: { name: 'Hanse', chainId: 20200 }, primaryType: 'Cargo', message: { good: 'herring', barrels: '70' },

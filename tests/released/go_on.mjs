@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // A stored chain goes on: a transfer, and calls of a contract that counts, on both ports of a node.
-import { accounts, assert, ethers, rpc, transfer } from '../accept/chain.mjs';
-import { counterOf, initCode, tagged } from '../accept/history/counter.mjs';
-import { signNative } from '../accept/history/native.mjs';
+import { accounts, assert, ethers, rpc, transfer } from '../e2e/harness/chain.mjs';
+import { counterOf, initCode, tagged } from '../e2e/history/counter.mjs';
+import { signNative } from '../e2e/history/native.mjs';
 
 const [sender] = accounts, maker = new ethers.Wallet(ethers.id('after a release')), counter = counterOf(maker.address);
 const order = { type: 2, chainId: 20200, gasLimit: 500_000, maxFeePerGas: 0, maxPriorityFeePerGas: 0 };

@@ -3,7 +3,7 @@
 // Nodes of a release (0 and 1) and of this build (2 and 3) in one chain: they decide together, follow each other as leaders,
 // fetch blocks from each other alone, and help each other after a lost disk.
 import { once } from 'node:events';
-import { Client, accounts, assert, hanse, rpc, until } from '../accept/chain.mjs';
+import { Client, accounts, assert, hanse, rpc, until } from '../e2e/harness/chain.mjs';
 import { goOn } from './go_on.mjs';
 import { loseDisk } from './stored_chain.mjs';
 

@@ -2,9 +2,9 @@
 // Copyright the Hanse authors
 // What to ask a chain that story.mjs made: every block, transaction and account of both groups, each method that only reads,
 // with good and with bad parameters, and the commands that ask.
-import { accounts, ethers, rpc } from '../accept/chain.mjs';
-import { compiled } from '../web3/contracts.mjs';
-import { cases } from '../web3/rpc_cases.mjs';
+import { accounts, ethers, rpc } from '../e2e/harness/chain.mjs';
+import { compiled } from '../conformance/ethereum/web3/contracts.mjs';
+import { cases } from '../conformance/ethereum/web3/rpc_cases.mjs';
 import { builtIn, dataOf, openTable, probeOf, replays } from './story.mjs';
 
 export const keyForms = ['pem', 'p12', 'json'];

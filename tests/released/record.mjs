@@ -9,7 +9,7 @@ import { join } from 'node:path';
 
 const here = import.meta.dirname, [commit, program] = execFileSync(join(here, 'build'), process.argv.slice(2), { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim().split(' ');
 process.env.HANSE = program;              // read by chain.mjs
-const { Chain, rpc } = await import('../accept/chain.mjs');
+const { Chain, rpc } = await import('../e2e/harness/chain.mjs');
 const { ask, askOne, common } = await import('./answers.mjs');
 const { deployments, recordDeployment } = await import('./deployments.mjs');
 const { Development, session } = await import('./development.mjs');

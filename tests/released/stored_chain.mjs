@@ -5,7 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Chain, freePorts, rpc, until } from '../accept/chain.mjs';
+import { Chain, freePorts, rpc, until } from '../e2e/harness/chain.mjs';
 
 const keys = { listen_port: ['p2p', 25000], native_port: ['rpc', 20500], web3_port: ['web3', 10100], console_port: ['console', 15000] };
 

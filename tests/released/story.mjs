@@ -4,13 +4,13 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accounts, assert, ethers, post, rpc, until } from '../accept/chain.mjs';
-import { initCode as counterCode, tagged } from '../accept/history/counter.mjs';
-import { signNative } from '../accept/history/native.mjs';
-import { compiled } from '../web3/contracts.mjs';
+import { accounts, assert, ethers, post, rpc, until } from '../e2e/harness/chain.mjs';
+import { initCode as counterCode, tagged } from '../e2e/history/counter.mjs';
+import { signNative } from '../e2e/history/native.mjs';
+import { compiled } from '../conformance/ethereum/web3/contracts.mjs';
 
 const { contracts } = compiled(['Probe.sol']), probe = new ethers.Interface(contracts.Probe.abi);
-const { contracts: { Relay: relayed } } = compiled(['Relay.sol'], join(import.meta.dirname, '../fisco/contracts')), relay = new ethers.Interface(relayed.abi);
+const { contracts: { Relay: relayed } } = compiled(['Relay.sol'], join(import.meta.dirname, '../conformance/fisco/contracts')), relay = new ethers.Interface(relayed.abi);
 const number = value => ethers.toBeHex(value, 32).slice(2);
 export const builtIn = last => ethers.getAddress(ethers.toBeHex(last, 20));
 export const probeOf = () => ethers.getCreateAddress({ from: accounts[0].address, nonce: 0 }).toLowerCase();

@@ -3,7 +3,7 @@
 // What a build offers, a line each: commands with options and arguments, methods with parameters, metrics with labels. What
 // must be given has a line `must …` besides. (Configuration keys: the nodes of a stored chain start with them, or not.)
 import { execFileSync } from 'node:child_process';
-import { hanse, rpc } from '../accept/chain.mjs';
+import { hanse, rpc } from '../e2e/harness/chain.mjs';
 import { Development } from './development.mjs';
 
 // A section of CLI11's help: its lines `  NAME TYPE …  what it is`, of which TYPE is missing for a flag.

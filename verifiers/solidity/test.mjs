@@ -5,8 +5,8 @@ import { deepStrictEqual, throws } from 'node:assert';
 import { spawn } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accounts, assert, ethers, freePorts, hanse, post, root, until } from '../../tests/accept/chain.mjs';
-import { compiled } from '../../tests/web3/contracts.mjs';
+import { accounts, assert, ethers, freePorts, hanse, post, root, until } from '../../tests/e2e/harness/chain.mjs';
+import { compiled } from '../../tests/conformance/ethereum/web3/contracts.mjs';
 import { genesisArguments, rowClaim, signedHeader } from './arguments.mjs';
 
 const kCodeSizeMax = 24_576; // EIP-170

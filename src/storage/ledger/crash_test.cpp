@@ -214,7 +214,7 @@ void expect_consistent(Process& process) {
 
 class Crash : public testing::TestWithParam<Workload> {
  protected:
-  static bool whole() { return std::getenv("HANSE_EVERY_CRASH") != nullptr; }   // set by tests/accept/disk.mjs
+  static bool whole() { return std::getenv("HANSE_EVERY_CRASH") != nullptr; }   // set by tests/e2e/disk.mjs
 
   // Runs until the power fails at `operation`; then the loss, a recovery that may be cut short as well, and the look.
   void run(std::uint64_t operation, Loss loss, std::uint64_t seed) {
@@ -288,7 +288,7 @@ INSTANTIATE_TEST_SUITE_P(Workloads, Crash,
 
 TEST_P(Crash, LosesNothingThatWasSyncedAndKeepsNothingHalf) { run_all(3); }
 
-// One workload for each cipher, unless tests/accept/encryption.mjs asks for all.
+// One workload for each cipher, unless tests/e2e/encryption.mjs asks for all.
 bool takes_every_workload() { return std::getenv("HANSE_EVERY_WORKLOAD") != nullptr; }
 
 TEST_P(Crash, NorWithAes) {

@@ -178,7 +178,7 @@ function parseFields(body = '') {
 }
 
 function readOurs() {
-  const code = readAll(join(here, '../../src/fabric/wire'), '.hpp').replace(/\/\/.*/g, '');
+  const code = readAll(join(here, '../../../src/fabric/wire'), '.hpp').replace(/\/\/.*/g, '');
   const messages = new Map();
   const enums = new Map();
   for (const [, name, body] of code.matchAll(/^enum class (\w+)[^{]*([^}]*)/gm)) enums.set(name, enumerators(body));

@@ -26,7 +26,7 @@
     </dependency>
   </dependencies>
   <build>
-    <directory>${project.basedir}/../../build/fisco</directory>
+    <directory>${project.basedir}/../../../build/fisco</directory>
     <sourceDirectory>java</sourceDirectory>
     <plugins>
       <plugin>

@@ -6,8 +6,8 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { ethers, hanse, root } from '../accept/chain.mjs';
-import { compiled } from '../web3/contracts.mjs';
+import { ethers, hanse, root } from '../../e2e/harness/chain.mjs';
+import { compiled } from '../ethereum/web3/contracts.mjs';
 import { compiledForSm, sm3 } from './sm-contracts.mjs';
 
 const here = fileURLToPath(new URL('.', import.meta.url));

@@ -5,8 +5,8 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import { ethers } from '../accept/chain.mjs';
-import { demoPackages } from '../web3/contracts.mjs';
+import { ethers } from '../../e2e/harness/chain.mjs';
+import { demoPackages } from '../ethereum/web3/contracts.mjs';
 
 export const sm3 = text => `0x${createHash('sm3').update(text).digest('hex')}`;
 

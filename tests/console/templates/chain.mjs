@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // What a story does with the development chain. The node signs, and a transaction is in a block when its hash is answered.
 import assert from 'node:assert/strict';
-import { accounts, ethers } from '../../accept/chain.mjs';
+import { accounts, ethers } from '../../e2e/harness/chain.mjs';
 
 // Ann deploys every contract.
 export const [ann, bob, cai, dan, eve] = accounts.map(account => account.address);

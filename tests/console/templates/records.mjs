@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // The stories of the templates that keep facts.
 import { deepEqual } from 'node:assert/strict';
-import { ethers } from '../../accept/chain.mjs';
+import { ethers } from '../../e2e/harness/chain.mjs';
 import { ann, bob, cai, dan, equal, hashOf, hour } from './chain.mjs';
 
 export async function Greeter({ deploy, send, refuses }) {

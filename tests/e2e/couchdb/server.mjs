@@ -4,8 +4,8 @@
 import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePorts, root } from '../chain.mjs';
-import { Server } from '../site/servers.mjs';
+import { freePorts, root } from '../harness/chain.mjs';
+import { Server } from '../harness/site/servers.mjs';
 
 const kHome = join(process.env.COUCHDB_PREFIX ?? join(root, 'build/tools/couchdb'), 'lib/couchdb');
 const kErlangFlags = '-start_epmd false +S 1 +sbwt none +sbwtdcpu none +sbwtdio none +Bd -noinput\n';

@@ -8,7 +8,7 @@ import { once } from 'node:events';
 import { mkdirSync, readFileSync } from 'node:fs';
 import { createServer, request } from 'node:https';
 import { join } from 'node:path';
-import { assert, freePorts, until } from '../chain.mjs';
+import { assert, freePorts, until } from '../harness/chain.mjs';
 
 const textOf = async stream => { let text = ''; for await (const piece of stream) text += piece; return text; };
 

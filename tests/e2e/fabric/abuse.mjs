@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Chaincodes, policies and clients that go too far. After each, the peers commit as before.
 import { readFileSync } from 'node:fs';
-import { assert, sleep } from '../chain.mjs';
+import { assert, sleep } from '../harness/chain.mjs';
 import { acceptChannel, editSettings, load } from './channel.mjs';
 import { withProbe } from './probed.mjs';
 

@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { X509Certificate } from 'node:crypto';
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { until } from '../chain.mjs';
+import { until } from '../harness/chain.mjs';
 import { load } from './channel.mjs';
 
 const { configEnvelopeOf, configUpdate, updateEnvelope } = await load('wire/configuration.mjs');

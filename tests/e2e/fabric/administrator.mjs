@@ -4,7 +4,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { assert, hanse, until } from '../chain.mjs';
+import { assert, hanse, until } from '../harness/chain.mjs';
 import { acceptChannel, editSettings } from './channel.mjs';
 
 const organisation = (chain, n, path) => join(chain.dir, `organizations/peerOrganizations/org${n}.example.com`, path);

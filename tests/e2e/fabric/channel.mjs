@@ -4,9 +4,9 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { accept, freePorts, root } from '../chain.mjs';
+import { accept, freePorts, root } from '../harness/chain.mjs';
 
-export const fabricTests = join(root, 'tests/fabric');
+export const fabricTests = join(root, 'tests/conformance/fabric');
 if (!existsSync(join(fabricTests, 'node_modules'))) execFileSync('npm', ['ci', '--silent', '--no-audit', '--no-fund'], { cwd: fabricTests, stdio: 'inherit' });
 export const load = path => import(join(fabricTests, path));
 

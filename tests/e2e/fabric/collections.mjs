@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Who receives private data, and what DeliverWithPrivateData returns. Also plugins in definitions, and duplicate ids in a block.
 import assert from 'node:assert/strict';
-import { until } from '../chain.mjs';
+import { until } from '../harness/chain.mjs';
 import { broadcastUpdate } from './administration.mjs';
 import { acceptChannel, load } from './channel.mjs';
 import { withProbe } from './probed.mjs';

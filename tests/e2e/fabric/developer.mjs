@@ -9,7 +9,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync }
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { assert, freePorts, hanse, now, option, until } from '../chain.mjs';
+import { assert, freePorts, hanse, now, option, until } from '../harness/chain.mjs';
 import { fabricTests, freeFabricPort } from './channel.mjs';
 
 const require = createRequire(join(fabricTests, 'package.json')), grpc = require('@grpc/grpc-js'), sdk = require('@hyperledger/fabric-gateway');

@@ -5,7 +5,7 @@
 //   --only gateway,deliver
 import { readFileSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
-import { assert, option } from '../chain.mjs';
+import { assert, option } from '../harness/chain.mjs';
 import { acceptChannel, load } from './channel.mjs';
 
 const kOwnAnswers = Object.assign({}, ...Object.values(JSON.parse(readFileSync(new URL('differences.json', import.meta.url)))));

@@ -4,7 +4,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Client, accounts, assert, hanse, option, until } from '../chain.mjs';
+import { Client, accounts, assert, hanse, option, until } from '../harness/chain.mjs';
 import { acceptChannel, load } from './channel.mjs';
 import { withProbe } from './probed.mjs';
 

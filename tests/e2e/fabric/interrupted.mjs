@@ -5,8 +5,8 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { accept, hanse } from '../chain.mjs';
-import { atEveryKillPoint, requireStrace, runInterrupted } from '../interrupt.mjs';
+import { accept, hanse } from '../harness/chain.mjs';
+import { atEveryKillPoint, requireStrace, runInterrupted } from '../harness/interrupt.mjs';
 import { waitUntilReady } from './administration.mjs';
 import { freeFabricPort } from './channel.mjs';
 

@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync, cpSync, existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { hanse, until } from '../chain.mjs';
+import { hanse, until } from '../harness/chain.mjs';
 import { acceptChannel, editSettings, load, without } from './channel.mjs';
 
 const { issue } = await load('wire/certificates.mjs');

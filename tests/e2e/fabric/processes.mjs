@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { appendFileSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { setKey, sleep, until } from '../chain.mjs';
+import { setKey, sleep, until } from '../harness/chain.mjs';
 import { acceptChannel, editSettings, fabricTests, load } from './channel.mjs';
 
 const { define, install } = await load('wire/lifecycle.mjs');

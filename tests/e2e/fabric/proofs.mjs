@@ -6,8 +6,8 @@ import { X509Certificate } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { walletAt } from '../../console/nodes.mjs';
-import { compiled } from '../../web3/contracts.mjs';
-import { accounts, ethers, root, until } from '../chain.mjs';
+import { compiled } from '../../conformance/ethereum/web3/contracts.mjs';
+import { accounts, ethers, root, until } from '../harness/chain.mjs';
 import { load } from './channel.mjs';
 import { acceptWithSample } from './with-sample.mjs';
 

@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { until } from '../chain.mjs';
+import { until } from '../harness/chain.mjs';
 import { giveNewKey, onlyFile } from './administration.mjs';
 import { acceptChannel, load } from './channel.mjs';
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // What `peer`, `osnadmin`, the samples' applications and their chaincodes sent to Fabric, sent again to two peers and an orderer
-// with the same keys; the answers must be Fabric's. See tests/fabric/replay/README.md.
+// with the same keys; the answers must be Fabric's. See tests/conformance/fabric/replay/README.md.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { accept, assert } from '../chain.mjs';
+import { accept, assert } from '../harness/chain.mjs';
 import { freeFabricPort, load } from './channel.mjs';
 
 const { isService, readSession } = await load('replay/session.mjs');

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { sleep, until } from '../chain.mjs';
+import { sleep, until } from '../harness/chain.mjs';
 import { acceptChannel, editSettings, load, without } from './channel.mjs';
 
 const { issue } = await load('wire/certificates.mjs');

@@ -6,7 +6,7 @@
 //   --descriptor FILE   a running network instead, to compare with; its processes are listed in `pids` of its folder
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { assert, now, option, sleep } from '../chain.mjs';
+import { assert, now, option, sleep } from '../harness/chain.mjs';
 import { acceptChannel } from './channel.mjs';
 import { withProbe } from './probed.mjs';
 

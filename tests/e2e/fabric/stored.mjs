@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The channels that releases have stored, in tests/fabric/stored: each opens whole with this build, and goes on.
+// The channels that releases have stored, in tests/conformance/fabric/stored: each opens whole with this build, and goes on.
 //   --record COMMIT   store one instead, by the build of that commit that HANSE names
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openStored, pack } from '../../released/stored_chain.mjs';
-import { option, until } from '../chain.mjs';
+import { option, until } from '../harness/chain.mjs';
 import { acceptChannel, editSettings, fabricTests, freeFabricPort, load } from './channel.mjs';
 import { withProbe } from './probed.mjs';
 

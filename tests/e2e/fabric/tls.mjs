@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { X509Certificate } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { until } from '../chain.mjs';
+import { until } from '../harness/chain.mjs';
 import { ecKey, kRsa, replaceOrdererTlsKey, waitUntilReady } from './administration.mjs';
 import { acceptChannel, editSettings, load, without } from './channel.mjs';
 

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { until } from '../chain.mjs';
+import { until } from '../harness/chain.mjs';
 import { broadcastUpdate, kRsa, onlyFile, ordererPath, replaceOrdererTlsKey, waitUntilReady } from './administration.mjs';
 import { acceptChannel, load } from './channel.mjs';
 

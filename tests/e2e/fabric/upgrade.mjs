@@ -8,7 +8,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openStored } from '../../released/stored_chain.mjs';
-import { option, root, sleep, until } from '../chain.mjs';
+import { option, root, sleep, until } from '../harness/chain.mjs';
 import { kRsa, replaceOrdererTlsKey, waitUntilReady } from './administration.mjs';
 import { fabricTests, load } from './channel.mjs';
 import { withProbe } from './probed.mjs';

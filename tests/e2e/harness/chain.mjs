@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 
-export const root = fileURLToPath(new URL('../..', import.meta.url));
+export const root = fileURLToPath(new URL('../../..', import.meta.url));
 export const hanse = process.env.HANSE ?? join(root, 'build/release/hanse');
 const demo = join(root, 'tests/demo');
 if (!existsSync(join(demo, 'node_modules'))) execFileSync('npm', ['ci', '--silent', '--no-audit', '--no-fund'], { cwd: demo, stdio: 'inherit' });

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // The contract that the histories are about. Called with a word, the tag of an operation: adds one to slot 0 and to the slot
 // of the tag, and logs (tag: new count). Called with nothing: answers (count, block number).
-import { ethers } from '../chain.mjs';
+import { ethers } from '../harness/chain.mjs';
 
 const runtime = [
   '36', '6013', '57',                                        // data? go to 0x13

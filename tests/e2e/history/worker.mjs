@@ -3,7 +3,7 @@
 // The clients of one node: a process in the node's network namespace, told what to do over its parent's channel. Every
 // operation is noted with what was seen and when it began and ended, on the one monotonic clock of the machine.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { accounts, ethers } from '../chain.mjs';
+import { accounts, ethers } from '../harness/chain.mjs';
 import { Connection, clock } from './connection.mjs';
 import { initCode, tagged } from './counter.mjs';
 import { signNative } from './native.mjs';

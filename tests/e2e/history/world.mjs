@@ -6,7 +6,7 @@ import { execFileSync, spawn } from 'node:child_process';
 import { accessSync, constants, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { hanse, setKey, until } from '../chain.mjs';
+import { hanse, setKey, until } from '../harness/chain.mjs';
 import { matrixOf } from './faults.mjs';
 
 const here = name => fileURLToPath(new URL(name, import.meta.url));

@@ -3,7 +3,7 @@
 // Builds and starts a network with a random mix of features.
 import { mkdirSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePorts } from '../chain.mjs';
+import { freePorts } from '../harness/chain.mjs';
 import { freeFabricPort } from '../fabric/channel.mjs';
 import { ChannelLoad, GroupLoad } from './load.mjs';
 import { Group } from './network.mjs';

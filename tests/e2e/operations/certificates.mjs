@@ -4,7 +4,7 @@
 import { X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { assert } from '../chain.mjs';
+import { assert } from '../harness/chain.mjs';
 import { eventually, servesClient } from './invariants.mjs';
 
 const nodesOf = (network, owner) => network.nodes.filter(node => node.owner === owner);

@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { request } from 'node:https';
 import { join } from 'node:path';
-import { assert, now, option, sleep } from '../chain.mjs';
+import { assert, now, option, sleep } from '../harness/chain.mjs';
 
 const kTimeoutMs = option('wait-ms', 90_000);
 // A primary that was frozen needs a moment to learn that it has been replaced. It cannot vote meanwhile.

@@ -4,7 +4,7 @@
 import { execFile } from 'node:child_process';
 import { randomBytes, randomInt, randomUUID } from 'node:crypto';
 import { promisify } from 'node:util';
-import { assert, ethers, hanse, sleep } from '../chain.mjs';
+import { assert, ethers, hanse, sleep } from '../harness/chain.mjs';
 import { signNative } from '../history/native.mjs';
 
 class Load {

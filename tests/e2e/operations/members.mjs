@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Procedures of docs/GOVERNANCE.md and docs/GROUPS.md. The operator is careless, and relies on the commands to protect quorums.
 import { readFileSync } from 'node:fs';
-import { assert } from '../chain.mjs';
+import { assert } from '../harness/chain.mjs';
 import { createOrganisation, kNodeCountMax, loadNode } from './build.mjs';
 import { followAdvice } from './certificates.mjs';
 import { checkIsolated, checkProgress, checkRecovered } from './invariants.mjs';

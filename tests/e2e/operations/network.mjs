@@ -5,9 +5,9 @@ import { execFile } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { assert, freePorts, hanse } from '../chain.mjs';
-import { runInterrupted } from '../interrupt.mjs';
-import { startServers } from '../site/servers.mjs';
+import { assert, freePorts, hanse } from '../harness/chain.mjs';
+import { runInterrupted } from '../harness/interrupt.mjs';
+import { startServers } from '../harness/site/servers.mjs';
 import { Process } from './node.mjs';
 
 const kSitePorts = 32;

@@ -3,7 +3,7 @@
 // A node and the processes of its site, as an operator sees them: directories, pid files and the metrics port.
 import { existsSync, readFileSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { rpc, until } from '../chain.mjs';
+import { rpc, until } from '../harness/chain.mjs';
 
 export class Process {
   constructor(dir) { this.dir = dir; }

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Procedures of docs/SITES.md and docs/MAX.md, and failures of processes.
 import { basename } from 'node:path';
-import { assert, sleep } from '../chain.mjs';
+import { assert, sleep } from '../harness/chain.mjs';
 import { checkProgress, eventually } from './invariants.mjs';
 
 const sites = network => network.nodes.filter(node => node.isSite);

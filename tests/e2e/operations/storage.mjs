@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Procedures for backups, lost disks and encryption (docs/OPERATIONS.md, docs/ENCRYPTION.md).
 import { readFileSync, writeFileSync } from 'node:fs';
-import { setKey } from '../chain.mjs';
+import { setKey } from '../harness/chain.mjs';
 import { checkNothingIsLost, checkProgress, checkRecovered } from './invariants.mjs';
 
 const hasOneStore = node => !node.standby && node.usesRocksDb;

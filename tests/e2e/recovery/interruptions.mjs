@@ -3,9 +3,9 @@
 // Storage commands are killed at their system calls. `hanse doctor` names the command, and a second run finishes it.
 import assert from 'node:assert/strict';
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { Client, accounts, option, setKey, until } from '../chain.mjs';
-import { atEveryKillPoint } from '../interrupt.mjs';
-import { attempt, expectOutput } from '../site/pair.mjs';
+import { Client, accounts, option, setKey, until } from '../harness/chain.mjs';
+import { atEveryKillPoint } from '../harness/interrupt.mjs';
+import { attempt, expectOutput } from '../harness/site/pair.mjs';
 
 // `output` is a directory that the command creates. Before its first rename each command has recorded itself.
 async function killAndRepeat(operator, args, { output, afterKill = () => {}, verify }) {

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { rpc, until } from '../chain.mjs';
+import { rpc, until } from '../harness/chain.mjs';
 
 export const kWithinMs = 60_000;
 

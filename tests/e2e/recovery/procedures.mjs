@@ -3,7 +3,7 @@
 // The recovery procedures of docs/OPERATIONS.md for one group, in the manual's steps.
 import assert from 'node:assert/strict';
 import { renameSync } from 'node:fs';
-import { rpc, sleep } from '../chain.mjs';
+import { rpc, sleep } from '../harness/chain.mjs';
 
 async function everyMemberLostItsDatabase(operator) {
   const { chain, everyone } = operator, last = everyone.at(-1);

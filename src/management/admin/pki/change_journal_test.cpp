@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// tests/accept/pki.mjs kills real commands. These tests copy a directory in the middle of a commit instead.
+// tests/e2e/pki.mjs kills real commands. These tests copy a directory in the middle of a commit instead.
 #include "management/admin/pki/change_journal.hpp"
 
 #include <gtest/gtest.h>

@@ -17,7 +17,7 @@ namespace {
 using encryption::Cipher;
 using DiskImage = std::map<std::string, std::string>;
 
-bool runs_every_crash() { return std::getenv("HANSE_EVERY_CRASH") != nullptr; }  // set by tests/accept/encryption.mjs
+bool runs_every_crash() { return std::getenv("HANSE_EVERY_CRASH") != nullptr; }  // set by tests/e2e/encryption.mjs
 
 // No compression finds anything in it.
 Bytes secret_of(std::uint64_t number, std::size_t size) {

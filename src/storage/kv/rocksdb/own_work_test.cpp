@@ -88,7 +88,7 @@ TEST_P(ARefusedOperation, EndsNoProcessAndLosesNothing) { refuse_each({}); }
 TEST_P(ARefusedOperation, NorInAnEncryptedStore) { refuse_each(encryption::Cipher::aes); }
 
 void ARefusedOperation::refuse_each(TestCipher cipher) {
-  const bool whole = std::getenv("HANSE_EVERY_CRASH") != nullptr;  // set by tests/accept/disk.mjs
+  const bool whole = std::getenv("HANSE_EVERY_CRASH") != nullptr;  // set by tests/e2e/disk.mjs
   std::uint64_t operation =
       whole || GetParam() == std::string_view("EIO") ? 1 : 2;  // else each of the two takes every other one
   const std::uint64_t step = whole ? 1 : cipher ? 14 : 2;

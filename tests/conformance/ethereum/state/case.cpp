@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "tests/state/case.hpp"
+#include "tests/conformance/ethereum/state/case.hpp"
 
 #include "base/hex.hpp"
 #include "codec/rlp.hpp"

@@ -9,7 +9,7 @@
 #include <thread>
 
 #include "base/hex.hpp"
-#include "tests/state/run_file.hpp"
+#include "tests/conformance/ethereum/state/run_file.hpp"
 
 using namespace hanse;
 namespace fs = std::filesystem;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "tests/state/run_file.hpp"
+#include "tests/conformance/ethereum/state/run_file.hpp"
 
 #include <fstream>
 #include <iostream>
 #include <set>
 
 #include "base/hex.hpp"
-#include "tests/state/case.hpp"
-#include "tests/state/trace_lines.hpp"
+#include "tests/conformance/ethereum/state/case.hpp"
+#include "tests/conformance/ethereum/state/trace_lines.hpp"
 
 namespace hanse::official {
 namespace {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "tests/state/trace_lines.hpp"
+#include "tests/conformance/ethereum/state/trace_lines.hpp"
 
 #include <ostream>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // cast: what one types by hand to look at a chain and to send something.
-import { accounts, ethers } from '../accept/chain.mjs';
+import { accounts, ethers } from '../../../e2e/harness/chain.mjs';
 import { foundry } from './programs.mjs';
 
 export const sources = ['Probe.sol'];

@@ -5,10 +5,10 @@ import { createHash } from 'node:crypto';
 import { createRequire } from 'node:module';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import '../accept/chain.mjs'; // installs the packages of tests/demo
+import '../../../e2e/harness/chain.mjs'; // installs the packages of tests/demo
 import { folder, here } from './programs.mjs';
 
-export const demoPackages = join(here, '../demo/node_modules');
+export const demoPackages = join(here, '../../../demo/node_modules');
 
 function readImport(path) {
   const file = join(demoPackages, path);
@@ -35,7 +35,7 @@ function compile(files, read) {
 // name → { abi, bytecode }, and the file that holds the same. Compiling takes seconds: it is done once for each text.
 export function compiled(files, sources = join(here, 'contracts')) {
   const read = name => readFileSync(join(sources, name), 'utf8');
-  const versions = readFileSync(join(here, '../demo/package-lock.json'));
+  const versions = readFileSync(join(here, '../../../demo/package-lock.json'));
   const file = join(
     folder,
     `contracts-${createHash('sha256').update(versions).update(files.map(read).join()).digest('hex').slice(0, 16)}.json`,

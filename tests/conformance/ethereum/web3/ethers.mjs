@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // ethers 6: accounts, every type of transaction, contracts, events, failures, fees, subscriptions.
-import { accounts, ethers, rpc, until } from '../accept/chain.mjs';
+import { accounts, ethers, rpc, until } from '../../../e2e/harness/chain.mjs';
 import { show } from './checks.mjs';
 
 const { Contract, ContractFactory, JsonRpcProvider, WebSocketProvider, ZeroAddress } = ethers;

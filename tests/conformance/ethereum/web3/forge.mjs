@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // forge: deploys, runs a script that sends transactions, and runs tests over the state of the chain.
-import { accounts, ethers, rpc } from '../accept/chain.mjs';
+import { accounts, ethers, rpc } from '../../../e2e/harness/chain.mjs';
 import { foundry } from './programs.mjs';
 
 export const sources = ['Probe.sol'];

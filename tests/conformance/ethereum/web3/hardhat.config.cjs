@@ -8,7 +8,7 @@ require('@nomicfoundation/hardhat-ethers');
 require('@nomicfoundation/hardhat-chai-matchers');
 
 const version = require('solc/package.json').version,
-  built = join(__dirname, '../../build/web3/hardhat'),
+  built = join(__dirname, '../../../../build/web3/hardhat'),
   url = process.env.CHAIN_URL ?? 'http://127.0.0.1:8545';
 subtask(TASK_COMPILE_SOLIDITY_GET_SOLC_BUILD, async () => ({
   compilerPath: require.resolve('solc/soljson.js'),

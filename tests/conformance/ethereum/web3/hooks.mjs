@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // The hooks of development chains that test frameworks use, by viem's test client: `hanse dev` has them, a real chain
 // has not.
-import { rpc, until } from '../accept/chain.mjs';
+import { rpc, until } from '../../../e2e/harness/chain.mjs';
 import {
   createPublicClient,
   createTestClient,

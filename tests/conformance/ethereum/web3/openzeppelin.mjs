@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // OpenZeppelin's contracts as they are used: tokens, roles, permits, an upgraded proxy, and a council that decides.
-import { accounts, ethers, sleep, until } from '../accept/chain.mjs';
+import { accounts, ethers, sleep, until } from '../../../e2e/harness/chain.mjs';
 
 const { Contract, ContractFactory, JsonRpcProvider, ZeroAddress } = ethers;
 const fails = name => error => (error.revert?.name ?? error.name) === name;

@@ -8,7 +8,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { encodeFunctionData, getAddress, keccak256, parseAbiItem, toBytes } from 'viem';
 import { mnemonicToAccount } from 'viem/accounts';
-import { freePorts, hanse, rpc, until } from '../accept/chain.mjs';
+import { freePorts, hanse, rpc, until } from '../../../e2e/harness/chain.mjs';
 import { folder, foundryPath, here } from './programs.mjs';
 
 export const sources = ['Probe.sol'],

@@ -5,7 +5,7 @@ import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { root } from '../accept/chain.mjs';
+import { root } from '../../../e2e/harness/chain.mjs';
 
 export const here = fileURLToPath(new URL('.', import.meta.url));
 export const folder = join(root, 'build/web3'); // what the run makes: environments, caches, artifacts

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // JSON-RPC itself: the cases of rpc_cases.mjs, the envelope, filters, and transactions that a door must refuse.
-import { accounts, ethers, post, rpc, until } from '../accept/chain.mjs';
+import { accounts, ethers, post, rpc, until } from '../../../e2e/harness/chain.mjs';
 import { show } from './checks.mjs';
 import { cases } from './rpc_cases.mjs';
 

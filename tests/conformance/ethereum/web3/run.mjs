@@ -7,7 +7,7 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Chain, hanse, option, rpc, until } from '../accept/chain.mjs';
+import { Chain, hanse, option, rpc, until } from '../../../e2e/harness/chain.mjs';
 import { Checks } from './checks.mjs';
 import { compiled } from './contracts.mjs';
 import { isMeant } from './differences.mjs';
@@ -126,7 +126,7 @@ function report(found) {
     console.log(row.map((cell, i) => String(cell).padEnd(i ? 10 : 14)).join(''));
   if (failures.length) console.log(`\nfails on ${chains[0]}:\n  ${failures.join('\n  ')}`);
   if (differences.length)
-    console.log(`\ndifferences that tests/web3/differences.mjs does not name:\n  ${differences.join('\n  ')}`);
+    console.log(`\ndifferences that tests/conformance/ethereum/web3/differences.mjs does not name:\n  ${differences.join('\n  ')}`);
   return failures.length === 0 && differences.length === 0;
 }
 

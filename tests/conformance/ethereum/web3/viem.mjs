@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // viem 2: its clients, typed contracts, simulation before writing, watching, and the actions that only it has.
-import { until } from '../accept/chain.mjs';
+import { until } from '../../../e2e/harness/chain.mjs';
 import {
   BaseError,
   ContractFunctionRevertedError,

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // What MetaMask asks of a node from adding the network to showing that a transaction is done, request by request. Its
 // own wallet_* methods never reach the node.
-import { accounts, ethers, rpc, until } from '../accept/chain.mjs';
+import { accounts, ethers, rpc, until } from '../../../e2e/harness/chain.mjs';
 
 const kFeeTooHigh = 10n ** 9n;
 

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // What random programs and sequences stand on, equal on both chains: an account that pays, and a contract that reads much state
 // in one call.
-import { ethers } from '../../accept/chain.mjs';
+import { ethers } from '../../../../e2e/harness/chain.mjs';
 import { Assembler } from './assembler.mjs';
 import { dumpSize, slotCount } from './program.mjs';
 

@@ -4,7 +4,7 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePorts, post, root, rpc, until } from '../../accept/chain.mjs';
+import { freePorts, post, root, rpc, until } from '../../../../e2e/harness/chain.mjs';
 
 const batchMax = 500;
 

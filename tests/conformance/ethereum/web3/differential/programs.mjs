@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Many random contracts a transaction: it creates them, calls them, and logs of each call whether it succeeded, what gas it
 // took and the hash of its output. Afterwards balances, codes and slots are read.
-import { ethers } from '../../accept/chain.mjs';
+import { ethers } from '../../../../e2e/harness/chain.mjs';
 import { Assembler } from './assembler.mjs';
 import { hex } from './ground.mjs';
 import { differences } from './peers.mjs';

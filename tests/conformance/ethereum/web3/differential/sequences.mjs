@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Random sequences of transactions among three accounts and the contracts that they create. Many sequences go on side by side,
 // a round at a time; in a round of a sequence one account sends, so that what it may do does not hang on an order.
-import { ethers } from '../../accept/chain.mjs';
+import { ethers } from '../../../../e2e/harness/chain.mjs';
 import { Assembler } from './assembler.mjs';
 import { hex } from './ground.mjs';
 import { differences } from './peers.mjs';

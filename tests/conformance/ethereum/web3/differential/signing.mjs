@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Transactions by the ten thousand: every signature has the same secret nonce, so that it costs two multiplications. That
 // gives the key away to whoever sees two of them: never do it outside of a test.
-import { ethers } from '../../accept/chain.mjs';
+import { ethers } from '../../../../e2e/harness/chain.mjs';
 
 const order = 0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141n;
 const nonce = 0x48616e7365n;
