@@ -3,14 +3,13 @@
 #include <sysexits.h>
 
 #include "computing/trace_process/serve.hpp"
-#include "crypto/pkcs11_pin.hpp"
-#include "fabric/commands/commands.hpp"
-#include "management/cli/archive.hpp"
+#include "keys/device/pkcs11_pin.hpp"
+#include "management/cli/fabric/commands.hpp"
+#include "management/cli/storage/archive.hpp"
 #include "management/cli/command.hpp"
-#include "management/cli/encryption.hpp"
-#include "management/cli/key_command.hpp"
-#include "management/cli/light.hpp"
-#include "management/cli/privacy_command.hpp"
+#include "management/cli/storage/encryption_command.hpp"
+#include "management/cli/pki/key_command.hpp"
+#include "management/cli/privacy/privacy_command.hpp"
 
 int main(int argc, char** argv) {
   using namespace hanse::cli;
@@ -25,12 +24,12 @@ int main(int argc, char** argv) {
     return exit_code == kFailed && hanse::has_rejected_pin() ? EX_CONFIG : exit_code;
   }
   add_dev(commands, hanse::fabric::dev_extension());
-  CLI::App& chain = commands.noun("chain", "a chain of several nodes on this machine");
+  Command& chain = commands.noun("chain", "a chain of several nodes on this machine");
   add_chain_new(commands, chain);
   add_chain_assemble(commands, chain);
   add_chain_run(commands, chain);
   add_chain_status(commands, chain);
-  CLI::App& node = commands.noun("node", kNodeHelp);
+  Command& node = commands.noun("node", kNodeHelp);
   add_node_run(commands, node);
   add_node_request(commands, node);
   add_node_members(commands, node);

@@ -94,29 +94,34 @@ void check_no_terminator(const Words& words) {
 
 }  // namespace
 
-Commands::Commands() : app_(std::make_unique<CLI::App>("Hanse, a consortium ledger", "hanse")) {
+Result<Answer> without_output(const Result<void>& result) { return result ? Result<Answer>() : pass(result); }
+
+void print_output(const std::string& line) { print(stdout, line); }
+
+void print_notice(const std::string& line) { print(stderr, line); }
+
+Commands::Commands() : app_(std::make_unique<CLI::App>("Hanse, a consortium ledger", "hanse")), root_(*app_) {
   app_->require_subcommand(1);
   app_->set_version_flag("--version", std::string("hanse ") + kVersion);
 }
 Commands::~Commands() = default;
 
-CLI::App& Commands::root() { return *app_; }
+Command& Commands::root() { return root_; }
 
-CLI::App& Commands::noun(const std::string& name, const std::string& description) {
-  CLI::App* app = app_->add_subcommand(name, description);
-  app->require_subcommand(1);
-  return *app;
+Command& Commands::noun(const std::string& name, const std::string& description) {
+  return root_.add_noun(name, description);
 }
 
-CLI::App& Commands::add(CLI::App& parent, const std::string& verb, const std::string& description, const std::string& example,
+Command& Commands::add(Command& parent, const std::string& verb, const std::string& description, const std::string& example,
                         Action action) {
-  CLI::App* app = parent.add_subcommand(verb, description);
+  Command& command = parent.add_subcommand(verb, description);
+  CLI::App* app = &command.parser();
   app->footer("Example:\n  " + example);
   app->add_option("-o,--output", format_, "text or json")
       ->transform(CLI::IsMember({"text", "json"}, CLI::ignore_case))
       ->capture_default_str();
   app->callback([this, action = std::move(action)] { chosen_ = action; });
-  return *app;
+  return command;
 }
 
 int Commands::run(int argc, const char* const* argv) {

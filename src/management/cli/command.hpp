@@ -10,12 +10,12 @@
 #include <string>
 
 #include "base/result.hpp"
-
-namespace CLI {
-class App;
-}
+#include "management/admin/notify.hpp"
+#include "management/cli/parser/options.hpp"
 
 namespace hanse::cli {
+
+using namespace admin;
 
 // The option whose values reach a contract as they were typed, blanks included.
 constexpr const char* kVerbatim = "ARGUMENTS";
@@ -33,39 +33,61 @@ struct Answer {
 
 using Action = std::function<Result<Answer>(Format format)>;
 
+// Returns an empty answer, or forwards the error.
+Result<Answer> without_output(const Result<void>& result);
+// Renders the value that an admin function returned, or forwards its error.
+template <class T>
+Result<Answer> render_with(const auto& to_answer, const Result<T>& result) {
+  if (!result) return pass(result);
+  return to_answer(*result);
+}
+
+// Prints a line to standard output immediately, for a command that keeps running.
+void print_output(const std::string& line);
+// Renders the value that an admin function returned, or forwards its error.
+template <class T>
+Result<Answer> render_with(const auto& to_answer, const Result<T>& result) {
+  if (!result) return pass(result);
+  return to_answer(*result);
+}
+
+// Prints a line to standard error. Pass it to admin functions that take a Notify.
+void print_notice(const std::string& line);
+
 class Commands {
  public:
   Commands();
   ~Commands();
 
-  CLI::App& noun(const std::string& name, const std::string& description);
-  CLI::App& root();      // for verbs without a noun
-  // The action runs after parsing, so it shares its options with the returned App: by a shared_ptr, whose second owner is
+  Command& noun(const std::string& name, const std::string& description);
+  Command& root();      // for verbs without a noun
+  // The action runs after parsing, so it shares its options with the returned Command: by a shared_ptr, whose second owner is
   // the action.
-  CLI::App& add(CLI::App& parent, const std::string& verb, const std::string& description, const std::string& example,
+  Command& add(Command& parent, const std::string& verb, const std::string& description, const std::string& example,
                 Action action);
 
   int run(int argc, const char* const* argv);
 
  private:
   std::unique_ptr<CLI::App> app_;
+  Command root_;
   std::string format_ = "text";
   Action chosen_;
 };
 
 // Each adds its commands; one file each.
-void add_chain_new(Commands& commands, CLI::App& chain);
-void add_chain_run(Commands& commands, CLI::App& chain);       // start, stop
-void add_chain_status(Commands& commands, CLI::App& chain);
-void add_chain_assemble(Commands& commands, CLI::App& chain);  // assemble, invite, join
-void add_node_run(Commands& commands, CLI::App& node);
+void add_chain_new(Commands& commands, Command& chain);
+void add_chain_run(Commands& commands, Command& chain);       // start, stop
+void add_chain_status(Commands& commands, Command& chain);
+void add_chain_assemble(Commands& commands, Command& chain);  // assemble, invite, join
+void add_node_run(Commands& commands, Command& node);
 void add_service_run(Commands& commands);  // rpc run, gateway run
 void add_site(Commands& commands);
-void add_node_request(Commands& commands, CLI::App& node);
-void add_node_members(Commands& commands, CLI::App& node);     // add, promote, demote, remove
+void add_node_request(Commands& commands, Command& node);
+void add_node_members(Commands& commands, Command& node);     // add, promote, demote, remove
 void add_proposal(Commands& commands);                         // of a governed group
 void add_org(Commands& commands);                              // new, trust, distrust
-void add_committee(Commands& commands, CLI::App& node);        // committee …, node suspend
+void add_committee(Commands& commands, Command& node);        // committee …, node suspend
 void add_group(Commands& commands);
 void add_account(Commands& commands);
 void add_certificate(Commands& commands);
@@ -75,6 +97,7 @@ void add_query(Commands& commands);                            // block, tx, rec
 void add_proof(Commands& commands);
 void add_amop(Commands& commands);  // publish, subscribe
 void add_console(Commands& commands);
+void add_light(Commands& commands);
 void add_signer(Commands& commands);
 void add_bench(Commands& commands);
 void add_doctor(Commands& commands);

@@ -4,8 +4,6 @@
 
 #include <gtest/gtest.h>
 
-#include <CLI/CLI.hpp>
-
 namespace hanse::cli {
 namespace {
 
@@ -17,7 +15,7 @@ struct Ran {
 Ran run(std::vector<const char*> arguments, Action action) {
   Commands commands;
   auto words = std::make_shared<std::vector<std::string>>();
-  CLI::App& app = commands.add(commands.noun("thing", "a thing"), "do", "does it", "hanse thing do", std::move(action));
+  Command& app = commands.add(commands.noun("thing", "a thing"), "do", "does it", "hanse thing do", std::move(action));
   app.add_option("WORDS", *words)->allow_extra_args(false);
   arguments.insert(arguments.begin(), "hanse");
   testing::internal::CaptureStdout();
@@ -63,9 +61,9 @@ TEST(Command, TakesValuesAsPeopleTypeThem) {
   Commands commands;
   std::string text, verbatim;
   unsigned number = 0;
-  CLI::App& app = commands.add(commands.noun("thing", "a thing"), "do", "does it", "hanse thing do", good);
+  Command& app = commands.add(commands.noun("thing", "a thing"), "do", "does it", "hanse thing do", good);
   app.add_option("--text", text);
-  app.add_option("--number", number)->check(CLI::Range(1, 100));
+  app.add_option("--number", number)->check(Range(1, 100));
   app.add_option(kVerbatim, verbatim);
   const char* const arguments[] = {"hanse", "thing", "do", " a b ", "--text", "\t0x1 \r\n", "--number", " 010\r"};
   testing::internal::CaptureStdout();

@@ -127,7 +127,7 @@ Result<void> write_organisation(const std::string& folder, const std::string& na
 Result<Organisation> load_organisation(const std::string& folder) {
   auto authority = load_authority(folder);
   if (!authority)
-    return fail(authority.error().code, "{} is no organisation's folder, as `hanse org new` makes it: {}", folder,
+    return fail(authority.error(), "{} is no organisation's folder, as `hanse org new` makes it: {}", folder,
                 authority.error().text);
   const auto certificate = x509::parse_certificate(authority->certificate);
   if (!certificate) return pass(certificate);

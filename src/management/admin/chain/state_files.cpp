@@ -27,7 +27,7 @@ Result<node::SavedState> read_state(const std::string& path) {
     return fail(Code::too_large, "{} has {} bytes, at most {} are read", name, size, node::kStateBytesMax);
   const std::string saved((std::istreambuf_iterator<char>(file)), {});
   auto state = node::parse_state(as_bytes(saved));
-  return state ? std::move(state) : fail(state.error().code, "{}: {}", name, state.error().text);
+  return state ? std::move(state) : fail(state.error(), "{}: {}", name, state.error().text);
 }
 
 Result<void> write_state(const std::string& path, std::string_view text) {

@@ -3,10 +3,10 @@
 #include "management/admin/client/abi_text.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <nlohmann/json.hpp>
 
 #include "base/hex.hpp"
+#include "base/parse_int.hpp"
 #include "base/text_encoding.hpp"
 #include "protocol/checksum_address.hpp"
 
@@ -63,13 +63,6 @@ std::optional<std::size_t> closing(std::string_view text, std::size_t open) {
 // Of a name in Solidity.
 bool is_letter(char c) { return std::isalnum(static_cast<unsigned char>(c)) || c == '_' || c == '$'; }
 
-std::optional<std::size_t> number_of(std::string_view text) {
-  std::size_t value = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
-  return value;
-}
-
 Result<std::vector<AbiType>> parse_types(std::string_view list, std::size_t depth = 0);
 
 Result<AbiType> parse_type(std::string_view text, std::size_t depth) {
@@ -81,7 +74,7 @@ Result<AbiType> parse_type(std::string_view text, std::size_t depth) {
     auto element = parse_type(text.substr(0, open), depth + 1);
     if (!element) return element;
     const std::string_view count = text.substr(open + 1, text.size() - open - 2);
-    const auto fixed = number_of(count);
+    const auto fixed = parse_int<std::size_t>(count);
     if (!count.empty() && (!fixed || *fixed == 0 || *fixed > kElementCountMax)) return unknown();
     return AbiType{Kind::array, fixed.value_or(0), count.empty(), {std::move(*element)}};
   }
@@ -99,12 +92,12 @@ Result<AbiType> parse_type(std::string_view text, std::size_t depth) {
   const bool is_signed = text.starts_with("int");
   if (is_signed || text.starts_with("uint")) {
     const std::string_view bits = text.substr(is_signed ? 3 : 4);
-    const auto size = bits.empty() ? std::optional<std::size_t>(256) : number_of(bits);
+    const auto size = bits.empty() ? std::optional<std::size_t>(256) : parse_int<std::size_t>(bits);
     if (!size || *size == 0 || *size > 256 || *size % 8 != 0) return unknown();
     return AbiType{is_signed ? Kind::int_ : Kind::uint, *size};
   }
   if (text.starts_with("bytes")) {
-    const auto size = number_of(text.substr(5));
+    const auto size = parse_int<std::size_t>(text.substr(5));
     if (!size || *size == 0 || *size > kWord) return unknown();
     return AbiType{Kind::fixed_bytes, *size};
   }
@@ -337,7 +330,7 @@ Result<Bytes> encode_values(const std::vector<AbiType>& types, const std::vector
 
 Result<Bytes> encode_call(Suite suite, const AbiFunction& function, const std::vector<std::string>& values) {
   const auto encoded = encode_values(function.inputs, values);
-  if (!encoded) return fail(encoded.error().code, "{}: {}", function.canonical, encoded.error().text);
+  if (!encoded) return fail(encoded.error(), "{}: {}", function.canonical, encoded.error().text);
   Bytes call = to_bytes(BytesView(hash_of(suite, as_bytes(function.canonical))).first(4));
   append(call, *encoded);
   return call;

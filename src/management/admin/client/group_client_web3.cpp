@@ -67,7 +67,7 @@ class Web3GroupClient : public GroupClient {
     const bool is_hash = fixed_from_hex<Hash::kSize>(name).has_value() && name.size() >= 64;
     std::string block = name;
     if (!is_hash && name != "latest") {
-      const auto number = name.starts_with("0x") ? U256::from_quantity(name) : U256::from_decimal(name);
+      const auto number = U256::from_text(name);
       if (!number) return fail(Code::bad_request, "\"{}\" is neither a block number, a hash nor latest", name);
       block = number->to_quantity();
     }
@@ -119,8 +119,8 @@ class Web3GroupClient : public GroupClient {
 Result<std::unique_ptr<GroupClient>> connect_web3(const std::string& url) {
   sdk::Web3Client client(url);
   const auto chain_id = client.chain_id();
-  if (!chain_id && chain_id.error().text.contains("eth_chainId does not exist"))
-    return fail(chain_id.error().code, "{} is no Web3 port; a native one needs --group ID ({})", url,
+  if (!chain_id && chain_id.error().cause == Cause::unknown_method)
+    return fail(chain_id.error(), "{} is no Web3 port; a native one needs --group ID ({})", url,
                 chain_id.error().text);
   if (!chain_id) return pass(chain_id);
   return std::make_unique<Web3GroupClient>(std::move(client), *chain_id);

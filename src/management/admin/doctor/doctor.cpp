@@ -2,16 +2,12 @@
 // Copyright the Hanse authors
 #include "management/admin/doctor/doctor.hpp"
 
-#include <CLI/CLI.hpp>
 #include <filesystem>
 #include <future>
 
-#include "codec/json_writer.hpp"
 #include "management/admin/chain/chain_files.hpp"
-#include "management/cli/command.hpp"
 #include "management/admin/doctor/doctor_changes.hpp"
 #include "management/admin/governance/governance.hpp"
-#include "management/admin/name_list.hpp"
 #include "management/admin/client/node_client.hpp"
 #include "management/admin/site/node_pair.hpp"
 #include "management/admin/process/node_process.hpp"
@@ -61,34 +57,6 @@ std::vector<std::string> open_groups(const node::NodeConfig& config, bool runs) 
       notes.push_back(fmt::format("group {}: {}; `hanse committee new` makes one", group.id, kOpenGroup));
   }
   return notes;
-}
-
-bool keeps_from_running(const Examined& node) { return std::ranges::any_of(node.findings, &Finding::stops); }
-
-void write_node(JsonWriter& json, const Examined& node) {
-  json.begin_object().key("name").text(node.name).key("runs").boolean(node.runs).key("findings").begin_array();
-  for (const Finding& one : node.findings) {
-    json.begin_object().key("severity").text(one.stops ? "error" : "warning").key("subject").text(one.subject);
-    json.key("text").text(one.text).key("fix").text(one.fix).end_object();
-  }
-  json.end_array().key("notes").begin_array();
-  for (const std::string& note : node.notes) json.text(note);
-  json.end_array().end_object();
-}
-
-// Those whose `list` has it. Empty: the first of them is an earlier one, where it was said already.
-template <class What>
-std::string who_has(const What& what, std::vector<What> Examined::* list, const std::vector<Examined>& nodes,
-                    const Examined& node) {
-  std::vector<std::string> names;
-  for (const Examined& one : nodes)
-    if (std::ranges::count(one.*list, what) > 0) names.push_back(one.name);
-  return names.front() == node.name ? some_of(names) : "";
-}
-
-std::string state_of(const Examined& node) {
-  if (node.runs) return "nothing is wrong";
-  return keeps_from_running(node) ? "does not run" : "does not run; nothing was found that keeps it from it";
 }
 
 }  // namespace
@@ -152,42 +120,6 @@ Result<std::vector<Examined>> examine_folder(const std::string& folder) {
   look_at_sites(*folders, out);
   out.front().findings.insert(out.front().findings.begin(), interrupted.begin(), interrupted.end());
   return out;
-}
-
-// What several nodes have in common stands once, after their names.
-Answer report(const std::vector<Examined>& nodes) {
-  Answer answer;
-  JsonWriter json;
-  json.begin_object().key("nodes").begin_array();
-  for (const Examined& node : nodes) {
-    write_node(json, node);
-    for (const Finding& one : node.findings) {
-      if (!one.is_advisory) answer.exit_code = kFailed;
-      const std::string names = who_has(one, &Examined::findings, nodes, node);
-      if (names.empty()) continue;
-      add_advice(answer.text,
-                 fmt::format("{}  {:<7}  {}: {}\n", names, one.stops ? "error" : "warning", one.subject, one.text),
-                 fmt::format("{:>{}}fix: {}\n", "", node.name.size() + 11, one.fix));
-    }
-    if (node.findings.empty() || !node.runs) answer.text += fmt::format("{}  {}\n", node.name, state_of(node));
-    for (const std::string& note : node.notes) {
-      const std::string names = who_has(note, &Examined::notes, nodes, node);
-      if (!names.empty()) answer.text += fmt::format("{}  note     {}\n", names, note);
-    }
-  }
-  answer.json = json.end_array().end_object().take();
-  return answer;
-}
-
-void add_doctor(Commands& commands) {
-  auto folder = std::make_shared<std::string>();
-  CLI::App& app = commands.add(commands.root(), "doctor", "look for what keeps a node from running, or soon will; exit code 0: nothing",
-                               "hanse doctor /tmp/chain", [folder](Format) -> Result<Answer> {
-                                 const auto examined = examine_folder(*folder);
-                                 if (!examined) return pass(examined);
-                                 return report(*examined);
-                               });
-  app.add_option("DIR", *folder, "the folder of a chain, a node or a service")->required();
 }
 
 }  // namespace hanse::admin

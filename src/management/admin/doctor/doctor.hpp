@@ -11,7 +11,6 @@
 #include <string>
 #include <vector>
 
-#include "management/cli/command.hpp"
 #include "node/folder/channel_reports.hpp"
 #include "node/folder/node_config.hpp"
 
@@ -68,6 +67,5 @@ struct Examined {
 Result<std::vector<Examined>> examine_folder(const std::string& folder);
 // doctor_site.cpp: adds what is wrong with the services and links of each folder to its entry in `out`.
 void look_at_sites(const std::vector<std::string>& folders, std::vector<Examined>& out);
-Answer report(const std::vector<Examined>& nodes);
 
 }  // namespace hanse::admin

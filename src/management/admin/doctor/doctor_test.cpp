@@ -227,20 +227,6 @@ TEST(Doctor, APeerThatCannotBeReached) {
   EXPECT_EQ(std::ranges::count(many, '\n'), 1);
 }
 
-TEST(Doctor, SaysOnceWhatManyNodesHaveInCommon) {
-  const Finding common{true, "no_quorum", "nothing is decided", "start the others"};
-  std::vector<Examined> nodes;
-  for (int i = 0; i < 50; ++i)
-    nodes.push_back({.name = fmt::format("node{}", i), .findings = {common}, .runs = true, .notes = {"an open group"}});
-  nodes[3].findings.push_back({false, "disk", "it is nearly full", "free some space"});
-  nodes[3].findings.push_back({false, "disk", "it will be full", "free some space"});
-  const Answer answer = report(nodes);
-  EXPECT_TRUE(has(answer.text, "node7 and 42 more  error    no_quorum: nothing is decided\n"));
-  EXPECT_TRUE(has(answer.text, "node3  warning  disk: it will be full\n                fix: free some space\n"));
-  EXPECT_EQ(std::ranges::count(answer.text, '\n'), 6) << answer.text;
-  EXPECT_EQ(answer.exit_code, kFailed);
-}
-
 TEST(Doctor, AStoreThatIsOpenDamagedNewerGoneOrSetAside) {
   const Chain chain;
   const std::string data = chain.group() + "/data";

@@ -51,7 +51,7 @@ Result<std::vector<KeyPair>> keys_of_sealers(const LocalGroup& group) {
     const auto client = connect_native(*url, group.id);
     if (!client) return pass(client);
     if (const auto count = ask_act_count(**client); !count)
-      return fail(count.error().code, "{}: {}; update all nodes of the group first", node.folder, count.error().text);
+      return fail(count.error(), "{}: {}; update all nodes of the group first", node.folder, count.error().text);
     const auto key = load_key_file(part->key_file);
     if (!key) return pass(key);
     if (group.has_sealer(key->public_key)) keys.push_back(*key);

@@ -72,7 +72,7 @@ Result<std::optional<OpenProposal>> change_member(const MemberOrder& order, cons
   const auto keys = keys_of(signers, order.group, (*group)->suite(), *committee);
   if (!keys) return pass(keys);
   const auto proposal = propose(**group, *committee, *keys, {{change_of(order)}});
-  if (!proposal) return fail(proposal.error().code, "group {}: {}", order.group, proposal.error().text);
+  if (!proposal) return fail(proposal.error(), "group {}: {}", order.group, proposal.error().text);
   if (proposal->proposal.status == ProposalStatus::passed) return std::nullopt;
   return OpenProposal{proposal->id, votes_text(*proposal, *committee)};
 }

@@ -106,7 +106,7 @@ Result<void> read_account_status(Words values, ProposedChange& change) {
 }
 
 Result<void> read_mint(Words values, ProposedChange& change) {
-  const auto amount = values[1].starts_with("0x") ? U256::from_quantity(values[1]) : U256::from_decimal(values[1]);
+  const auto amount = U256::from_text(values[1]);
   if (!amount) return fail(Code::bad_request, "\"{}\" is not an amount in wei: {}", values[1], amount.error().text);
   change.value = amount->to_decimal();
   return read_account(values[0], change.account);

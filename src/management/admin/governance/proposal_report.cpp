@@ -2,17 +2,15 @@
 // Copyright the Hanse authors
 #include "management/admin/governance/proposal_report.hpp"
 
-#include <fmt/chrono.h>
-
 #include <charconv>
 #include <nlohmann/json.hpp>
 
 #include "base/hex.hpp"
-#include "management/admin/governance/member_change.hpp"
-#include "management/admin/name_list.hpp"
 #include "management/admin/client/node_client.hpp"
+#include "management/admin/governance/member_change.hpp"
 #include "management/admin/governance/proposal_effect.hpp"
 #include "management/admin/governance/quorum_check.hpp"
+#include "management/admin/name_list.hpp"
 #include "protocol/rotation.hpp"
 
 namespace hanse::admin {
@@ -60,96 +58,13 @@ Result<std::string> effect_of(const GovernedGroup& group, const std::vector<Prop
   return members ? Result<std::string>(text + *members) : pass(members);
 }
 
-void write_change(JsonWriter& json, const ProposedChange& change, const std::string* replaced) {
-  json.begin_object().key("type").number(std::uint64_t{static_cast<std::uint8_t>(change.type)});
-  json.key("change").text(words_of(change));
-  if (replaced != nullptr) json.key("before").text(*replaced);
-  json.end_object();
-}
-
-void write_votes(JsonWriter& json, const NumberedProposal& one) {
-  json.key("votes").begin_array();
-  for (const precompiled::CommitteeVote& vote : one.all_votes) {
-    json.begin_object().key("governor").hex(vote.governor).key("signer").hex(vote.voter());
-    json.key("agrees").boolean(vote.agrees).key("block").number(vote.number);
-    json.key("counts").boolean(vote.counted).end_object();
-  }
-  json.end_array();
-}
-
-// Several changes have a line each.
-std::string changes_text(const NumberedProposal& one) {
-  const auto changes = one.proposal.changes();
-  const auto& replaced = one.proposal.replaced;
-  const auto line = [&](std::size_t i) {
-    std::string text = words_of(changes[i]);
-    if (i < replaced.size()) text += replaced[i].empty() ? "" : fmt::format(" (before: {})", replaced[i]);
-    return text;
-  };
-  if (changes.size() == 1) return fmt::format("proposal {}: {}\n", one.id, line(0));
-  std::string text = fmt::format("proposal {}: {} changes, all of them or none\n", one.id, changes.size());
-  for (std::size_t i = 0; i < changes.size(); ++i) text += fmt::format("  {}. {}\n", i + 1, line(i));
-  return text;
-}
-
-// "block 12, 2026-01-31 10:00:00 UTC"; a committee with rules 0 wrote down no block.
-std::string time_text(GroupClient& group, BlockNumber number) {
-  if (number == 0) return "in an unknown block";
+std::int64_t query_block_time_ms(GroupClient& group, BlockNumber number) {
   const auto block = group.block(std::to_string(number));
   const auto json = block ? nlohmann::json::parse(*block, nullptr, false) : nlohmann::json();
-  const std::int64_t ms = json.is_object() ? json.value("timestamp", std::int64_t{0}) : 0;
-  if (ms == 0) return fmt::format("block {}", number);
-  return fmt::format("block {}, {:%F %T} UTC", number, fmt::gmtime(static_cast<std::time_t>(ms / 1000)));
-}
-
-// Who voted when: the first vote is that of who made the proposal.
-std::string history_text(const GovernedGroup& group, const NumberedProposal& one) {
-  std::string text;
-  for (const precompiled::CommitteeVote& vote : one.all_votes) {
-    text += fmt::format("\n  {}: {} {}", time_text(*group.client, vote.number), to_hex0x(vote.voter()),
-                        &vote == one.all_votes.data() ? "proposes it"
-                        : vote.agrees                 ? "agrees"
-                                                      : "disagrees");
-    if (vote.signer) text += fmt::format(" for {}", to_hex0x(vote.governor));
-    if (!vote.counted) text += ", which does not count";
-  }
-  const auto missing =
-      one.proposal.status == ProposalStatus::open ? missing_votes(one, group.committee) : std::vector<std::string>();
-  if (missing.size() > kNamedMax)
-    for (const std::string& governor : missing) text += fmt::format("\n  not yet: {}", governor);
-  return text;
-}
-
-std::string state_text(const GovernedGroup& group, const NumberedProposal& one) {
-  const precompiled::CommitteeProposal& proposal = one.proposal;
-  if (proposal.status == ProposalStatus::open)
-    return fmt::format("  open until block {}: {}\n", proposal.deadline, votes_text(one, group.committee));
-  if (proposal.decided == 0) return fmt::format("  {}\n", text_of(proposal.status));
-  return fmt::format("  {} in block {}: {} of {} agreed, {} disagreed\n", text_of(proposal.status), proposal.decided,
-                     proposal.agreed, proposal.weight, proposal.disagreed);
+  return json.is_object() ? json.value("timestamp", std::int64_t{0}) : 0;
 }
 
 }  // namespace
-
-void write_proposal(JsonWriter& json, const NumberedProposal& one, const Committee& committee) {
-  const precompiled::CommitteeProposal& proposal = one.proposal;
-  const auto now = tally_of(proposal, committee);
-  const bool is_decided = proposal.decided != 0;
-  json.begin_object().key("id").number(one.id).key("status").text(text_of(proposal.status));
-  json.key("type").number(std::uint64_t{static_cast<std::uint8_t>(shown_change(proposal).type)});
-  json.key("change").text(words_of(proposal)).key("proposer").hex(proposal.proposer);
-  json.key("deadline").number(proposal.deadline);
-  json.key("agree").number(is_decided ? proposal.agreed : now.agreed);
-  json.key("disagree").number(is_decided ? proposal.disagreed : now.voted - now.agreed);
-  json.key("weight").number(is_decided ? proposal.weight : now.total).key("changes").begin_array();
-  const auto changes = proposal.changes();
-  for (std::size_t i = 0; i < changes.size(); ++i)
-    write_change(json, changes[i], i < proposal.replaced.size() ? &proposal.replaced[i] : nullptr);
-  json.end_array();
-  if (is_decided) json.key("decided").number(proposal.decided);
-  write_votes(json, one);
-  json.end_object();
-}
 
 Result<void> check_deciding_vote(const GovernedGroup& group, const precompiled::CommitteeProposal& proposal,
                                  std::span<const KeyPair> keys) {
@@ -180,19 +95,14 @@ std::string describe_other_memberships(std::span<const LocalNode> nodes, const s
   return text;
 }
 
-Result<Answer> describe(const GovernedGroup& group, const NumberedProposal& one, Shown shown) {
-  Answer answer{changes_text(one), {}};
-  if (shown != Shown::state && one.proposal.status == ProposalStatus::open) {
-    const auto effect = effect_of(group, one.proposal.changes());
-    if (!effect) return pass(effect);
-    answer.text += *effect;
-  }
-  answer.text += state_text(group, one) + fmt::format("  made by {}", to_hex0x(one.proposal.proposer));
-  if (shown == Shown::history) answer.text += history_text(group, one);
-  JsonWriter json;
-  write_proposal(json, one, group.committee);
-  answer.json = json.take();
-  return answer;
+Result<ProposalReport> report_proposal(const GovernedGroup& group, const NumberedProposal& one, ProposalDetail detail) {
+  ProposalReport report{one, group.committee, detail};
+  if (detail != ProposalDetail::state && one.proposal.status == ProposalStatus::open)
+    report.effect = TRY(effect_of(group, one.proposal.changes()));
+  if (detail != ProposalDetail::history) return report;
+  for (const precompiled::CommitteeVote& vote : one.all_votes)
+    if (vote.number != 0) report.block_times_ms[vote.number] = query_block_time_ms(*group.client, vote.number);
+  return report;
 }
 
 }  // namespace hanse::admin

@@ -23,7 +23,7 @@ Result<RunningGroup> query_group(const LocalNode& node, const std::string& id) {
   const auto url = native_url(node.config);
   if (!url) return fail(Code::unreachable, "{} has no native RPC port, and no RPC service runs here", node.name);
   auto members = ask_members(*url, id);
-  if (!members) return fail(members.error().code, "group {} at {}: {}", id, node.name, members.error().text);
+  if (!members) return fail(members.error(), "group {} at {}: {}", id, node.name, members.error().text);
   return RunningGroup{id, *url, std::move(*members)};
 }
 

@@ -2,7 +2,6 @@
 // Copyright the Hanse authors
 #include "management/admin/pki/authority_files.hpp"
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <charconv>
 #include <chrono>
@@ -41,15 +40,6 @@ std::string next_name(const std::string& name) {
 
 }  // namespace
 
-void AuthorityOptions::add_to(CLI::App& app) {
-  app.add_option("--authority", folder, "the folder with ca.crt and ca.key; without it `ca` beside the nodes");
-  app.add_option("--password-file", password_file,
-                 "its first line opens ca.key, where that is encrypted; otherwise it is asked for");
-  app.add_option("--days", days, "how long what is issued is valid")
-      ->check(CLI::Range(1, 36'500))
-      ->capture_default_str();
-}
-
 std::string authority_folder(const std::string& folder) {
   std::error_code failed;
   const fs::path path = fs::absolute(folder, failed).lexically_normal();
@@ -81,7 +71,7 @@ Result<void> Authority::repair_key() {
   if (matches) return {};
   const auto saved = read(name());
   if (!saved || !x509::check_authority_keys({identity_.certificate, saved->key}))
-    return fail(matches.error().code, "{}: {}", file("ca.key"), matches.error().text);
+    return fail(matches.error(), "{}: {}", file("ca.key"), matches.error().text);
   identity_.key = saved->key;
   return {};
 }
@@ -100,7 +90,7 @@ Result<x509::Identity> Authority::read(const std::string& name) {
       password_ = std::move(password->text);
     }
     key = x509::open_key(*key, password_);
-    if (!key) return fail(key.error().code, "{}: {}", file(name + ".key"), key.error().text);
+    if (!key) return fail(key.error(), "{}: {}", file(name + ".key"), key.error().text);
   }
   return x509::Identity{std::move(*certificate), std::move(*key)};
 }
@@ -186,7 +176,7 @@ Result<std::string> Authority::revoke(const std::vector<std::string>& certificat
       return fail(Code::bad_certificate, "a certificate names no authority that has issued it");
     const auto identity = issuer == "ca" ? identity_ : read(issuer);
     if (!identity)
-      return fail(identity.error().code, "{} issued one of them, and only it can revoke it: {}", issuer,
+      return fail(identity.error(), "{} issued one of them, and only it can revoke it: {}", issuer,
                   identity.error().text);
     const auto list = x509::revoke(*identity, lists, revoked, x509::Validity::days(days_));
     if (!list) return pass(list);

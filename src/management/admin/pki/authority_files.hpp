@@ -14,18 +14,12 @@
 #include "crypto/x509/x509_revocation.hpp"
 #include "management/admin/pki/certificate_files.hpp"
 
-namespace CLI {
-class App;
-}
-
 namespace hanse::admin {
 
 struct AuthorityOptions {
   std::string folder;         // empty: ca/ beside the nodes
   std::string password_file;  // of a key that is encrypted
   std::int64_t days = 3650;
-
-  void add_to(CLI::App& app);  // --authority, --password-file, --days
 };
 
 // Returns the directory of the CA for that of a chain, an organisation, a node or the CA itself.

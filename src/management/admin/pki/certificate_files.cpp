@@ -8,7 +8,6 @@
 #include <filesystem>
 
 #include "access/net/tls/tls.hpp"
-#include "codec/json_writer.hpp"
 #include "keys/pem_file.hpp"
 #include "management/admin/chain/chain_files.hpp"
 #include "management/admin/site/node_pair.hpp"
@@ -150,30 +149,14 @@ void CertificateReport::tell_of_own_certificates(const Nodes& nodes) {
                       node.name));
 }
 
-Answer CertificateReport::answer() const {
-  Answer answer;
-  JsonWriter json;
-  json.begin_object();
-  for (const auto& [key, lines] : {std::pair("done", &done), {"told", &told}, {"next", &next}}) {
-    json.key(key).begin_array();
-    for (const std::string& line : *lines) json.text(line);
-    json.end_array();
-  }
-  answer.json = json.end_object().take();
-  for (const std::string& line : done) answer.text += line + '\n';
-  if (!told.empty()) answer.text += fmt::format("told to read it: {}\n", fmt::join(told, ", "));
-  for (const std::string& line : next) answer.text += "next: " + line + '\n';
-  return answer;
-}
-
-void CertificateReport::append_to(Answer& other) const {
-  const Answer own = answer();
-  if (!own.text.empty() && !other.text.ends_with('\n')) other.text += '\n';
-  other.text += own.text;
-  other.json.back() = ',';
-  other.json += own.json.substr(1);
-}
-
 std::string date_of(std::int64_t time_s) { return fmt::format("{:%F}", fmt::gmtime(static_cast<std::time_t>(time_s))); }
+
+std::string CertificateReport::text() const {
+  std::string lines;
+  for (const std::string& line : done) lines += line + '\n';
+  if (!told.empty()) lines += fmt::format("told to read it: {}\n", fmt::join(told, ", "));
+  for (const std::string& line : next) lines += "next: " + line + '\n';
+  return lines;
+}
 
 }  // namespace hanse::admin

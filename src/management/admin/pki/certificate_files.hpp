@@ -7,7 +7,6 @@
 #include <string>
 #include <vector>
 
-#include "management/cli/command.hpp"
 #include "management/admin/pki/staged_files.hpp"
 #include "node/folder/node_config.hpp"
 
@@ -53,9 +52,8 @@ struct CertificateReport {
 
   void tell(const Nodes& nodes);                      // updates their standbys; SIGHUP to those that run
   void tell_of_own_certificates(const Nodes& nodes);  // likewise, and what it means for them
-  Answer answer() const;
-  // Adds the report to an answer that has a text and a JSON object of its own.
-  void append_to(Answer& other) const;
+  // Returns all three lists as lines for an operator.
+  std::string text() const;
 };
 
 std::string date_of(std::int64_t time_s);  // 2036-12-19

@@ -2,7 +2,6 @@
 // Copyright the Hanse authors
 #include "management/admin/pki/certificate_trust.hpp"
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <filesystem>
 #include <map>
@@ -23,13 +22,6 @@ namespace hanse::admin {
 namespace {
 
 namespace fs = std::filesystem;
-
-struct Options {
-  std::string folder, file;
-  std::vector<std::string> who;
-  AuthorityOptions authority;
-  bool sm = false, force = false;
-};
 
 // Bundles of authorities as they will be.
 class Bundles {
@@ -58,7 +50,7 @@ Result<bool> trusts(const Bundles& bundles, const std::string& file, const x509:
   const auto text = bundles.text(file);
   if (!text) return pass(text);
   const auto present = x509::parse_certificates(*text);
-  if (!present) return fail(present.error().code, "{}: {}", file, present.error().text);
+  if (!present) return fail(present.error(), "{}: {}", file, present.error().text);
   return std::ranges::find(*present, authority.fingerprint, &x509::Certificate::fingerprint) != present->end();
 }
 
@@ -77,17 +69,17 @@ Result<void> add_authority(const std::string& file, const std::string& pem, Bund
   return {};
 }
 
-bool is_called(const x509::Certificate& certificate, const std::string& name) {
+bool has_name(const x509::Certificate& certificate, const std::string& name) {
   return certificate.name == name || (name.size() >= 8 && to_hex(certificate.fingerprint).starts_with(name));
 }
 
 using IsMeant = std::function<bool(const x509::Certificate&)>;
 
-Result<bool> take_out(const std::string& file, const IsMeant& is_meant, Bundles& bundles) {
+Result<bool> remove_from_bundle(const std::string& file, const IsMeant& is_meant, Bundles& bundles) {
   const auto text = bundles.text(file);
   if (!text) return pass(text);
   const auto all = x509::split_certificates(*text);
-  if (!all) return fail(all.error().code, "{}: {}", file, all.error().text);
+  if (!all) return fail(all.error(), "{}: {}", file, all.error().text);
   std::string rest;
   bool found = false;
   for (const std::string& one : *all)
@@ -117,14 +109,14 @@ Result<std::string> lists_in(const std::string& file) {
 }
 
 // Without the lists of authorities that are not trusted any more.
-Result<void> tidy_lists(const node::NodeConfig& node, const Bundles& bundles, CertificateChange& change) {
+Result<void> prune_revocation_lists(const node::NodeConfig& node, const Bundles& bundles, CertificateChange& change) {
   const auto files = by_list_file(node, bundles);
   if (!files) return pass(files);
   for (const auto& [file, authorities] : *files) {
     const auto present = lists_in(file);
     if (!present) return pass(present);
     const auto kept = x509::keep_lists_of(authorities, *present);
-    if (!kept) return fail(kept.error().code, "{}: {}", file, kept.error().text);
+    if (!kept) return fail(kept.error(), "{}: {}", file, kept.error().text);
     if (!present->empty()) change.write(file, *kept, kPublicMode);
   }
   return {};
@@ -147,12 +139,12 @@ std::vector<std::string> client_bundles_for_successor(const Nodes& nodes, const 
   return files;
 }
 
-Result<void> plan_trust(const Options& options, const Nodes& nodes, CertificateChange& change,
+Result<void> plan_trust(const TrustRequest& options, const Nodes& nodes, CertificateChange& change,
                         CertificateReport& report) {
   const auto pem = read_pem_file(options.file);
   if (!pem) return pass(pem);
   const auto authorities = x509::split_certificates(*pem);
-  if (!authorities) return fail(authorities.error().code, "{}: {}", options.file, authorities.error().text);
+  if (!authorities) return fail(authorities.error(), "{}: {}", options.file, authorities.error().text);
   std::vector<std::string> files = client_bundles(options.folder);
   for (const node::NodeConfig& node : nodes) files.push_back(node.gateway.ca_file);
   Bundles bundles;
@@ -174,24 +166,17 @@ Result<void> plan_trust(const Options& options, const Nodes& nodes, CertificateC
   return {};
 }
 
-Result<Answer> trust(const Options& options) {
-  const PkiChange command{.folder = options.folder,
-                          .operation = "certificate trust",
-                          .needs_nodes = client_bundles(options.folder).empty()};
-  return answer_from(run_pki_change(command, std::bind_front(plan_trust, options)));
-}
-
 // The fingerprints of those that are called so, and of their twins: an SM2 authority stands behind the standard one.
-Result<std::set<Hash>> authorities_called(const std::string& name, const Nodes& nodes, const std::string& folder) {
+Result<std::set<Hash>> authorities_named(const std::string& name, const Nodes& nodes, const std::string& folder) {
   std::set<Hash> found;
   for (const std::string& file : all_bundles(nodes, folder)) {
     const auto all = x509::load_certificates(file);
     if (!all) return pass(all);
     const x509::Certificate* before = nullptr;
     for (const x509::Certificate& one : *all) {
-      if (is_called(one, name)) found.insert(one.fingerprint);
+      if (has_name(one, name)) found.insert(one.fingerprint);
       const bool are_twins = before && before->name == one.name && before->suite < one.suite;
-      if (are_twins && (is_called(one, name) || is_called(*before, name)))
+      if (are_twins && (has_name(one, name) || has_name(*before, name)))
         found.insert({before->fingerprint, one.fingerprint});
       before = &one;
     }
@@ -199,37 +184,28 @@ Result<std::set<Hash>> authorities_called(const std::string& name, const Nodes& 
   return found;
 }
 
-Result<void> plan_distrust(const Options& options, const Nodes& nodes, CertificateChange& change,
+Result<void> plan_distrust(const TrustRequest& options, const Nodes& nodes, CertificateChange& change,
                            CertificateReport& report) {
-  const auto meant = authorities_called(options.file, nodes, options.folder);
+  const auto meant = authorities_named(options.name, nodes, options.folder);
   if (!meant) return pass(meant);
   const auto is_meant = [&](const x509::Certificate& one) { return meant->contains(one.fingerprint); };
   const auto found = take_out_authorities(nodes, options.folder, is_meant, change);
   if (!found) return pass(found);
   if (!*found)
-    return fail(Code::not_found, "no authority is called {}; `hanse certificate show {}` lists them", options.file,
+    return fail(Code::not_found, "no authority is called {}; `hanse certificate show {}` lists them", options.name,
                 options.folder);
   if (nodes.empty())
     report.next.push_back(
         fmt::format("only the files of clients have changed. At each of your nodes: hanse certificate distrust DIR {}",
-                    options.file));
+                    options.name));
   else
-    report.done.push_back(fmt::format("{} is not trusted any more: sessions under its certificates end", options.file));
-  report.next.push_back(fmt::format("at other organisations: hanse certificate distrust DIR {}", options.file));
+    report.done.push_back(fmt::format("{} is not trusted any more: sessions under its certificates end", options.name));
+  report.next.push_back(fmt::format("at other organisations: hanse certificate distrust DIR {}", options.name));
   return {};
 }
 
-Result<Answer> distrust(const Options& options) {
-  const PkiChange command{.folder = options.folder,
-                          .operation = "certificate distrust " + options.file,
-                          .needs_nodes = client_bundles(options.folder).empty(),
-                          .runs_once = true,
-                          .force = options.force};
-  return answer_from(run_pki_change(command, std::bind_front(plan_distrust, options)));
-}
-
 // It is trusted wherever the one before it is.
-Result<void> plan_new_authority(const Options& options, const Nodes& nodes, CertificateChange& change,
+Result<void> plan_new_authority(const TrustRequest& options, const Nodes& nodes, CertificateChange& change,
                                 CertificateReport& report) {
   const auto authority = Authority::open(options.authority, options.folder);
   if (!authority) return pass(authority);
@@ -260,12 +236,6 @@ Result<void> plan_new_authority(const Options& options, const Nodes& nodes, Cert
   report.next.push_back(fmt::format("when nobody shows a certificate of the old one: hanse certificate distrust {} {}",
                                     options.folder, authority->name()));
   return {};
-}
-
-Result<Answer> new_authority(const Options& options) {
-  const PkiChange command{
-      .folder = options.folder, .operation = "certificate new-authority", .needs_nodes = false, .runs_once = true};
-  return answer_from(run_pki_change(command, std::bind_front(plan_new_authority, options)));
 }
 
 // By which its certificate calls it: node0 of bank-a is bank-a-node0.
@@ -317,7 +287,7 @@ Result<std::vector<std::string>> certificates_of(const std::string& who, const N
   return found;
 }
 
-Result<void> plan_revoke(const Options& options, const Nodes& nodes, CertificateChange& change,
+Result<void> plan_revoke(const TrustRequest& options, const Nodes& nodes, CertificateChange& change,
                          CertificateReport& report) {
   auto authority = Authority::open(options.authority, options.folder);
   if (!authority) return pass(authority);
@@ -343,14 +313,6 @@ Result<void> plan_revoke(const Options& options, const Nodes& nodes, Certificate
   return {};
 }
 
-Result<Answer> revoke(const Options& options) {
-  const PkiChange command{.folder = options.folder,
-                          .operation = fmt::format("certificate revoke {}", fmt::join(options.who, " ")),
-                          .needs_nodes = false,
-                          .force = options.force};
-  return answer_from(run_pki_change(command, std::bind_front(plan_revoke, options)));
-}
-
 }  // namespace
 
 Result<void> put_lists(const Nodes& nodes, const std::string& lists, CertificateChange& change) {
@@ -363,7 +325,7 @@ Result<void> put_lists(const Nodes& nodes, const std::string& lists, Certificate
       if (!ours || !present) return pass(ours ? present : ours);
       if (ours->empty()) continue;
       auto merged = x509::merge_revocation_lists(*present, *ours);
-      if (!merged) return fail(merged.error().code, "{}: {}", file, merged.error().text);
+      if (!merged) return fail(merged.error(), "{}: {}", file, merged.error().text);
       change.write(file, std::move(*merged), kPublicMode);
       taken = true;
     }
@@ -389,43 +351,44 @@ Result<bool> take_out_authorities(const Nodes& nodes, const std::string& folder,
   Bundles bundles;
   bool found = false;
   for (const std::string& file : all_bundles(nodes, folder)) {
-    const auto taken = take_out(file, is_meant, bundles);
+    const auto taken = remove_from_bundle(file, is_meant, bundles);
     if (!taken) return taken;
     found |= *taken;
   }
   bundles.write(change);
   for (const node::NodeConfig& node : nodes)
-    if (const auto tidied = tidy_lists(node, bundles, change); !tidied) return pass(tidied);
+    if (const auto tidied = prune_revocation_lists(node, bundles, change); !tidied) return pass(tidied);
   return found;
 }
 
-void add_certificate_trust(Commands& commands, CLI::App& certificate) {
-  auto options = std::make_shared<Options>();
-  const auto add = [&](const char* verb, const char* description, const char* example,
-                       Result<Answer> (*action)(const Options&)) -> CLI::App& {
-    CLI::App& app =
-        commands.add(certificate, verb, description, example, [options, action](Format) { return action(*options); });
-    app.add_option("DIR", options->folder, "a chain's or a node's folder")->required();
-    return app;
-  };
-  CLI::App& revoked = add("revoke", "refuse nodes and clients from now on, though their certificates have not expired",
-                          "hanse certificate revoke ./mychain node2\n  hanse certificate revoke ./mychain", revoke);
-  revoked.add_option("WHO", options->who, "names of nodes or clients, or files; nobody: only sign the list anew");
-  revoked.add_flag("--force", options->force, kForceHelp);
-  options->authority.add_to(revoked);
-  add("trust", "let in whom another authority certifies, too", "hanse certificate trust ./mychain bank-b-ca.crt", trust)
-      .add_option("FILE", options->file, "the certificate of that authority")
-      ->required();
-  CLI::App& distrusted = add("distrust", "take an authority out: whom it certified is refused",
-                             "hanse certificate distrust ./mychain chain0-ca", distrust);
-  distrusted.add_flag("--force", options->force, kForceHelp);
-  distrusted
-      .add_option("NAME", options->file, "as `hanse certificate show` names it, or the first digits of its fingerprint")
-      ->required();
-  CLI::App& replaced = add("new-authority", "begin to replace the authority in `ca`: a new one beside it",
-                           "hanse certificate new-authority ./mychain", new_authority);
-  replaced.add_flag("--sm", options->sm, "it issues certificates for TLCP too; it does anyway if the present one does");
-  options->authority.add_to(replaced);
+Result<CertificateReport> trust_authority(const TrustRequest& options) {
+  const PkiChange command{.folder = options.folder,
+                          .operation = "certificate trust",
+                          .needs_nodes = client_bundles(options.folder).empty()};
+  return run_pki_change(command, std::bind_front(plan_trust, options));
+}
+
+Result<CertificateReport> distrust_authority(const TrustRequest& options) {
+  const PkiChange command{.folder = options.folder,
+                          .operation = "certificate distrust " + options.name,
+                          .needs_nodes = client_bundles(options.folder).empty(),
+                          .runs_once = true,
+                          .force = options.force};
+  return run_pki_change(command, std::bind_front(plan_distrust, options));
+}
+
+Result<CertificateReport> rotate_authority(const TrustRequest& options) {
+  const PkiChange command{
+      .folder = options.folder, .operation = "certificate new-authority", .needs_nodes = false, .runs_once = true};
+  return run_pki_change(command, std::bind_front(plan_new_authority, options));
+}
+
+Result<CertificateReport> revoke_certificates(const TrustRequest& options) {
+  const PkiChange command{.folder = options.folder,
+                          .operation = fmt::format("certificate revoke {}", fmt::join(options.who, " ")),
+                          .needs_nodes = false,
+                          .force = options.force};
+  return run_pki_change(command, std::bind_front(plan_revoke, options));
 }
 
 }  // namespace hanse::admin

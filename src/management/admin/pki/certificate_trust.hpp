@@ -7,11 +7,7 @@
 #include <string>
 
 #include "crypto/x509/x509.hpp"
-#include "management/admin/pki/certificate_files.hpp"
-
-namespace CLI {
-class App;
-}
+#include "management/admin/pki/authority_files.hpp"
 
 namespace hanse::admin {
 
@@ -31,6 +27,25 @@ Result<bool> take_out_authorities(const Nodes& nodes, const std::string& folder,
                                   const std::function<bool(const x509::Certificate&)>& is_meant,
                                   CertificateChange& change);
 
-void add_certificate_trust(Commands& commands, CLI::App& certificate);
+struct TrustRequest {
+  std::string folder;            // of a chain, a node or a CA
+  std::string file;              // the CA certificates to trust
+  std::string name;              // the CA to distrust: its name, or at least 8 digits of its fingerprint
+  std::vector<std::string> who;  // the nodes, clients or certificate files to revoke
+  AuthorityOptions authority;
+  bool sm = false;     // the new CA also issues TLCP certificates
+  bool force = false;  // skips the quorum check
+};
+
+// The following functions go through run_pki_change(), so running nodes reload and an interrupted call is resumed.
+
+// Adds the CAs in `file` to the bundles of the nodes and clients in the directory.
+Result<CertificateReport> trust_authority(const TrustRequest& options);
+// Removes the CA `name` from those bundles. Fails with not_found if no bundle has it.
+Result<CertificateReport> distrust_authority(const TrustRequest& options);
+// Creates the successor of the issuing CA, and trusts it wherever its predecessor is trusted.
+Result<CertificateReport> rotate_authority(const TrustRequest& options);
+// Revokes all certificates of `who` and installs the new list. If `who` is empty, it only signs the list again.
+Result<CertificateReport> revoke_certificates(const TrustRequest& options);
 
 }  // namespace hanse::admin

@@ -35,7 +35,7 @@ Result<x509::Identity> load_authority(const std::string& folder) {
     const auto password = read_password("", false);
     key = password ? x509::open_key(*key, password->text)
                    : fail(Code::bad_key, "it has a password, which this command asks for at a terminal");
-    if (!key) return fail(key.error().code, "{}/ca/ca.key: {}", folder, key.error().text);
+    if (!key) return fail(key.error(), "{}/ca/ca.key: {}", folder, key.error().text);
   }
   return x509::Identity{std::move(*certificate), std::move(*key)};
 }

@@ -33,8 +33,4 @@ using PkiPlanner =
 // Errors: those of `plan`, ChangeJournal, validate_staged_tls() and check_staged_trust_keeps_quorums().
 Result<CertificateReport> run_pki_change(const PkiChange& command, const PkiPlanner& plan);
 
-inline Result<Answer> answer_from(const Result<CertificateReport>& report) {
-  return report ? Result<Answer>(report->answer()) : pass(report);
-}
-
 }  // namespace hanse::admin

@@ -43,17 +43,17 @@ bool stalls_other_sealers(RunningGroup group, const std::vector<LocalNode>& node
 
 }  // namespace
 
-void warn_of_lost_quorums(const Processes& stopping, std::string_view duration) {
+void warn_of_lost_quorums(const Processes& stopping, std::string_view duration, const Notify& notify) {
   const std::vector<LocalNode> nodes = nodes_going_down(stopping);
   for (const RunningGroup& group : query_running_groups(nodes).value_or(std::vector<RunningGroup>()))
     if (stalls_other_sealers(group, nodes))
-      fmt::print(stderr, "warning: group {} has no quorum {}, and commits no blocks\n", group.id, duration);
+      notify(fmt::format("warning: group {} has no quorum {}, and commits no blocks", group.id, duration));
   std::map<std::string, std::int64_t> stopped_consenters;
   for (const LocalNode& node : nodes)
     for (const auto& [channel, margin] :
          samples_in(ask_metrics(node.config.rpc).value_or(""), "hanse_channel_quorum_margin")) {
       if (stopped_consenters[channel] == margin)
-        fmt::print(stderr, "warning: channel {} has no quorum {}, and commits no blocks\n", channel, duration);
+        notify(fmt::format("warning: channel {} has no quorum {}, and commits no blocks", channel, duration));
       ++stopped_consenters[channel];
     }
 }

@@ -4,12 +4,13 @@
 // (quorum_check.hpp).
 #pragma once
 
+#include "management/admin/notify.hpp"
 #include "management/admin/site/site_folder.hpp"
 
 namespace hanse::admin {
 
-// Prints a warning to standard error for each group and channel in which the other members lose their quorum when these
+// Passes a warning to `notify` for each group and channel in which the other members lose their quorum when these
 // processes stop. A node whose other member keeps running does not count. `duration` ends the warning's first clause.
-void warn_of_lost_quorums(const Processes& stopping, std::string_view duration);
+void warn_of_lost_quorums(const Processes& stopping, std::string_view duration, const Notify& notify);
 
 }  // namespace hanse::admin

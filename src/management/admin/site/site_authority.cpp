@@ -57,7 +57,7 @@ Result<SiteAuthority> SiteAuthority::open(const std::string& site_folder) {
   const auto key = read_open_key_file(site_folder + "/site/ca.key");
   const auto list = pem_if_present(site_folder + "/site/crl.pem");
   for (const auto* file : {&certificate, &key, &list})
-    if (!*file) return fail(file->error().code, "this needs the site's authority: {}", file->error().text);
+    if (!*file) return fail(file->error(), "this needs the site's authority: {}", file->error().text);
   SiteAuthority authority;
   authority.site_folder_ = site_folder;
   authority.identity_ = {*certificate, *key};
@@ -106,7 +106,7 @@ Result<void> SiteAuthority::renew(const LocalProcess& process, std::int64_t days
 
 Result<void> SiteAuthority::revoke(const std::string& name, SiteChange& change) const {
   const auto issued = read_pem_file(issued_file(name));
-  if (!issued) return fail(issued.error().code, "the site keeps no certificate of {}: {}", name, issued.error().text);
+  if (!issued) return fail(issued.error(), "the site keeps no certificate of {}: {}", name, issued.error().text);
   const auto certificates = x509::split_certificates(*issued);
   if (!certificates) return pass(certificates);
   const auto list = x509::revoke(identity_, revocation_list_, *certificates, kSiteAuthorityValidity);

@@ -118,7 +118,7 @@ Result<void> undo_change(const std::string& site, SiteJournal undo) {
 }
 
 std::unexpected<Error> describe_failed_change(const Error& cause, const Result<void>& undone) {
-  return fail(cause.code, "{}\n{}", trimmed(cause.text),
+  return fail(cause, "{}\n{}", trimmed(cause.text),
               undone ? "Everything is as it was before." : "Going back failed too: " + undone.error().text);
 }
 
@@ -154,58 +154,46 @@ void skip_restarted_nodes(SiteJournal& steps) {
 }
 
 // The journal is removed even if a process does not start: it must not block the command that would fix the cause.
-Result<Answer> conclude_change(const std::string& site, const SiteJournal& steps, const Result<void>& started) {
+Result<CertificateReport> conclude_change(const std::string& site, const SiteJournal& steps, const Result<void>& started) {
   const CertificateReport report = reload_and_retire(steps);
   if (const auto removed = remove_site_journal(site); !removed) return pass(removed);
-  if (started) return report.answer();
-  return fail(started.error().code,
+  if (started) return report;
+  return fail(started.error(),
               "{}\n`hanse {}` has changed all its files. Fix the cause, then stop and start the site",
               trimmed(started.error().text), steps.command);
 }
 
 // Brings back the processes of a command that had not committed. The journal keeps the command's name.
-Result<void> restore_processes(const std::string& site, SiteJournal steps) {
+Result<void> restore_processes(const std::string& site, SiteJournal steps, const Notify& notify) {
   if (auto allowed = allow_standby_to_start(site, steps); !allowed) return allowed;
   auto started = start_processes(steps);
   reload_and_retire(steps);
   if (started) started = wait_until_ready(steps.starts, kReadyAfterResumeS);
-  if (!started) fmt::print(stderr, "warning: {}\n", started.error().text);
+  if (!started) notify(fmt::format("warning: {}", started.error().text));
   return write_site_journal(site, {.command = steps.command, .old_primary = steps.old_primary});
 }
 
-// Returns an answer if the journal's steps have completed `command`.
-Result<std::optional<Answer>> resume_site_journal(const std::string& site, const std::string& command) {
+// Returns a report if the journal's steps have completed `command`.
+Result<std::optional<CertificateReport>> resume_site_journal(const std::string& site, const std::string& command, const Notify& notify) {
   if (const auto finished = recover_journaled_files(site); !finished) return pass(finished);
   auto steps = read_site_journal(site);
   if (!steps) return pass(steps);
   if (steps->command.empty()) return std::nullopt;
   if (const auto stopped = stop_for_resuming(*steps); !stopped)
-    return fail(stopped.error().code, "the interrupted `hanse {}` cannot be finished: {}", steps->command,
+    return fail(stopped.error(), "the interrupted `hanse {}` cannot be finished: {}", steps->command,
                 stopped.error().text);
   if (!steps->is_committed) {
-    if (const auto restored = restore_processes(site, *steps); !restored) return pass(restored);
+    if (const auto restored = restore_processes(site, *steps, notify); !restored) return pass(restored);
     if (steps->command != command)
-      fmt::print(stderr, "warning: `hanse {}` was interrupted in {}: run it again\n", steps->command, site);
+      notify(fmt::format("warning: `hanse {}` was interrupted in {}: run it again", steps->command, site));
     return std::nullopt;
   }
   skip_restarted_nodes(*steps);
-  auto answer = conclude_change(site, *steps, start_processes(*steps));
-  if (!answer) return pass(answer);
-  if (steps->command == command) return std::move(*answer);
-  fmt::print(stderr, "finished the interrupted `hanse {}`:\n{}", steps->command, answer->text);
+  auto report = conclude_change(site, *steps, start_processes(*steps));
+  if (!report) return pass(report);
+  if (steps->command == command) return std::move(*report);
+  notify(fmt::format("finished the interrupted `hanse {}`:\n{}", steps->command, report->text()));
   return std::nullopt;
-}
-
-// The command itself says best what is wrong with a folder that cannot be opened.
-Result<Answer> with_site_locked(const std::string& site, const std::function<Result<Answer>()>& action) {
-  const int descriptor = ::open(site.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  if (descriptor < 0) return action();
-  const bool is_held = ::flock(descriptor, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK;
-  Result<Answer> answer =
-      is_held ? fail(Code::in_use, "another `hanse site` command, or `hanse group`, is changing {}: wait for it", site)
-              : action();
-  ::close(descriptor);
-  return answer;
 }
 
 }  // namespace
@@ -232,7 +220,7 @@ void reload_process(const LocalProcess& process, CertificateReport& report) {
   else if (pid) report.next.push_back(fmt::format("{} runs as another user: sudo kill -HUP {}", process.name, *pid));
 }
 
-Result<Answer> apply_site_change(Result<SiteChange> change, const std::string& site, const std::string& command) {
+Result<CertificateReport> apply_site_change(Result<SiteChange> change, const std::string& site, const std::string& command, const Notify& notify) {
   if (!change) return pass(change);
   if (const auto possible = check_possible(*change); !possible) return pass(possible);
   const SiteJournal undo = steps_to_undo(*change, command), steps = steps_to_complete(*change, command);
@@ -242,12 +230,12 @@ Result<Answer> apply_site_change(Result<SiteChange> change, const std::string& s
 
   Processes interrupted = change->stops;
   std::ranges::copy(change->restarts, std::back_inserter(interrupted));
-  warn_of_lost_quorums(interrupted, "while the node restarts");
+  warn_of_lost_quorums(interrupted, "while the node restarts", notify);
   if (const auto begun = write_site_journal(site, undo); !begun) return pass(begun);
   auto committed = stop_for_change(*change, site);
   if (committed) committed = write_site_journal(site, steps, change->files.files());
   if (!committed && read_site_journal(site).value_or(steps).is_committed)
-    return fail(committed.error().code, "{}\nThe change is half done: fix the cause and run the command again",
+    return fail(committed.error(), "{}\nThe change is half done: fix the cause and run the command again",
                 committed.error().text);
   if (!committed) return describe_failed_change(committed.error(), undo_change(site, undo));
 
@@ -258,25 +246,33 @@ Result<Answer> apply_site_change(Result<SiteChange> change, const std::string& s
   return describe_failed_change(started.error(), undone);
 }
 
-Result<Answer> apply_site_change(Result<SiteChange> change) {
+Result<CertificateReport> apply_site_change(Result<SiteChange> change) {
   if (!change) return pass(change);
   if (const auto possible = check_possible(*change); !possible) return pass(possible);
   if (const auto written = change->files.apply({}); !written) return pass(written);
-  return reload_and_retire(steps_to_complete(*change, "")).answer();
+  return reload_and_retire(steps_to_complete(*change, ""));
 }
 
-Result<Answer> run_site_command(const std::set<std::string>& sites, const std::string& command,
-                                const std::function<Result<Answer>()>& action) {
-  std::function<Result<Answer>()> run = [&]() -> Result<Answer> {
-    for (const std::string& site : sites) {
-      const auto resumed = resume_site_journal(site, command);
-      if (!resumed) return pass(resumed);
-      if (const std::optional<Answer>& answer = *resumed) return *answer;
-    }
-    return action();
-  };
-  for (const std::string& site : sites) run = [site, inner = std::move(run)] { return with_site_locked(site, inner); };
-  return run();
+SiteLocks::~SiteLocks() {
+  for (const int descriptor : descriptors_) ::close(descriptor);
+}
+
+Result<void> SiteLocks::lock(const std::string& site) {
+  const int descriptor = ::open(site.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+  if (descriptor < 0) return {};
+  descriptors_.push_back(descriptor);
+  if (::flock(descriptor, LOCK_EX | LOCK_NB) == 0 || errno != EWOULDBLOCK) return {};
+  return fail(Code::in_use, "another `hanse site` command, or `hanse group`, is changing {}: wait for it", site);
+}
+
+Result<SiteLocks> lock_sites(const std::set<std::string>& sites, const std::string& command, const Notify& notify) {
+  SiteLocks locks;
+  for (auto site = sites.rbegin(); site != sites.rend(); ++site) TRY(locks.lock(*site));
+  for (const std::string& site : sites) {
+    locks.completed = TRY(resume_site_journal(site, command, notify));
+    if (locks.completed) break;
+  }
+  return locks;
 }
 
 }  // namespace hanse::admin

@@ -9,6 +9,7 @@
 #include "management/admin/pki/certificate_files.hpp"
 #include "management/admin/chain/config_text.hpp"
 #include "management/admin/site/site_folder.hpp"
+#include "management/admin/notify.hpp"
 
 namespace hanse::admin {
 
@@ -34,13 +35,28 @@ void reload_process(const LocalProcess& process, CertificateReport& report);
 
 // Carries out the change as `command`, such as "site add rpc DIR", under the journal of the directory `site`. If a
 // process does not start, the files are put back and the processes that ran before run again.
-Result<Answer> apply_site_change(Result<SiteChange> change, const std::string& site, const std::string& command);
+Result<CertificateReport> apply_site_change(Result<SiteChange> change, const std::string& site, const std::string& command, const Notify& notify);
 // Carries out a change that stops and starts no process, without a journal: while a site is being created.
-Result<Answer> apply_site_change(Result<SiteChange> change);
+Result<CertificateReport> apply_site_change(Result<SiteChange> change);
 
-// Locks the sites against other commands, carries out the steps that their journals have left, and runs `action`. If
-// those steps have completed `command` itself, it returns their report instead. Errors: in_use, and those of the steps.
-Result<Answer> run_site_command(const std::set<std::string>& sites, const std::string& command,
-                                const std::function<Result<Answer>()>& action);
+// Keeps other commands from changing some sites until it is destroyed.
+class SiteLocks {
+ public:
+  SiteLocks() = default;
+  SiteLocks(SiteLocks&&) = default;
+  ~SiteLocks();
+
+  // Locks one more site. A directory that cannot be opened is skipped: the command reports it better. Errors: in_use.
+  Result<void> lock(const std::string& site);
+
+  // Set if resuming a journal has completed the caller's own change, which must then not be planned again.
+  std::optional<CertificateReport> completed;
+
+ private:
+  std::vector<int> descriptors_;
+};
+
+// Locks the sites for `command` and carries out the steps left in their journals. Errors: in_use, and those of the steps.
+Result<SiteLocks> lock_sites(const std::set<std::string>& sites, const std::string& command, const Notify& notify);
 
 }  // namespace hanse::admin

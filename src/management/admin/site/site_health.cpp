@@ -14,6 +14,7 @@
 #include "management/admin/process/node_process.hpp"
 #include "management/admin/site/site_journal.hpp"
 #include "management/admin/site/site_standby.hpp"
+#include "protocol/released_messages.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -131,6 +132,16 @@ void add_port_collisions(ProcessHealth& health, const ProcessHealth& other) {
              "give one of the two another port in its config.ini"});
 }
 
+int worst_severity(const ProcessHealth& health) {
+  int worst = 0;
+  for (const NodeProblem& one : health.problems)
+    worst = std::max(worst, one.severity == "stopped"     ? 4
+                            : one.severity == "not_ready" ? 3
+                            : one.severity == "error"     ? 2
+                                                          : 1);
+  return worst;
+}
+
 }  // namespace
 
 std::vector<ProcessHealth> health_of(const Processes& processes) {
@@ -178,11 +189,20 @@ Result<void> check_linked(const LocalProcess& service) {
     const auto of_node = node::load_node_config(process.folder);
     const auto place = of_node && is_serving(process.folder) ? place_in_service(*config, *of_node) : std::nullopt;
     if (!place) continue;
-    const std::string address = config->nodes[*place] + ':';
+    const std::string& address = config->nodes[*place];
     for (const NodeProblem& one : *problems)
-      if (one.name == "site_link" && one.text.contains(address)) return fail(Code::unreachable, "{}", one.text);
+      if (one.name == "site_link" && released::is_about_link_to(one.text, address))
+        return fail(Code::unreachable, "{}", one.text);
   }
   return {};
+}
+
+Result<std::vector<ProcessHealth>> site_status(const std::string& folder) {
+  const auto processes = sites_in(folder);
+  if (!processes) return pass(processes);
+  std::vector<ProcessHealth> all = health_of(*processes);
+  std::ranges::stable_sort(all, std::greater(), worst_severity);
+  return all;
 }
 
 }  // namespace hanse::admin

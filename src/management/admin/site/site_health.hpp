@@ -6,8 +6,6 @@
 
 #include <map>
 
-#include "codec/json_writer.hpp"
-#include "management/cli/command.hpp"
 #include "management/admin/client/node_problems.hpp"
 #include "management/admin/site/site_addresses.hpp"
 
@@ -34,9 +32,7 @@ Result<void> check_ready(const LocalProcess& process);   // as /readyz; the erro
 Result<void> check_linked(const LocalProcess& service);  // to each of its nodes that serves on this machine
 Result<void> wait_until_ready(const Processes& processes, unsigned within_s);  // Errors: timeout
 
-// site_status.cpp
-void write_health(JsonWriter& json, const ProcessHealth& health);
-std::string health_line(const ProcessHealth& health);
-Result<Answer> site_status(const std::string& folder);
+// Returns the health of each process of the sites in `folder`, the worst first.
+Result<std::vector<ProcessHealth>> site_status(const std::string& folder);
 
 }  // namespace hanse::admin

@@ -35,7 +35,7 @@ Result<JournalRecord> read_site_record(const std::string& site) {
   const auto text = read_small_file(path);
   if (std::error_code ignored; !text && !fs::exists(path, ignored)) return JournalRecord();
   const auto contents = text ? parse_journal(*text) : pass(text);
-  if (!contents) return fail(contents.error().code, "{} cannot be read: {}", path, contents.error().text);
+  if (!contents) return fail(contents.error(), "{} cannot be read: {}", path, contents.error().text);
   return contents->committed.value_or(JournalRecord());
 }
 

@@ -8,7 +8,6 @@
 #include <fstream>
 
 #include "base/text_encoding.hpp"
-#include "codec/json_writer.hpp"
 #include "management/admin/site/site_addresses.hpp"
 
 namespace hanse::admin {
@@ -17,10 +16,6 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr std::size_t kTimestampBytes = std::string_view("2030-01-31T23:59:59.999Z").size();
-
-struct MergedLine {
-  std::string time, process, text;
-};
 
 // Newest first: node.log, node.1.log, …
 std::vector<fs::path> log_files_of(const LocalProcess& process) {
@@ -65,7 +60,7 @@ Result<std::deque<MergedLine>> log_tail_of(const LocalProcess& process, const st
 
 }  // namespace
 
-Result<Answer> site_log(const std::string& folder, const std::string& call_id, std::size_t line_count_max) {
+Result<MergedLog> site_log(const std::string& folder, const std::string& call_id, std::size_t line_count_max) {
   const auto processes = sites_in(folder);
   if (!processes) return pass(processes);
   const std::string wanted = call_id.empty() ? "" : fmt::format(" call={} ", call_id);
@@ -80,21 +75,7 @@ Result<Answer> site_log(const std::string& folder, const std::string& call_id, s
     lines.erase(lines.begin(), lines.end() - static_cast<std::ptrdiff_t>(line_count_max));
     is_cut = true;
   }
-  Answer answer;
-  if (is_cut) answer.text = "(--lines shows earlier lines)\n";
-  if (lines.empty() && !call_id.empty())
-    answer.text =
-        "no line has this id; a call is logged when it is slow, fails, or has the HTTP header Hanse-Call with up to 40 "
-        "letters, digits and dashes";
-  JsonWriter json;
-  json.begin_object().key("truncated").boolean(is_cut).key("lines").begin_array();
-  for (const MergedLine& line : lines) {
-    answer.text += printable(fmt::format("{} {:<15} {}", line.time, line.process, line.text)) + '\n';
-    json.begin_object().key("time").text(line.time).key("process").text(line.process);
-    json.key("text").text(line.text).end_object();
-  }
-  answer.json = json.end_array().end_object().take();
-  return answer;
+  return MergedLog{std::move(lines), is_cut};
 }
 
 }  // namespace hanse::admin

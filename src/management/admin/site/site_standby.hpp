@@ -23,7 +23,9 @@ constexpr const char* kSwitchCommand = "site switch DIR";  // as the site's jour
 // Of one of a pair: etcd and TiKV answer, and have their data.
 Result<void> check_could_start(const LocalProcess& process);
 Result<void> check_is_synced(const LocalProcess& process);  // a standby has no stale files
-Result<Answer> site_switch(const std::string& folder, const StartOptions& options);
-Result<Answer> site_promote(const std::string& folder, bool has_votes);
+// Restarts the primary so that its standby takes over. Fails unless the standby is in sync.
+Result<CertificateReport> site_switch(const std::string& folder, const StartOptions& options, const Notify& notify);
+// Makes a member of a stopped pair the primary. Fails if the other member has led more recently.
+Result<CertificateReport> site_promote(const std::string& folder, bool has_votes);
 
 }  // namespace hanse::admin

@@ -10,6 +10,7 @@
 #include "management/admin/site/site_journal.hpp"
 #include "management/admin/site/site_standby.hpp"
 #include "node/folder/promotion.hpp"
+#include "protocol/released_messages.hpp"
 
 namespace hanse::admin {
 namespace {
@@ -41,12 +42,12 @@ void await_standby(const LocalProcess& member, unsigned within_s) {
     std::this_thread::sleep_for(std::chrono::milliseconds(50));
 }
 
-Result<Answer> finish_switch(const std::string& home, const LocalProcess& old, const Result<void>& handed_over) {
+Result<CertificateReport> finish_switch(const std::string& home, const LocalProcess& old, const Result<void>& handed_over) {
   if (const auto removed = remove_site_journal(home); !removed) return pass(removed);
   if (!handed_over) return pass(handed_over);
   CertificateReport report;
   report.done.push_back(fmt::format("{} has handed over, and stands by as process {}", old.name, old.pid));
-  return report.answer();
+  return report;
 }
 
 }  // namespace
@@ -61,7 +62,7 @@ Result<void> check_could_start(const LocalProcess& process) {
   if (*life == 0 && health.leads == true)
     return fail(Code::refused, "nothing was changed, as etcd has lost its data: docs/MAX.md, \"When neither leads\"");
   for (const NodeProblem& one : health.problems)
-    if (one.text.starts_with("etcd has lost") || (one.name == "disk_failing" && one.text.contains("TiKV")))
+    if (released::is_cluster_failure(one.text, one.fix))
       return fail(Code::refused, "nothing was changed, as {} has a problem: {}", process.name, one.text);
   return {};
 }
@@ -74,8 +75,9 @@ Result<void> check_is_synced(const LocalProcess& process) {
               some_of(stale), site_of(process.folder));
 }
 
-Result<Answer> site_switch(const std::string& folder, const StartOptions& options) {
+Result<CertificateReport> site_switch(const std::string& folder, const StartOptions& options, const Notify& notify) {
   const std::string home = site_of(folder);
+  const SiteLocks locks = TRY(lock_sites({home}, kSwitchCommand, notify));
   const Processes both = pair_members(home);
   // Repeating an interrupted switch must not switch back.
   const std::string old_primary = read_site_journal(home).value_or(SiteJournal()).old_primary;
@@ -101,7 +103,7 @@ Result<Answer> site_switch(const std::string& folder, const StartOptions& option
   return finish_switch(home, old, handed_over);
 }
 
-Result<Answer> site_promote(const std::string& folder, bool has_votes) {
+Result<CertificateReport> site_promote(const std::string& folder, bool has_votes) {
   const auto config = node::load_node_config(folder);
   if (!config) return pass(config);
   for (const LocalProcess& process : pair_members(folder))
@@ -124,7 +126,7 @@ Result<Answer> site_promote(const std::string& folder, bool has_votes) {
     report.next.push_back("its files differ from the node's: hanse site sync " + site_of(folder));
   report.next.emplace_back(config->failover.port ? "start it before the other process, whose stores it will overwrite"
                                                  : "make sure that the other process never starts again");
-  return report.answer();
+  return report;
 }
 
 }  // namespace hanse::admin

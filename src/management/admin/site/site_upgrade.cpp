@@ -48,7 +48,7 @@ Result<Processes> choose_for_upgrade(const Processes& all, const std::vector<std
 }
 
 // The journal keeps a process that is down when the command is killed from being forgotten.
-Result<void> upgrade_process(LocalProcess& process, const StartOptions& options) {
+Result<void> upgrade_process(LocalProcess& process, const StartOptions& options, const Notify& notify) {
   std::error_code ignored;
   const SiteJournal journal{
       .command = kUpgradeCommand,
@@ -56,57 +56,47 @@ Result<void> upgrade_process(LocalProcess& process, const StartOptions& options)
       .stops = {process},
       .starts = {process}};
   if (auto written = write_site_journal(site_of(process.folder), journal); !written) return written;
-  warn_of_lost_quorums({process}, fmt::format("while {} restarts", label_of(process)));
+  warn_of_lost_quorums({process}, fmt::format("while {} restarts", label_of(process)), notify);
   return restart_process(process, options);
 }
 
-Result<Answer> upgrade_processes(const std::string& folder, const std::vector<std::string>& names,
-                                 const StartOptions& options) {
+Result<std::vector<ProcessHealth>> upgrade_processes(const std::string& folder, const std::vector<std::string>& names,
+                                 const StartOptions& options, const Notify& notify) {
   const auto all = sites_in(folder);
   if (!all) return pass(all);
   auto chosen = choose_for_upgrade(*all, names);
   if (!chosen) return pass(chosen);
   if (!options.program.empty())
     if (const auto fit = check_program(options.program); !fit)
-      return fail(fit.error().code, "nothing was restarted: {}", fit.error().text);
+      return fail(fit.error(), "nothing was restarted: {}", fit.error().text);
   Processes ready = *all;
   std::erase_if(ready, [](const LocalProcess& process) { return !check_ready(process); });
   for (std::size_t i = 0; i < chosen->size(); ++i) {
     LocalProcess& process = (*chosen)[i];
-    auto done = upgrade_process(process, options);
+    auto done = upgrade_process(process, options, notify);
     if (done) done = wait_until_ready(ready, options.within_s);
     if (done) continue;
-    return fail(done.error().code,
+    return fail(done.error(),
                 "{}\nThe upgrade stopped at {}, which {}. Upgraded before it: {}. Not touched: {}.\n"
                 "To go back: hanse site upgrade {} {} --program OLD_PROGRAM",
                 trimmed(done.error().text), label_of(process), process.pid == 0 ? "does not run" : "runs",
                 labels_of(std::span(*chosen).first(i)), labels_of(std::span(*chosen).subspan(i + 1)), folder,
                 label_of(process));
   }
-  Answer answer;
-  JsonWriter json;
-  json.begin_object().key("processes").begin_array();
-  for (const ProcessHealth& one : health_of(*chosen)) {
-    write_health(json, one);
-    answer.text += health_line(one);
-  }
-  answer.json = json.end_array().end_object().take();
-  return answer;
+  return health_of(*chosen);
 }
 
 }  // namespace
 
-Result<Answer> site_upgrade(const std::string& folder, const std::vector<std::string>& names,
-                            const StartOptions& options) {
+Result<std::vector<ProcessHealth>> site_upgrade(const std::string& folder, const std::vector<std::string>& names,
+                            const StartOptions& options, const Notify& notify) {
   std::set<std::string> sites;
   for (const LocalProcess& process : sites_in(folder).value_or(Processes())) sites.insert(site_of(process.folder));
-  return run_site_command(sites, kUpgradeCommand, [&]() -> Result<Answer> {
-    auto answer = upgrade_processes(folder, names, options);
-    for (const std::string& site : sites)
-      if (read_site_journal(site).value_or(SiteJournal()).command == kUpgradeCommand)
-        if (const auto removed = remove_site_journal(site); !removed) return pass(removed);
-    return answer;
-  });
+  const SiteLocks locks = TRY(lock_sites(sites, kUpgradeCommand, notify));
+  auto upgraded = upgrade_processes(folder, names, options, notify);
+  for (const std::string& site : sites)
+    if (read_site_journal(site).value_or(SiteJournal()).command == kUpgradeCommand) TRY(remove_site_journal(site));
+  return upgraded;
 }
 
 }  // namespace hanse::admin

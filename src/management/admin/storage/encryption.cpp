@@ -1,361 +1,58 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "management/admin/storage/encryption.hpp"
-
-#include <fcntl.h>
-#include <sys/file.h>
-#include <sys/stat.h>
-#include <unistd.h>
-
-#include <CLI/CLI.hpp>
-#include <fstream>
-#include <thread>
-
-#include "base/hex.hpp"
-#include "base/text_encoding.hpp"
-#include "codec/json_writer.hpp"
 #include "keys/encryption/encrypted_pem.hpp"
-#include "keys/encryption/file_stream.hpp"
-#include "management/admin/chain/local_node.hpp"
-#include "management/admin/site/node_pair.hpp"
-#include "management/admin/site/site_change.hpp"
-#include "management/admin/site/site_standby.hpp"
-#include "management/console/database.hpp"
+#include "management/admin/chain/chain_config.hpp"
+#include "management/admin/chain/chain_files.hpp"
+#include "management/admin/storage/encryption.hpp"
 #include "node/folder/encrypted_node.hpp"
-#include "node/folder/ledger_location.hpp"
-#include "node/folder/pending_operation.hpp"
 #include "os/files.hpp"
-#include "protocol/genesis.hpp"
 
 namespace hanse::admin {
 namespace {
 
-namespace fs = std::filesystem;
-using PartState = node::EncryptedPart::State;
-
-constexpr std::chrono::minutes kNoProgressFor{10};
-
-struct EncryptionOptions {
-  std::string folder, file, to;
-  std::optional<encryption::EncryptionPlan> plan;
-  bool no_wait = false;
-};
-
-// Two commands at once could each add a key, and the one that writes last would drop the other's.
-class KeysLock {
- public:
-  static Result<std::unique_ptr<KeysLock>> take(const std::string& folder) {
-    auto lock = std::make_unique<KeysLock>();
-    struct stat found{};
-    lock->descriptor_ = ::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (lock->descriptor_ < 0 || ::fstat(lock->descriptor_, &found) != 0)
-      return fail(Code::io, "{} cannot be opened: {}", folder, std::strerror(errno));
-    if (::geteuid() == 0 && found.st_uid != 0)
-      return fail(Code::refused, "the node could not read what root writes into {}: sudo -u '#{}' hanse encryption …",
-                  folder, found.st_uid);
-    if (::flock(lock->descriptor_, LOCK_EX | LOCK_NB) != 0)
-      return fail(Code::in_use, "another command changes {}: wait for it", folder);
-    return lock;
-  }
-  KeysLock() = default;
-  KeysLock(const KeysLock&) = delete;
-  KeysLock& operator=(const KeysLock&) = delete;
-  ~KeysLock() {
-    if (descriptor_ >= 0) ::close(descriptor_);
-  }
-
- private:
-  int descriptor_ = -1;
-};
-
-// The node, and its standby where that is on this machine.
-Result<std::vector<LocalNode>> with_standby(const LocalNode& home) {
-  std::vector<LocalNode> all{home};
-  for (const LocalProcess& standby : standbys_in(home.folder)) {
-    auto config = node::load_node_config(standby.folder);
-    if (!config) return pass(config);
-    all.push_back({standby, std::move(*config)});
-  }
-  return all;
+encryption::Cipher cipher_of_chain(const ChainPlan& plan) {
+  const bool has_sm = std::ranges::count(plan.groups, Suite::sm, &GroupPlan::suite) > 0;
+  return plan.encryption->cipher.value_or(has_sm ? encryption::Cipher::sm4 : encryption::Cipher::aes);
 }
 
-// Whether all is as it should be.
-bool report_node(const LocalNode& one, Answer& answer, JsonWriter& json) {
-  const bool is_encrypted = node::is_encrypted(one.config);
-  json.begin_object().key("folder").text(one.folder).key("encrypted").boolean(is_encrypted);
-  const std::string file = node::keys_file_in(one.config.folder);
-  const auto wrapped = encryption::load_wrapped_keys(file);
-  auto keys = wrapped ? encryption::load_node_keys(file) : pass(wrapped);
-  if (!is_encrypted) {
-    const std::string& key_file = one.config.groups.front().key_file;
-    if (!encryption::is_encrypted_pem(read_text_file(key_file).value_or("")))
-      return answer.text += one.config.name + "  not encrypted\n", json.end_object(), true;
-    keys = encryption::keys_for(key_file);
-  }
-  if (!keys || !wrapped) {
-    const std::string& why = keys ? wrapped.error().text : keys.error().text;
-    return answer.text += fmt::format("{}  {}\n", one.config.name, why), json.key("error").text(why).end_object(),
-           false;
-  }
-  const std::string_view cipher = name_of(wrapped->cipher);
-  answer.text += fmt::format("{}  {}, key {} and {} earlier, under {}\n", one.config.name, cipher, to_hex(wrapped->id),
-                             keys->ring.size() - 1, describe(wrapped->service));
-  json.key("cipher").text(cipher).key("key").text(to_hex(wrapped->id)).key("service").text(describe(wrapped->service));
-  json.key("earlier_keys").number(std::uint64_t{keys->ring.size() - 1}).key("parts").begin_array();
-  bool is_good = true;
-  for (const node::EncryptedPart& part : node::encrypted_parts(one.config, *keys)) {
-    const fs::path inside = fs::path(part.path).lexically_relative(one.config.folder);
-    const std::string path = inside.empty() || *inside.begin() == ".." ? part.path : inside.string();
-    answer.text +=
-        fmt::format("  {:10} {}{}{}\n", name_of(part.state), path, part.detail.empty() ? "" : ": ", part.detail);
-    json.begin_object().key("path").text(path).key("state").text(name_of(part.state));
-    json.key("detail").text(part.detail).end_object();
-    is_good &= part.state != PartState::plain && part.state != PartState::failing;
-  }
-  json.end_array().end_object();
-  return is_good;
-}
-
-Result<Answer> encryption_status(const std::string& folder) {
-  const auto nodes = load_nodes(folder);
-  if (!nodes) return pass(nodes);
-  Answer answer;
-  JsonWriter json;
-  json.begin_object().key("nodes").begin_array();
-  for (const LocalNode& home : *nodes) {
-    const auto both = with_standby(home);
-    if (!both) return pass(both);
-    for (const LocalNode& one : *both)
-      if (!report_node(one, answer, json)) answer.exit_code = kFailed;
-  }
-  answer.json = json.end_array().end_object().take();
-  return answer;
-}
-
-// Opening the console's database brings it under the newest key.
-Result<void> encrypt_files_of(const LocalNode& one) {
-  auto done = node::encrypt_private_keys(one.config);
-  if (done) done = node::encrypt_stores(one.config, one.pid != 0);
-  const std::string database = node::console_database_in(one.config);
-  std::error_code ignored;
-  const bool is_open = one.pid != 0 && one.config.console.enabled && !stands_by(one);
-  if (!done || is_open || !(fs::exists(database, ignored) || fs::exists(database + ".enc", ignored))) return done;
-  const auto opened = console::Database::open(database);
-  return opened ? Result<void>() : pass(opened);
-}
-
-// A standby has copies of its node's keys, and of encryption.ini.
-Result<void> encrypt_all(const std::vector<LocalNode>& both) {
-  if (auto done = encrypt_files_of(both.front()); !done || both.size() == 1) return done;
-  const auto synced = apply_site_change(plan_sync(both.front().folder));
-  return synced ? encrypt_files_of(both.back()) : pass(synced);
-}
-
-Result<std::vector<NodeLock>> lock_stopped(const std::vector<LocalNode>& both) {
-  std::vector<NodeLock> locks;
-  for (const LocalNode& one : both) {
-    if (one.pid != 0) continue;
-    auto lock = NodeLock::take(one.folder);
-    if (!lock) return pass(lock);
-    locks.push_back(std::move(*lock));
-  }
-  return locks;
-}
-
-Result<void> refuse_standby(const LocalNode& one) {
-  if (!one.config.failover.begins_as_standby) return {};
-  return fail(Code::refused,
-              "{} is a standby, which has the keys of its node: run this on the node's folder, and copy the standby's "
-              "files from there",
-              one.folder);
-}
-
-Result<void> begin_encryption(const LocalNode& home, std::optional<encryption::EncryptionPlan> plan) {
-  if (node::is_encrypted(home.config)) {
-    const auto keys = encryption::load_wrapped_keys(node::keys_file_in(home.config.folder));
-    if (!keys) return pass(keys);
-    if (!plan || (plan->service == keys->service && plan->cipher.value_or(keys->cipher) == keys->cipher)) return {};
-    return fail(Code::bad_config, "{} is encrypted already, with {} under {}: `hanse encryption rotate` changes that",
-                home.folder, name_of(keys->cipher), describe(keys->service));
-  }
-  if (auto is_node = refuse_standby(home); !is_node) return is_node;
-  if (!plan) return fail(Code::bad_config, "name the key service: --password-file, --vault or --pkcs11");
-  const auto is_sm = [](const node::GroupFolder& group) {
-    const auto genesis = Genesis::load(group.genesis_file);
-    return genesis && genesis->config.suite == Suite::sm;
-  };
-  if (!plan->cipher)
-    plan->cipher = std::ranges::any_of(home.config.groups, is_sm) ? encryption::Cipher::sm4 : encryption::Cipher::aes;
-  return node::write_first_key(home.config, *plan);
-}
-
-// Marks all nodes first, so that `hanse doctor` also names those that an interrupted command did not reach.
-Result<std::vector<node::PendingOperation>> begin_operations(const std::vector<LocalNode>& nodes,
-                                                             std::string_view verb) {
-  std::vector<node::PendingOperation> operations;
-  for (const LocalNode& home : nodes) {
-    if (const auto restored = node::check_no_partial_restore(home.config); !restored) return pass(restored);
-    auto operation = node::PendingOperation::begin(home.folder, "encryption", fmt::format("hanse encryption {}", verb));
-    if (!operation) return pass(operation);
-    operations.push_back(std::move(*operation));
-  }
-  return operations;
-}
-
-void warn_of_remote_standby(const LocalNode& home) {
-  if (!has_remote_member(home.config) || home.config.failover.begins_as_standby) return;
-  fmt::print(stderr,
-             "warning: the standby of {} is on another machine and was not changed: copy encryption.ini and the "
-             "private keys there, stop it, and run `hanse encryption on` for its directory\n",
-             home.config.name);
-}
-
-Result<Answer> encryption_on(const EncryptionOptions& options) {
-  const auto nodes = load_nodes(options.folder);
-  if (!nodes) return pass(nodes);
-  std::vector<std::vector<LocalNode>> sites;
-  for (const LocalNode& home : *nodes) {
-    auto both = with_standby(home);
-    if (!both) return pass(both);
-    for (const LocalNode& one : *both)
-      if (one.pid != 0)
-        return fail(Code::in_use, "{} runs: stop it first. The other members go on while one node is encrypted",
-                    one.folder);
-    sites.push_back(std::move(*both));
-  }
-  auto operations = begin_operations(*nodes, "on");
-  if (!operations) return pass(operations);
-  for (const auto& both : sites) {
-    const auto lock = KeysLock::take(both.front().folder);
-    const auto stopped = lock ? lock_stopped(both) : pass(lock);
-    auto done = stopped ? begin_encryption(both.front(), options.plan) : pass(stopped);
-    if (done) done = encrypt_all(both);
-    if (!done) return pass(done);
-  }
-  for (node::PendingOperation& operation : *operations)
-    if (const auto finished = operation.finish(); !finished) return pass(finished);
-  std::ranges::for_each(*nodes, warn_of_remote_standby);
-  auto answer = encryption_status(options.folder);
-  if (answer)
-    answer->text +=
-        "Keep a copy of each encryption.ini. The free space of the disk, and earlier backups and archives, still hold "
-        "what was plain.";
-  return answer;
-}
-
-// Until the running node has nothing left under an earlier key, or says why it does not get on.
-Result<void> wait_for_rotation(const LocalNode& one) {
-  const auto keys = encryption::load_node_keys(node::keys_file_in(one.config.folder));
+Result<void> write_new_keys_file(FolderWriter& writer, const std::string& folder, const encryption::KeyService& service,
+                                 encryption::Cipher cipher) {
+  const auto keys = wrap_keys(service, {encryption::Key::generate(cipher)});
   if (!keys) return pass(keys);
-  std::string last;
-  for (auto changed = std::chrono::steady_clock::now();; std::this_thread::sleep_for(std::chrono::milliseconds(200))) {
-    std::string left;
-    for (const node::EncryptedPart& part : node::encrypted_parts(one.config, *keys))
-      if (part.state == PartState::rotating) left += fmt::format(" {} {}", part.path, part.detail);
-    if (left.empty() || !running_process(one.folder)) return {};
-    const auto now = std::chrono::steady_clock::now();
-    if (std::exchange(last, left) != left) changed = now;
-    if (now - changed > kNoProgressFor)
-      return fail(Code::timeout, "{} has not got on for {} minutes:{}", one.folder, kNoProgressFor.count(), left);
-  }
-}
-
-Result<Answer> encryption_rotate(const EncryptionOptions& options) {
-  const auto nodes = load_nodes(options.folder);
-  if (!nodes) return pass(nodes);
-  for (const LocalNode& home : *nodes) {
-    if (const auto is_node = refuse_standby(home); !is_node) return pass(is_node);
-    if (!node::is_encrypted(home.config))
-      return fail(Code::bad_config, "{} has no encryption.ini: `hanse encryption on` encrypts a node", home.folder);
-  }
-  auto operations = begin_operations(*nodes, "rotate");
-  if (!operations) return pass(operations);
-  std::vector<LocalNode> all;
-  for (const LocalNode& home : *nodes) {
-    const auto lock = KeysLock::take(home.folder);
-    const auto both = lock ? with_standby(home) : pass(lock);
-    const auto stopped = both ? lock_stopped(*both) : pass(both);
-    auto done = stopped ? node::write_next_key(home.config, options.plan.value_or(encryption::EncryptionPlan()))
-                        : pass(stopped);
-    if (done) done = encrypt_all(*both);
-    if (!done) return pass(done);
-    all.insert(all.end(), both->begin(), both->end());
-  }
-  for (node::PendingOperation& operation : *operations)
-    if (const auto finished = operation.finish(); !finished) return pass(finished);
-  std::ranges::for_each(*nodes, warn_of_remote_standby);
-  for (const LocalNode& one : all)
-    if (const auto waited = options.no_wait ? Result<void>() : wait_for_rotation(one); !waited) return pass(waited);
-  auto answer = encryption_status(options.folder);
-  if (answer && answer->exit_code == 0)
-    answer->text +=
-        "Renew your copy of each encryption.ini: the one before opens nothing that is written from here on.";
-  return answer;
-}
-
-Result<void> decrypt_file(const std::string& from, const std::string& to) {
-  const auto header = encryption::header_of_file(from);
-  if (!header) return pass(header);
-  if (!*header) {
-    const auto text = read_text_file(from);
-    if (!text || !encryption::is_encrypted_pem(*text))
-      return fail(Code::bad_request, "{} is no encrypted key and no file of an encrypted archive", from);
-    const auto pem = encryption::decrypt_pem(from, *text);
-    return pem ? write_small_file(to, *pem, kSecretMode) : pass(pem);
-  }
-  const auto file = encryption::DecryptedFile::open(from);
-  if (!file) return pass(file);
-  const std::string partial = to + ".decrypting";
-  if (auto made = write_small_file(partial, "", kSecretMode); !made) return made;
-  std::ofstream out(partial, std::ios::binary);
-  const bool is_written = (out << (*file)->stream().rdbuf() << std::flush).good();
-  if (is_written && !(*file)->error() && ::rename(partial.c_str(), to.c_str()) == 0) return {};
-  std::error_code ignored;
-  fs::remove(partial, ignored);
-  return std::unexpected((*file)->error().value_or(Error{Code::io, to + " cannot be written"}));
-}
-
-Result<Answer> encryption_decrypt(const EncryptionOptions& options) {
-  if (std::error_code ignored; fs::exists(fs::symlink_status(options.to, ignored)))
-    return fail(Code::io, "{} exists: name another file, or remove it", options.to);
-  if (const auto done = decrypt_file(options.file, options.to); !done) return pass(done);
-  return Answer{options.to + " is not encrypted: keep it off the node's disk",
-                JsonWriter().begin_object().key("file").text(options.to).end_object().take()};
+  writer.file(node::keys_file_in(folder), to_text(*keys), kSecretMode);
+  return {};
 }
 
 }  // namespace
 
-void add_encryption(Commands& commands) {
-  CLI::App& noun = commands.noun("encryption", "the stores and private keys of nodes, encrypted on their disks");
-  const auto options = std::make_shared<EncryptionOptions>();
-  constexpr const char* kFolderHelp = "the folder of a node, or of a chain";
+Result<void> write_keys_files(FolderWriter& writer, const ChainPlan& plan) {
+  for (std::size_t i = 0; plan.encryption && i < plan.node_count; ++i)
+    if (auto written = write_new_keys_file(writer, node_name(i), plan.encryption->service, cipher_of_chain(plan));
+        !written)
+      return written;
+  return {};
+}
 
-  CLI::App& on = commands.add(noun, "on", "encrypt a stopped node; run it again if it was cut short",
-                              "hanse encryption on /tmp/chain/node0 --password-file /run/keys/hanse",
-                              [options](Format) { return encryption_on(*options); });
-  on.add_option("DIR", options->folder, kFolderHelp)->required();
-  add_encryption_options(on, "", options->plan);
+Result<void> write_keys_file_like(FolderWriter& writer, const std::string& node_folder) {
+  if (!node::is_encrypted({.folder = node_folder})) return {};
+  const auto like = encryption::load_wrapped_keys(node::keys_file_in(node_folder));
+  return like ? write_new_keys_file(writer, "", like->service, like->cipher) : pass(like);
+}
 
-  CLI::App& rotate = commands.add(noun, "rotate", "encrypt everything again under new keys, also while the node runs",
-                                  "hanse encryption rotate /tmp/chain/node0\n"
-                                  "  hanse encryption rotate /tmp/chain/node0 --password-file /run/keys/hanse-2",
-                                  [options](Format) { return encryption_rotate(*options); });
-  rotate.add_option("DIR", options->folder, kFolderHelp)->required();
-  add_encryption_options(rotate, "", options->plan);
-  rotate.add_flag("--no-wait", options->no_wait,
-                  "leave a running node to it; `hanse encryption status` shows how far it is");
+std::string encryption_in_words(const ChainPlan& plan) {
+  if (!plan.encryption) return {};
+  std::string text =
+      fmt::format("  the nodes' disks are encrypted with {}, under {}: keep a copy of each encryption.ini\n",
+                  name_of(cipher_of_chain(plan)), describe(plan.encryption->service));
+  text += "  not encrypted: ca/ca.key and sdk/, which no node needs";
+  if (plan.site.has_services()) text += "; the keys of the services";
+  if (!plan.site.tikv.empty()) text += "; the ledger in TiKV, which needs the cluster's own encryption at rest";
+  return text + "\n";
+}
 
-  CLI::App& status = commands.add(
-      noun, "status", "what is encrypted, under which key, and whether the key service gives it",
-      "hanse encryption status /tmp/chain", [options](Format) { return encryption_status(options->folder); });
-  status.add_option("DIR", options->folder, kFolderHelp)->required();
-
-  CLI::App& decrypt =
-      commands.add(noun, "decrypt", "write a private key or a file of an archive without its encryption",
-                   "hanse encryption decrypt /tmp/chain/node0/groups/group0/governor.pem governor.pem",
-                   [options](Format) { return encryption_decrypt(*options); });
-  decrypt.add_option("FILE", options->file, "in the folder of its node or archive")->required();
-  decrypt.add_option("TO", options->to, "a file that is not there yet")->required();
+Result<void> save_node_key_file(const std::string& path, std::string_view pem) {
+  const auto stored = encryption::as_stored(path, pem);
+  return stored ? write_small_file(path, *stored, kSecretMode) : pass(stored);
 }
 
 }  // namespace hanse::admin

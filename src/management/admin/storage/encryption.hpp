@@ -1,22 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// hanse encryption, and the options by which new nodes are encrypted from their first byte on.
+// Encrypts the files of new nodes from their first byte on.
 #pragma once
 
 #include <optional>
 
 #include "keys/encryption/key_service.hpp"
-#include "management/cli/command.hpp"
 #include "management/admin/pki/folder_writer.hpp"
 
 namespace hanse::admin {
 
 struct ChainPlan;
-
-void add_encryption(Commands& commands);
-
-// --<prefix>password-file, --<prefix>vault, --<prefix>pkcs11, and what goes with them. Without any, `plan` stays empty.
-void add_encryption_options(CLI::App& app, const std::string& prefix, std::optional<encryption::EncryptionPlan>& plan);
 
 // Both come before the first private key is written, and do nothing where no encryption is asked for.
 Result<void> write_keys_files(FolderWriter& writer, const ChainPlan& plan);

@@ -1,53 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// How an organisation's nodes come into a chain: with all who begin it, or later, invited by a member.
-#include <CLI/CLI.hpp>
-#include <algorithm>
-
 #include "codec/json_writer.hpp"
-#include "keys/key_file.hpp"
-#include "management/admin/chain/chain_assembly.hpp"
-#include "management/admin/chain/chain_entry.hpp"
-#include "management/cli/chain/chain_options.hpp"
-#include "management/cli/command.hpp"
+#include "management/admin/chain/consortium.hpp"
 #include "management/admin/governance/quorum_check.hpp"
-#include "os/files.hpp"
+#include "management/cli/chain/chain_options.hpp"
+#include "management/cli/pki/report_output.hpp"
 
 namespace hanse::cli {
 namespace {
-
-struct AssembleOptions {
-  std::string folder;
-  std::vector<std::string> requests;
-  ChainPlan plan;
-  bool open = false, force = false;
-};
-
-// The chain that the own nodes are for.
-Result<void> plan_for(const std::vector<LocalNode>& nodes, ChainPlan& plan) {
-  const node::NodeConfig& first = nodes.front().config;
-  plan.chain_id = first.chain_id;
-  for (const node::GroupFolder& group : first.groups) {
-    const auto key = load_key_file(group.key_file);
-    if (!key) return pass(key);
-    plan.groups.push_back({group.id, key->suite});
-  }
-  return {};
-}
-
-Result<void> check_own_nodes(const std::vector<LocalNode>& nodes, const Invitation& chain) {
-  for (const LocalNode& node : nodes)
-    for (const node::GroupFolder& group : node.config.groups) {
-      const auto key = load_key_file(group.key_file);
-      if (!key) return pass(key);
-      const auto genesis =
-          std::ranges::find(chain.groups, group.id, [](const Genesis& one) { return one.config.group_id; });
-      if (genesis == chain.groups.end() || !is_member(genesis->config, key->public_key))
-        return fail(Code::bad_config, "the request of {} is missing among these: it would have no part in group {}",
-                    node.config.name, group.id);
-    }
-  return {};
-}
 
 void write_groups(JsonWriter& json, const Invitation& chain) {
   json.key("chain").text(chain.groups.front().config.chain_id).key("groups").begin_array();
@@ -67,40 +27,28 @@ std::string groups_text(const Invitation& chain) {
   return text;
 }
 
-Result<Answer> chain_assemble(const AssembleOptions& options) {
-  const auto nodes = load_nodes(options.folder);
-  if (!nodes) return pass(nodes);
-  auto requests = load_requests(options.requests);
-  if (!requests) return pass(requests);
-  ChainPlan plan = options.plan;
-  plan.governed = !options.open && !plan.fund_test_accounts;
-  if (const auto planned = plan_for(*nodes, plan); !planned) return pass(planned);
-  const auto assembly = assemble(std::move(plan), std::move(*requests));
-  if (!assembly) return pass(assembly);
-  if (const auto good = check_own_nodes(*nodes, assembly->chain); !good) return pass(good);
-  const auto entered = enter_chain(options.folder, assembly->chain, options.force);
-  if (!entered) return pass(entered);
-
+Result<Answer> chain_assemble(const AssembleRequest& options) {
+  const auto [assembly, report] = TRY(assemble_chain(options));
   Answer answer{
-      fmt::format("{}: chain {} of {} nodes\n", options.folder, nodes->front().config.chain_id, assembly->nodes.size()),
+      fmt::format("{}: chain {} of {} nodes\n", options.folder, assembly.chain.groups.front().config.chain_id, assembly.nodes.size()),
       {}};
   JsonWriter json;
   json.begin_object();
-  write_groups(json, assembly->chain);
+  write_groups(json, assembly.chain);
   json.key("nodes").begin_array();
-  for (const NodeRequest& node : assembly->nodes) {
+  for (const NodeRequest& node : assembly.nodes) {
     answer.text += fmt::format("  {:<20} {:<8} {}\n", node.organisation, node.node, node.address);
     json.begin_object().key("organisation").text(node.organisation).key("node").text(node.node);
     json.key("address").text(node.address).end_object();
   }
-  if (assembly->chain.groups.front().config.features.has(Feature::execution_v2))
+  if (assembly.chain.groups.front().config.features.has(Feature::execution_v2))
     answer.text += "if an organisation runs a release without the option --execution, add --execution v1 here\n";
   answer.text += fmt::format(
       "compare by telephone: every organisation must read out the same digits\n{}next, when all have: hanse chain "
       "start {}",
-      groups_text(assembly->chain), options.folder);
+      groups_text(assembly.chain), options.folder);
   answer.json = json.end_array().end_object().take();
-  entered->append_to(answer);
+  append_report(report, answer);
   return answer;
 }
 
@@ -111,42 +59,35 @@ struct InvitationOptions {
 };
 
 Result<Answer> chain_invite(const InvitationOptions& options) {
-  const auto chain = invite(options.folder, options.groups);
-  if (!chain) return pass(chain);
-  if (auto written = write_small_file(options.file, to_text(*chain), kPublicMode); !written) return pass(written);
+  const Invitation chain = TRY(write_invitation(options.folder, options.groups, options.file));
   JsonWriter json;
   json.begin_object().key("file").text(options.file);
-  write_groups(json, *chain);
+  write_groups(json, chain);
   return Answer{fmt::format("{}: contains no keys, but discloses the members and settings of these groups (--group "
                             "chooses others). Compare by telephone with the newcomer:\n{}",
-                            options.file, groups_text(*chain)),
+                            options.file, groups_text(chain)),
                 json.end_object().take()};
 }
 
 Result<Answer> chain_join(const InvitationOptions& options) {
-  const auto saved = read_small_file(options.file);
-  if (!saved) return pass(saved);
-  const auto chain = read_invitation(*saved, options.file);
-  if (!chain) return pass(chain);
-  const auto entered = enter_chain(options.folder, *chain, options.force);
-  if (!entered) return pass(entered);
+  const auto [chain, report] = TRY(join_chain(options.folder, options.file, options.force));
   JsonWriter json;
   json.begin_object().key("folder").text(options.folder);
-  write_groups(json, *chain);
+  write_groups(json, chain);
   Answer answer{
       fmt::format("{}: its nodes know the chain. Compare by telephone with several members:\n{}"
                   "next, when the members trust this organisation and have admitted its node: hanse chain start {}",
-                  options.folder, groups_text(*chain), options.folder),
+                  options.folder, groups_text(chain), options.folder),
       json.end_object().take()};
-  entered->append_to(answer);
+  append_report(report, answer);
   return answer;
 }
 
 }  // namespace
 
-void add_chain_assemble(Commands& commands, CLI::App& chain) {
-  auto options = std::make_shared<AssembleOptions>();
-  CLI::App& app = commands.add(
+void add_chain_assemble(Commands& commands, Command& chain) {
+  auto options = std::make_shared<AssembleRequest>();
+  Command& app = commands.add(
       chain, "assemble",
       "begin a chain with other organisations, from the requests of all their nodes; each of them does "
       "so, with the same options",
@@ -157,8 +98,8 @@ void add_chain_assemble(Commands& commands, CLI::App& chain) {
   app.add_flag("--force", options->force, kForceHelp);
   const auto other = std::make_shared<InvitationOptions>();
   const auto add = [&](const char* verb, const char* description, const char* example, const char* file,
-                       Result<Answer> (*run)(const InvitationOptions&)) -> CLI::App& {
-    CLI::App& made = commands.add(chain, verb, description, example, [other, run](Format) { return run(*other); });
+                       Result<Answer> (*run)(const InvitationOptions&)) -> Command& {
+    Command& made = commands.add(chain, verb, description, example, [other, run](Format) { return run(*other); });
     made.add_option("DIR", other->folder, "the folder of one's own organisation, or of a chain")->required();
     made.add_option("FILE", other->file, file)->required();
     return made;

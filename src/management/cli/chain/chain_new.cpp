@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include <CLI/CLI.hpp>
-
 #include "codec/json_writer.hpp"
 #include "management/cli/chain/chain_options.hpp"
 #include "management/cli/command.hpp"
 #include "management/admin/storage/encryption.hpp"
+#include "management/cli/storage/encryption_command.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -83,9 +82,9 @@ Result<Answer> chain_new(const Options& options) {
 
 }  // namespace
 
-void add_chain_new(Commands& commands, CLI::App& chain) {
+void add_chain_new(Commands& commands, Command& chain) {
   auto options = std::make_shared<Options>();
-  CLI::App& app =
+  Command& app =
       commands.add(chain, "new", "make the files of a chain: authority, certificates, keys, genesis, configuration",
                    "hanse chain new /tmp/chain --nodes 4 --fund-test-accounts\n"
                    "  hanse chain new /tmp/sites --form pro --rpcs 2 --gateways 2\n"
@@ -94,13 +93,13 @@ void add_chain_new(Commands& commands, CLI::App& chain) {
                    [options](Format) { return chain_new(*options); });
   ChainPlan& plan = options->plan;
   app.add_option("DIR", options->folder, "a folder that is absent or empty")->required();
-  app.add_option("--nodes", plan.node_count, "how many nodes")->check(CLI::Range(std::size_t{1}, kNodeCountMax))->capture_default_str();
+  app.add_option("--nodes", plan.node_count, "how many nodes")->check(Range(std::size_t{1}, kNodeCountMax))->capture_default_str();
   add_group_options(app, options->groups, plan);
   add_genesis_options(app, plan, options->open);
   add_port_options(app, plan);
   add_encryption_options(app, "encrypt-", plan.encryption);
   add_form_options(app, plan.site, "air");
-  app.add_option_function<std::string>(
+  app.add_option_function(
          "--console",
          [&plan](const std::string& role) {
            plan.console = {.enabled = true,
@@ -108,7 +107,7 @@ void add_chain_new(Commands& commands, CLI::App& chain) {
                            .index = node::IndexDepth::transactions};
          },
          "the nodes serve the console and keep its index; users of this machine have this role without a login")
-      ->transform(CLI::IsMember({"none", "viewer", "developer", "admin"}, CLI::ignore_case));
+      ->one_of_ignoring_case({"none", "viewer", "developer", "admin"});
 }
 
 }  // namespace hanse::cli

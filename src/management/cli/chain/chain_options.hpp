@@ -4,10 +4,7 @@
 #pragma once
 
 #include "management/admin/chain/chain_files.hpp"
-
-namespace CLI {
-class App;
-}
+#include "management/cli/command.hpp"
 
 namespace hanse::cli {
 
@@ -17,20 +14,20 @@ struct GroupOptions {
 
   Result<std::vector<GroupPlan>> parse() const;
 };
-void add_group_options(CLI::App& app, GroupOptions& options, ChainPlan& plan);  // --chain, --group, --sm
+void add_group_options(Command& app, GroupOptions& options, ChainPlan& plan);  // --chain, --group, --sm
 
 // --consensus, --epoch-sealers and --epoch-blocks; add_genesis_options includes them.
-void add_consensus_options(CLI::App& app, ConsensusPlan& plan);
-void add_state_root_option(CLI::App& app, ChainPlan& plan);  // add_genesis_options includes it too
+void add_consensus_options(Command& app, ConsensusPlan& plan);
+void add_state_root_option(Command& app, ChainPlan& plan);  // add_genesis_options includes it too
 // What holds for good. `open`: without a committee.
-void add_genesis_options(CLI::App& app, ChainPlan& plan, bool& open);
+void add_genesis_options(Command& app, ChainPlan& plan, bool& open);
 
-void add_port_options(CLI::App& app, ChainPlan& plan);
+void add_port_options(Command& app, ChainPlan& plan);
 
-void add_site_port_option(CLI::App& app, SitePlan& plan);  // --site-port
-void add_site_options(CLI::App& app, SitePlan& plan);      // that, --rpcs and --gateways
-void add_etcd_option(CLI::App& app, SitePlan& plan);
+void add_site_port_option(Command& app, SitePlan& plan);  // --site-port
+void add_site_options(Command& app, SitePlan& plan);      // that, --rpcs and --gateways
+void add_etcd_option(Command& app, SitePlan& plan);
 // Those, --form, --executors and --tikv; `otherwise` tells people which form they get without it.
-void add_form_options(CLI::App& app, SitePlan& plan, const std::string& otherwise);
+void add_form_options(Command& app, SitePlan& plan, const std::string& otherwise);
 
 }  // namespace hanse::cli

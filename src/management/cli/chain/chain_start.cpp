@@ -1,18 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include <CLI/CLI.hpp>
-
 #include "codec/json_writer.hpp"
 #include "management/admin/chain/chain_files.hpp"
-#include "management/admin/pki/change_journal.hpp"
-#include "management/cli/command.hpp"
 #include "management/admin/client/node_client.hpp"
-#include "management/admin/site/node_pair.hpp"
-#include "management/admin/process/process_control.hpp"
+#include "management/admin/process/chain_control.hpp"
 #include "management/admin/site/site_addresses.hpp"
-#include "management/admin/site/site_change.hpp"
-#include "management/admin/site/site_journal.hpp"
-#include "management/admin/process/stop_warning.hpp"
+#include "management/cli/command.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -20,7 +13,10 @@ namespace {
 // A line and an object for each process. Nodes and services have an array each.
 class Report {
  public:
-  Report() { nodes_.begin_array(), services_.begin_array(); }
+  Report() {
+    nodes_.begin_array();
+    services_.begin_array();
+  }
   // The caller adds its own members to the object, and ends it.
   JsonWriter& add(const LocalProcess& process, std::string_view line) {
     const bool is_node = process.role == Role::node;
@@ -47,73 +43,50 @@ std::string started_line(const LocalProcess& process) {
   return process.was_running ? line + "  (ran already)" : line;
 }
 
-// A site must not start from half of a change. A failure here holds up no other site.
-void resume_site_commands(const std::string& folder) {
-  for (const std::string& node : node_folders(folder).value_or(std::vector<std::string>())) {
-    if (const auto recovered = recover_journaled_files(node); !recovered)
-      fmt::print(stderr, "warning: {}\n", recovered.error().text);
-    const std::string site = site_of(node);
-    if (!find_unfinished_command(site)) continue;
-    const auto resumed = run_site_command({site}, "chain start DIR", [] { return Answer(); });
-    if (!resumed) fmt::print(stderr, "warning: {}\n", resumed.error().text);
-  }
-}
-
 Result<Answer> chain_start(const std::string& folder, unsigned wait_s) {
-  resume_site_commands(folder);
-  auto processes = processes_in(folder);
-  if (!processes) return pass(processes);
-  const std::vector<std::string> problems = start_each(*processes, {.within_s = wait_s});
+  const auto [processes, problems] = TRY(start_chain(folder, wait_s, print_notice));
   Report report;
   ExitCode exit_code = kDone;
-  for (std::size_t i = 0; i < processes->size(); ++i) {
-    const LocalProcess& process = (*processes)[i];
+  for (std::size_t i = 0; i < processes.size(); ++i) {
+    const LocalProcess& process = processes[i];
     JsonWriter& json = report.add(process, problems[i].empty() ? started_line(process) : problems[i]).key("pid");
     process.pid == 0 ? json.null() : json.number(std::int64_t{process.pid});
     json.key("started").boolean(!process.was_running && process.pid != 0);
-    if (!problems[i].empty()) json.key("problem").text(problems[i]), exit_code = kFailed;
+    if (!problems[i].empty()) {
+      json.key("problem").text(problems[i]);
+      exit_code = kFailed;
+    }
     json.end_object();
   }
   return report.take(exit_code);
 }
 
 Result<Answer> chain_stop(const std::string& folder) {
-  const auto processes = processes_in(folder);
-  if (!processes) return pass(processes);
-  warn_of_lost_quorums(*processes, "until the stopped nodes run again");
-  const auto outcomes = stop_all(*processes);
-  if (!outcomes) return pass(outcomes);
+  const auto [processes, outcomes, notes] = TRY(stop_chain(folder, print_notice));
   Report report;
-  for (std::size_t i = 0; i < processes->size(); ++i)
-    report.add((*processes)[i], (*outcomes)[i]).key("outcome").text((*outcomes)[i]).end_object();
+  for (std::size_t i = 0; i < processes.size(); ++i)
+    report.add(processes[i], outcomes[i]).key("outcome").text(outcomes[i]).end_object();
   Answer answer = report.take(kDone);
-  for (const LocalProcess& stopped : *processes)
-    for (const LocalProcess& other : nodes_of_site(stopped.folder))
-      if (other.pid != 0 && other.folder != stopped.folder)
-        answer.text += fmt::format("{} still runs, without the services of {}\n", other.folder, stopped.name);
-  for (const LocalProcess& stopped : *processes)
-    if (const auto node = load_node(stopped.folder); node && has_remote_member(node->config))
-      answer.text +=
-          fmt::format("the other member of {}'s pair is on another machine, and was not stopped\n", stopped.name);
+  for (const std::string& note : notes) answer.text += note + '\n';
   return answer;
 }
 
 }  // namespace
 
-void add_chain_run(Commands& commands, CLI::App& chain) {
+void add_chain_run(Commands& commands, Command& chain) {
   struct Options {
     std::string folder;
     unsigned wait_s = kStartWithinS;
   };
   auto options = std::make_shared<Options>();
-  CLI::App& start = commands.add(chain, "start",
+  Command& start = commands.add(chain, "start",
                                  "start the nodes and services that do not run, and wait until they answer; one that "
                                  "fails is named and holds up no other",
                                  "hanse chain start /tmp/chain",
                                  [options](Format) { return chain_start(options->folder, options->wait_s); });
   start.add_option("DIR", options->folder, "the folder of a chain, a node or a service")->required();
   start.add_option("--wait", options->wait_s, "seconds until a node must answer")->capture_default_str();
-  CLI::App& stop =
+  Command& stop =
       commands.add(chain, "stop", "stop the services, then the nodes; one that does not obey within 15 s is killed",
                    "hanse chain stop /tmp/chain", [options](Format) { return chain_stop(options->folder); });
   stop.add_option("DIR", options->folder, "the folder of a chain, a node or a service")->required();

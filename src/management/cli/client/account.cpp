@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include <CLI/CLI.hpp>
 #include <filesystem>
 #include <iostream>
 #include <iterator>
@@ -68,7 +67,7 @@ Result<KeyPair> open_key(const Options& options, const std::string& text) {
     if (!key && otherwise != password->text)
       if (auto opened = parse_key(text, options.suite(), otherwise)) return opened;
   if (!key && !is_utf8(password->text))
-    return fail(key.error().code, "{}; {} is not UTF-8: if the password has letters beyond a to z, save it as UTF-8",
+    return fail(key.error(), "{}; {} is not UTF-8: if the password has letters beyond a to z, save it as UTF-8",
                 key.error().text, options.password_file);
   return key;
 }
@@ -81,7 +80,7 @@ Result<Answer> account_import(const Options& options) {
   if (text && !is_der(*text)) text = decode_text(*text, name);
   if (!text) return pass(text);
   const auto key = open_key(options, *text);
-  if (!key) return fail(key.error().code, "{}: {}", name, key.error().text);
+  if (!key) return fail(key.error(), "{}: {}", name, key.error().text);
   return keep(options, *key);
 }
 
@@ -109,29 +108,29 @@ Result<Answer> account_export(const Options& options) {
 
 void add_account(Commands& commands) {
   auto options = std::make_shared<Options>();
-  CLI::App& noun = commands.noun("account", "keys that sign transactions");
-  const auto add = [&](const char* verb, const char* description, const char* example, Action action) -> CLI::App& {
-    CLI::App& app = commands.add(noun, verb, description, example, std::move(action));
+  Command& noun = commands.noun("account", "keys that sign transactions");
+  const auto add = [&](const char* verb, const char* description, const char* example, Action action) -> Command& {
+    Command& app = commands.add(noun, verb, description, example, std::move(action));
     app.add_option("--accounts", options->folder, "the folder that keeps the accounts")->capture_default_str();
     return app;
   };
-  CLI::App& fresh = add("new", "make an account", "hanse account new",
+  Command& fresh = add("new", "make an account", "hanse account new",
                         [options](Format) { return keep(*options, KeyPair::generate(options->suite())); });
   fresh.add_flag("--sm", options->sm, "an SM2 key, for groups of the sm suite");
   add("list", "the accounts that are kept", "hanse account list -o json", [options](Format) { return account_list(*options); });
-  CLI::App& import = add("import", "keep an account whose key exists",
+  Command& import = add("import", "keep an account whose key exists",
                          "hanse account import 0x….p12\n  echo $KEY | hanse account import -",
                          [options](Format) { return account_import(*options); });
   import.add_option("FILE", options->file, "PEM, PKCS#12, a keystore, or 64 hex digits; - for standard input")
       ->required();
   import.add_flag("--sm", options->sm, "the hex digits or the keystore hold an SM2 key");
-  CLI::App& out = add("export", "write an account for other programs", "hanse account export 0x… account.p12",
+  Command& out = add("export", "write an account for other programs", "hanse account export 0x… account.p12",
                       [options](Format) { return account_export(*options); });
   out.add_option("ACCOUNT", options->name, "an address, or the name of a PEM file")->required();
   out.add_option("FILE", options->file,
                  "account.pem, .p12 (PKCS#12, as FISCO BCOS's console) or .json (as Ethereum's wallets)")
       ->required();
-  for (CLI::App* app : {&import, &out})
+  for (Command* app : {&import, &out})
     app->add_option("--password-file", options->password_file,
                     "its first line is the password; otherwise it is asked for");
 }

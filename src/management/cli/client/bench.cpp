@@ -1,40 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // hanse bench: how much a running chain takes, and how fast.
-#include <CLI/CLI.hpp>
-
 #include <nlohmann/json.hpp>
 
 #include "crypto/speed.hpp"
-#include "management/bench/bench_setup.hpp"
+#include "management/bench/bench_run.hpp"
 #include "management/cli/command.hpp"
 
 namespace hanse::cli {
 namespace {
 
+using bench::LoadReport;
+using bench::LoadRequest;
+using bench::Workload;
+
 constexpr std::size_t kTransactionsMax = 1'000'000;   // they are signed into memory, about 600 bytes each
 constexpr std::uint64_t kReceiversMax = 10'000'000;
 constexpr std::size_t kBatchMax = 1'000;
-
-struct Options {
-  std::vector<std::string> urls{"http://127.0.0.1:8545"};
-  std::size_t count = 10'000;
-  double rate = 0;
-  std::vector<int> pids;
-  Receivers receivers;
-  std::string token;
-  std::string group = "group0";
-  std::size_t batch = 1;
-};
-
-// ws:// says how transactions go there; all else is asked for by HTTP, on the same ports.
-Way take_way(std::vector<std::string>& urls, Way of_sockets) {
-  const auto is_socket = [](const std::string& url) { return url.starts_with("ws://"); };
-  const bool all = std::ranges::all_of(urls, is_socket);
-  for (std::string& url : urls)
-    if (all) url.replace(0, 2, "http");
-  return all ? of_sockets : Way::http;
-}
 
 std::string report_json(const LoadReport& report) {
   nlohmann::ordered_json json{{"committed", report.committed},
@@ -56,40 +38,6 @@ std::string report_text(const LoadReport& report) {
   return text;
 }
 
-Result<Answer> run(LoadPlan plan) {
-  plan.pids = with_services(plan.pids);
-  const auto report = run_load(plan);
-  if (!report) return pass(report);
-  return Answer{report_text(*report), report_json(*report)};
-}
-Result<Answer> bench(Workload workload, Options options) {
-  const Way way = take_way(options.urls, Way::web_socket);
-  // At a given rate the receipt itself is waited for: asking for blocks every few milliseconds would load the nodes and be
-  // measured with them.
-  const bool is_flood = workload == Workload::flood, waits = options.rate > 0 && !is_flood && options.batch == 1;
-  std::optional<Address> token;
-  if (!options.token.empty()) {
-    const auto address = fixed_from_hex<Address::kSize>(options.token);
-    if (!address) return fail(Code::bad_request, "--token: {}", address.error().text);
-    token = *address;
-  }
-  auto transactions = prepare_load(workload, options.receivers, token, options.urls, options.count,
-                                   waits ? "eth_sendRawTransactionSync" : "eth_sendRawTransaction");
-  if (!transactions) return pass(transactions);
-  return run({options.urls, std::move(*transactions), options.rate, options.pids, is_flood, waits, way, options.batch});
-}
-Result<Answer> bench_native(Options options) {
-  const Way way = take_way(options.urls, Way::wire_messages);
-  auto transactions = prepare_native_load(options.group, options.urls, options.count);
-  if (!transactions) return pass(transactions);
-  return run({.urls = options.urls,
-              .transactions = std::move(*transactions),
-              .rate = options.rate,
-              .pids = options.pids,
-              .answers_are_receipts = true,
-              .way = way});
-}
-
 Result<Answer> bench_crypto(double seconds) {
   Answer answer{fmt::format("lanes: {}\n{:<24} {:>10} {:>12} {:>7}\n", name_of_lanes(), "ns each", "by lanes", "one by one", "ratio")};
   nlohmann::ordered_json json{{"lanes", name_of_lanes()}, {"operations", nlohmann::ordered_json::array()}};
@@ -102,38 +50,40 @@ Result<Answer> bench_crypto(double seconds) {
   return answer;
 }
 
+Answer render_load(const LoadReport& report) { return {report_text(report), report_json(report)}; }
+
 }  // namespace
 
 void add_bench(Commands& commands) {
-  CLI::App& noun = commands.noun("bench", "load a running chain and measure it, or this CPU");
+  Command& noun = commands.noun("bench", "load a running chain and measure it, or this CPU");
   // What every load has; answers the options to which a verb adds its own.
   const auto add = [&](const char* verb, const char* description, const char* urls, auto action) {
-    const auto options = std::make_shared<Options>();
+    const auto options = std::make_shared<LoadRequest>();
     options->urls = {urls};
-    CLI::App& app = commands.add(noun, verb, description, fmt::format("hanse bench {} --rpc {} --txs 20000 -o json", verb, urls),
-                                 [action, options](Format) { return action(*options); });
+    Command& app = commands.add(noun, verb, description, fmt::format("hanse bench {} --rpc {} --txs 20000 -o json", verb, urls),
+                                 [action, options](Format) { return render_with(render_load, action(*options)); });
     app.add_option("--rpc", options->urls,
                    "ports of the entry nodes, which take transactions in turn; ws:// sends them over WebSockets")
         ->delimiter(',')
         ->capture_default_str();
     app.add_option("--txs", options->count, "how many transactions; they are signed before the clock starts")
-        ->check(CLI::Range(std::size_t{1}, kTransactionsMax))->capture_default_str();
+        ->check(Range(std::size_t{1}, kTransactionsMax))->capture_default_str();
     app.add_option("--rate", options->rate, "transactions a second; without it as fast as they are committed")
-        ->check(CLI::Range(0.1, 1e6));
+        ->check(Range(0.1, 1e6));
     app.add_option("--pids", options->pids,
                    "the nodes' processes, whose CPU time is counted with that of their services")
         ->delimiter(',');
-    return std::pair<CLI::App*, std::shared_ptr<Options>>(&app, options);
+    return std::pair<Command*, std::shared_ptr<LoadRequest>>(&app, options);
   };
   const auto add_web3 = [&](Workload workload, const char* verb, const char* description) {
-    const auto [app, options] = add(verb, description, "http://127.0.0.1:8545", [workload](const Options& given) { return bench(workload, given); });
+    const auto [app, options] = add(verb, description, "http://127.0.0.1:8545", [workload](const LoadRequest& given) { return bench::bench_web3(workload, given); });
     app->add_option("--receivers", options->receivers.count, "among how many accounts transfers go round")
-        ->check(CLI::Range(std::uint64_t{1}, kReceiversMax))->capture_default_str();
+        ->check(Range(std::uint64_t{1}, kReceiversMax))->capture_default_str();
     app->add_option("--batch", options->batch, "transactions in one request")
-        ->check(CLI::Range(std::size_t{1}, kBatchMax))
+        ->check(Range(std::size_t{1}, kBatchMax))
         ->capture_default_str();
     app->add_option("--first-receiver", options->receivers.first, "number of the first of them: others were given something before")
-        ->check(CLI::Range(std::uint64_t{0}, kReceiversMax * kReceiversMax));
+        ->check(Range(std::uint64_t{0}, kReceiversMax * kReceiversMax));
     if (workload == Workload::erc20)
       app->add_option("--token", options->token,
                       "address of a token that the first test account holds; without it a new one is deployed");
@@ -142,13 +92,13 @@ void add_bench(Commands& commands) {
   add_web3(Workload::erc20, "erc20", "deploy a token and transfer it");
   add_web3(Workload::precompiled, "precompiled", "transfers within a contract that is built in (DagTransfer)");
   add_web3(Workload::flood, "flood", "a transaction of each of many accounts that own nothing; what a busy node refuses is counted");
-  const auto [native, options] = add("native", "the same contract as FISCO BCOS clients call it, in either suite", "http://127.0.0.1:20200", bench_native);
+  const auto [native, options] = add("native", "the same contract as FISCO BCOS clients call it, in either suite", "http://127.0.0.1:20200", bench::bench_native);
   native->add_option("--group", options->group, "the group")->capture_default_str();
 
   const auto seconds = std::make_shared<double>(1);
-  CLI::App& crypto = commands.add(noun, "crypto", "what signatures and hashes cost on this CPU, in lanes and one by one", "hanse bench crypto -o json",
+  Command& crypto = commands.add(noun, "crypto", "what signatures and hashes cost on this CPU, in lanes and one by one", "hanse bench crypto -o json",
                                   [seconds](Format) { return bench_crypto(*seconds); });
-  crypto.add_option("--seconds", *seconds, "for each operation")->check(CLI::Range(0.01, 60.0))->capture_default_str();
+  crypto.add_option("--seconds", *seconds, "for each operation")->check(Range(0.01, 60.0))->capture_default_str();
 }
 
 }  // namespace hanse::cli

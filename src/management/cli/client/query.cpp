@@ -2,7 +2,6 @@
 // Copyright the Hanse authors
 #include <strings.h>
 
-#include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
 #include "base/hex.hpp"
@@ -57,9 +56,9 @@ void add_show(Commands& commands, const char* noun, const char* description, con
               std::string otherwise, Read read, Ask ask) {
   auto options = std::make_shared<Options>();
   options->name = std::move(otherwise);
-  CLI::App& app = commands.add(commands.noun(noun, description), "show", description, example,
+  Command& app = commands.add(commands.noun(noun, description), "show", description, example,
                                [=](Format) { return show(*options, read, ask); });
-  CLI::Option* name = app.add_option(argument, options->name);
+  Option* name = app.add_option(argument, options->name);
   options->name.empty() ? name->required() : name->capture_default_str();
   app.add_option("--rpc", options->endpoint.url, "a node's address; without it http://127.0.0.1:8545, with --group :20200");
   app.add_option("--group", options->endpoint.group, "use the FISCO BCOS port and this group");

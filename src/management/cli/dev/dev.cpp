@@ -4,65 +4,23 @@
 
 #include <unistd.h>
 
-#include <csignal>
-#include <cstdio>
-#include <future>
-
 #include "access/net/address.hpp"
 #include "base/hex.hpp"
-#include "base/temporary_folder.hpp"
 #include "base/text_encoding.hpp"
 #include "codec/json_writer.hpp"
-#include "management/cli/dev/dev_options.hpp"
-#include "management/cli/dev/live_output.hpp"
-#include "management/admin/client/node_client.hpp"
-#include "management/admin/process/node_process.hpp"
-#include "management/cli/dev/run_text.hpp"
-#include "management/admin/chain/state_files.hpp"
 #include "management/admin/chain/test_accounts.hpp"
+#include "management/admin/client/node_client.hpp"
+#include "management/admin/process/dev_chain.hpp"
+#include "management/cli/chain/chain_options.hpp"
+#include "management/cli/dev/live_output.hpp"
+#include "management/cli/dev/run_text.hpp"
 #include "os/process.hpp"
-#include "node/process/node_process.hpp"
 #include "protocol/checksum_address.hpp"
-#include "protocol/genesis.hpp"
 
 namespace hanse::cli {
 namespace {
 
-Result<std::vector<node::NodeConfig>> load_configs(const std::string& folder) {
-  const auto folders = chain_nodes(folder);
-  if (!folders) return pass(folders);
-  std::vector<node::NodeConfig> configs;
-  for (const std::string& one : *folders) {
-    auto config = node::load_node_config(one);
-    if (!config) return pass(config);
-    if (config->site.has_services())
-      return fail(Code::bad_config, "{} is a Pro site, which is several processes: `hanse chain start {}` runs it", one,
-                  folder);
-    config->rpc.javascript_tracers = true;  // its clients are the developer's
-    if (config->console == node::ConsoleConfig() && config->rpc.console_port)
-      config->console = {.enabled = true, .local_role = node::ConsoleRole::admin, .index = node::IndexDepth::calls};
-    config->console.is_development = true;
-    configs.push_back(std::move(*config));
-  }
-  return configs;
-}
-
-Result<std::vector<std::unique_ptr<node::NodeProcess>>> start_nodes(
-    const std::vector<node::NodeConfig>& configs, const std::optional<node::DevelopmentPlan>& development) {
-  std::vector<std::future<Result<std::unique_ptr<node::NodeProcess>>>> starting;
-  for (const node::NodeConfig& config : configs)
-    starting.push_back(std::async(std::launch::async,
-                                  [&config, &development] { return node::NodeProcess::start(config, development); }));
-  std::vector<std::unique_ptr<node::NodeProcess>> nodes;
-  std::optional<Error> problem;
-  for (auto& one : starting) {
-    auto process = one.get();
-    if (process) nodes.push_back(std::move(*process));
-    else if (!problem) problem = process.error();
-  }
-  if (problem) return std::unexpected(*problem);
-  return nodes;
-}
+constexpr std::uint64_t kAccountsMax = 1'000, kSecondsMax = 1ull << 33;
 
 // What is shown at the beginning.
 struct Shown {
@@ -138,72 +96,61 @@ std::string as_text(const Shown& shown) {
   return text + more.text + "Ctrl-C stops\n";
 }
 
-void print(const std::string& text) {
-  std::fwrite(text.data(), 1, text.size(), stdout);
-  std::fflush(stdout);
-}
-
-Result<std::vector<NodeLock>> lock(const std::vector<node::NodeConfig>& configs) {
-  std::vector<NodeLock> locks;
-  for (const node::NodeConfig& config : configs) {
-    auto lock = NodeLock::take(config.folder);
-    if (!lock) return pass(lock);
-    locks.push_back(std::move(*lock));
-  }
-  return locks;
-}
-
 Result<Answer> dev(DevOptions options, const DevExtension& extension, Format format) {
-  if (extension.is_wanted()) options.plan.node_count = std::max<std::size_t>(options.plan.node_count, 2);
-  allow_open_files();
-  std::signal(SIGPIPE, SIG_IGN);                        // a peer that went away is an error of one write, not the end
-  const StopSignals stop;
-  const auto accounts = accounts_of(options);
-  if (!accounts) return pass(accounts);
-  const auto plan = chain_of(options, *accounts);
-  if (!plan) return pass(plan);
-  std::optional<TemporaryFolder> temporary;   // goes away with the process when nobody asked to keep it
-  if (options.folder.empty()) temporary.emplace("dev");
-  const std::string home = temporary ? temporary->path().string() : options.folder;
-  if (!chain_nodes(home))
-    if (auto written = write_chain(*plan, home); !written) return pass(written);
-  if (auto prepared = extension.is_wanted() ? extension.prepare(home) : Result<void>(); !prepared)
-    return pass(prepared);
-  const auto configs = load_configs(home);
-  if (!configs) return pass(configs);
-  const auto genesis = Genesis::load(configs->front().groups.front().genesis_file);
-  if (!genesis) return pass(genesis);
-  if (const auto same = check_kept(options, *accounts, *genesis); !same) return pass(same);
-  auto locks = lock(*configs);
-  if (!locks) return pass(locks);
-
-  // Alone and in memory it is a developer's own chain; else one like a real one.
+  const StopSignals stop;  // before the thread of LiveOutput, which must inherit the blocked signals
   LiveOutput output(STDOUT_FILENO);
-  std::optional<node::DevelopmentPlan> development;
-  if (options.is_development()) {
-    auto own = development_of(options, *accounts);
-    if (!own) return pass(own);
-    const bool is_told = format == Format::text && !options.quiet;
-    if (is_told) own->watcher = [&output](const node::RunReport& run) { output.write(text_of(run)); };
-    development = std::move(*own);
+  Answer more;
+  DevHooks hooks;
+  if (extension.is_wanted()) {
+    options.plan.node_count = std::max<std::size_t>(options.plan.node_count, 2);
+    hooks.before_start = extension.prepare;
+    hooks.after_start = [&](const std::string& home) -> Result<void> {
+      more = TRY(extension.finish(home));
+      return {};
+    };
   }
-  auto nodes = start_nodes(*configs, development);
-  if (!nodes) return pass(nodes);
-  const auto more = extension.is_wanted() ? extension.finish(home) : Answer();
-  if (!more) return more;
-  for (NodeLock& one : *locks)
-    if (const auto told = one.tell_serving(); !told) return pass(told);
-  const Shown shown{options, *accounts, *configs, home, genesis->config.web3_chain_id, *more};
-  if (!options.quiet) print(format == Format::json ? as_json(shown) + "\n" : as_text(shown));
-  if (!options.no_open && configs->front().console.enabled) open_in_browser(console_url(configs->front()));
-  output.begin();
-  stop.wait();
-  const std::string& file = options.file_to_dump();
-  const auto state = file.empty() ? Result<std::string>() : nodes->front()->dump_state();
-  nodes->clear();
-  if (!state) return pass(state);
-  const auto dumped = file.empty() ? Result<void>() : write_state(file, *state);
-  return dumped ? Result<Answer>(Answer{}) : pass(dumped);
+  if (format == Format::text && !options.quiet)
+    hooks.on_run = [&output](const node::RunReport& run) { output.write(text_of(run)); };
+  hooks.on_ready = [&](const DevChain& chain) {
+    const Shown shown{options, chain.accounts, chain.configs, chain.home, chain.chain_id, more};
+    if (!options.quiet) print_output(format == Format::json ? as_json(shown) : as_text(shown));
+    const node::NodeConfig& first = chain.configs.front();
+    if (!options.no_open && first.console.enabled) open_in_browser(console_url(first));
+    output.begin();
+  };
+  return without_output(run_dev_chain(options, hooks, stop));
+}
+
+void declare(Command& app, DevOptions& options) {
+  ChainPlan& plan = options.plan;
+  app.add_option("--nodes", plan.node_count,
+                 "how many; more than one agree as on a real chain, without the development methods")
+      ->check(Range(std::size_t{1}, kNodeCountMax))
+      ->capture_default_str();
+  app.add_flag("--native", plan.native_rules, kNativeHelp);
+  app.add_option("--data", options.folder, "keep the chain in this folder; without it everything is forgotten");
+  app.add_option("--chain-id", options.chain_id, "what wallets sign for; 20200 without it");
+  app.add_option("--accounts", options.account_count, "how many accounts have coins; 10 without it")
+      ->check(Range(std::uint64_t{0}, kAccountsMax));
+  app.add_option("--balance", options.balance, "the coins of each; 10000 without it")
+      ->check(Range(std::uint64_t{0}, kCoinsMax));
+  app.add_option("--mnemonic", options.mnemonic, "whose accounts they are (m/44'/60'/0'/0/i)");
+  app.add_option("--gas-limit", options.gas_limit, "of a block; 1000000000 without it");
+  app.add_option("--timestamp", options.timestamp_s, "the first block's time, in seconds, from which the clock goes on")
+      ->check(Range(std::uint64_t{0}, kSecondsMax));
+  app.add_option("--block-time", options.block_time_s,
+                 "seconds from one block to the next, with or without transactions; without it each transaction has a "
+                 "block at once")
+      ->check(Range(0.001, 1e6));
+  Option* state =
+      app.add_option("--state", options.state_file, "a file for --load-state, if it is there, and --dump-state");
+  app.add_option("--load-state", options.load_file,
+                 "begin with the accounts of this file, which anvil or --dump-state wrote")
+      ->excludes(state);
+  app.add_option("--dump-state", options.dump_file, "write the accounts to this file at the end")->excludes(state);
+  app.add_flag("-q,--quiet", options.quiet, "print nothing but errors");
+  app.add_flag("--no-open", options.no_open, "do not open the console in a browser");
+  add_port_options(app, plan);
 }
 
 }  // namespace
@@ -211,7 +158,7 @@ Result<Answer> dev(DevOptions options, const DevExtension& extension, Format for
 void add_dev(Commands& commands, const DevExtension& extension) {
   auto options = std::make_shared<DevOptions>();
   options->plan.node_count = 1;
-  CLI::App& app =
+  Command& app =
       commands.add(commands.root(), "dev", "a development chain in one process, with funded accounts, until Ctrl-C",
                    "hanse dev", [options, extension](Format format) { return dev(*options, extension, format); });
   declare(app, *options);

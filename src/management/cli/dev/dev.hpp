@@ -8,7 +8,7 @@ namespace hanse::cli {
 
 // Where it is wanted, the chain has two nodes at least.
 struct DevExtension {
-  std::function<void(CLI::App&)> declare;  // its options
+  std::function<void(Command&)> declare;  // its options
   std::function<bool()> is_wanted;
   std::function<Result<void>(const std::string& home)> prepare;   // before the nodes start
   std::function<Result<Answer>(const std::string& home)> finish;  // once they serve; its answer is shown with theirs

@@ -42,7 +42,7 @@ Result<cli::Answer> chaincode_run(const ChaincodeOptions& options) {
 
 // The peer's words are Fabric's, which know nothing of this command.
 std::unexpected<Error> with_hint(Error error) {
-  if (error.text.contains("must call as init first")) error.text += "\n`hanse chaincode invoke --init` does that";
+  if (error.cause == Cause::init_required) error.text += "\n`hanse chaincode invoke --init` does that";
   return std::unexpected(std::move(error));
 }
 

@@ -1,210 +1,66 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// hanse group list, start, stop, leave, remove and recover.
-#include "management/cli/governance/group_command.hpp"
+// The command line of `hanse group`.
+#include <fmt/ranges.h>
 
-#include <CLI/CLI.hpp>
-#include <filesystem>
-
-#include "base/config_file.hpp"
-#include "management/admin/chain/chain_files.hpp"
-#include "management/cli/governance/group_usage.hpp"
+#include "base/hex.hpp"
+#include "codec/json_writer.hpp"
 #include "management/admin/chain/invitation.hpp"
-#include "management/admin/governance/local_group.hpp"
-#include "management/admin/governance/member_order.hpp"
-#include "management/admin/site/node_pair.hpp"
-#include "management/admin/client/node_problems.hpp"
-#include "management/admin/site/pair_checks.hpp"
-#include "management/admin/governance/proposed_groups.hpp"
-#include "management/admin/site/site_change.hpp"
-#include "management/admin/site/site_journal.hpp"
+#include "management/admin/governance/group_founding.hpp"
+#include "management/admin/governance/group_lifecycle.hpp"
+#include "management/cli/chain/chain_options.hpp"
+#include "management/cli/command.hpp"
+#include "management/cli/governance/group_usage.hpp"
 
 namespace hanse::cli {
 namespace {
 
-using node::GroupFolder;
-using node::GroupStatus;
-
-enum class GroupVerb : std::uint8_t { start, stop, leave, remove, recover };
-
-Result<std::vector<LocalNode>> named_among(Result<std::vector<LocalNode>> nodes, const GroupTarget& target) {
-  if (!nodes || target.nodes.empty()) return nodes;
-  for (const std::string& name : target.nodes)
-    if (std::ranges::count(*nodes, name, &LocalNode::name) == 0)
-      return fail(Code::not_found, "--node {}: {} has no such node; one is {}", name, target.folder,
-                  nodes->front().name);
-  std::erase_if(*nodes, [&](const LocalNode& node) { return std::ranges::count(target.nodes, node.name) == 0; });
-  return nodes;
-}
-
-// A standby's directory stands for its node's, from which it gets its files.
-Result<std::vector<LocalNode>> target_nodes(const GroupTarget& target) {
-  const bool is_standby = role_of_folder(target.folder) == Role::standby;
-  return named_among(load_nodes(is_standby ? site_of(target.folder) : target.folder), target);
-}
-
-// Of a node whose configuration cannot be loaded: it has only the groups that its file names, if any.
-LocalNode node_with_groups_only(const std::string& folder) {
-  LocalNode node{process_at(folder, Role::node), {}};
-  if (auto file = ConfigFile::load(folder + "/config.ini"))
-    for (const std::string& id : file->keys("groups")) {
-      GroupFolder& group = node.config.groups.emplace_back(
-          node::group_in(id, std::filesystem::path(folder) / file->text_or("groups", id, "")));
-      group.status = read_status(group).value_or(GroupStatus::running);
+// Renders a line for each group of each node. In JSON they are the member "groups", which ends `object`.
+Answer render_groups(const std::vector<ListedNode>& nodes, JsonWriter& object) {
+  std::string text;
+  object.key("groups").begin_array();
+  for (const auto& [name, budget_mb, groups] : nodes) {
+    text += budget_mb ? fmt::format("{}, memory budget {} MiB\n", name, *budget_mb) : name + "\n";
+    for (const auto& [id, status, note, genesis] : groups) {
+      text += fmt::format("  {:<12}  {}", id, status);
+      object.begin_object().key("node").text(name).key("group").text(id).key("status").text(status);
+      if (genesis) {
+        const std::string_view suite = genesis->config.suite == Suite::sm ? "sm" : "standard";
+        const std::string_view consensus = hanse::name_of(consensus_of(genesis->config));
+        text += fmt::format("  {:<5}  {:<8}  {}", consensus, suite, spoken_digest(*genesis));
+        object.key("consensus").text(consensus).key("suite").text(suite).key("digest").text(spoken_digest(*genesis));
+      }
+      text += note.empty() ? "\n" : fmt::format("  ({})\n", note);
+      object.key("note").text(note);
+      if (budget_mb) object.key("memory_budget_mb").number(std::uint64_t{*budget_mb});
+      object.end_object();
     }
-  return node;
-}
-
-// Where the process is not as the folder says.
-std::string process_note(const LocalNode& node, const GroupFolder& group) {
-  const bool is_wanted = group.status == GroupStatus::running;
-  if (!is_node_running(node)) return is_wanted ? "once the node is started" : "";
-  const auto report = node::read_groups_report(active_member(node).folder);
-  if (!report) return "";
-  const auto found = report->groups.find(group.id);
-  const bool is_known = found != report->groups.end();
-  if (is_known && !found->second.empty()) return found->second;
-  return is_known == is_wanted ? "" : "the node has not followed yet: repeat the last command";
-}
-
-// Without --node, those that do not have the group are passed over.
-Result<std::vector<GroupFolder>> folders_of_group(const GroupTarget& target, std::vector<LocalNode>& nodes) {
-  std::vector<GroupFolder> folders;
-  for (LocalNode& node : std::exchange(nodes, {})) {
-    const auto found = group_folder(node, target.id);
-    if (!found) return pass(found);
-    const std::optional<GroupFolder>& group = *found;
-    if (group) folders.push_back(*group), nodes.push_back(std::move(node));
-    else if (!target.nodes.empty()) return fail(Code::group_not_found, "{} has no group {}", node.name, target.id);
   }
-  if (!folders.empty()) return folders;
-  return fail(Code::group_not_found, "{} has no group \"{}\"; `hanse group list` shows those that it has",
-              target.folder, target.id);
+  return {text, object.end_array().end_object().take()};
 }
 
-Result<GroupStatus> status_after(GroupVerb verb, const LocalNode& node, const GroupFolder& group) {
-  const bool is_removed = group.status == GroupStatus::removed;
-  if (verb == GroupVerb::recover && is_removed && node.config.storage == node::StorageEngine::memory)
-    return fail(Code::refused, "{} keeps its blocks and votes in memory: those of {} are gone", node.name, group.id);
-  if (verb == GroupVerb::recover) return is_removed ? GroupStatus::stopped : group.status;
-  if (verb == GroupVerb::start && is_removed)
-    return fail(Code::refused,
-                "group {} was removed from {}: `hanse group recover` brings it back, and --node names other nodes",
-                group.id, node.name);
-  if (verb == GroupVerb::start) {
-    if (const auto current = check_pair_may_start_group(node, group); !current) return pass(current);
-    return GroupStatus::running;
+Result<Answer> show_groups(const GroupTarget& target) {
+  const GroupListing listing = TRY(group_list(target));
+  std::string notes;
+  JsonWriter json;
+  json.begin_object().key("errors").begin_array();
+  for (const auto& [name, text] : listing.errors) {
+    notes += fmt::format("error: {}: {}\n", name, text);
+    json.begin_object().key("node").text(name).key("text").text(text).end_object();
   }
-  if (runs_group(node.config, group.id) &&
-      std::ranges::count(node.config.groups, GroupStatus::running, &GroupFolder::status) == 1)
-    return fail(Code::refused, "{} is the last group that {} runs: use `hanse chain stop` or `hanse node remove`",
-                group.id, node.name);
-  if (verb != GroupVerb::remove && node.pid != 0 && node.config.storage == node::StorageEngine::memory)
-    return fail(Code::refused,
-                "{} keeps its blocks in memory, and would forget those of {}: it can only remove the group", node.name,
-                group.id);
-  return verb == GroupVerb::remove || is_removed ? GroupStatus::removed : GroupStatus::stopped;
-}
-
-Result<std::set<NodeId>> node_ids_in(const std::vector<GroupFolder>& folders) {
-  std::set<NodeId> ids;
-  for (const GroupFolder& group : folders) {
-    const auto key = load_key_file(group.key_file);
-    if (!key) return pass(key);
-    ids.insert(key->public_key);
+  json.end_array().key("proposed").begin_array();
+  for (const auto& [id, file, decided_in, proposal, is_open] : listing.proposed) {
+    const std::string join =
+        fmt::format("hanse group join {} {} --in {}{}", target.folder, file, decided_in, is_open ? " --wait" : "");
+    notes += fmt::format("{} is not joined: proposal {} of {} {}. `{}` starts it{}\n", id, proposal, decided_in,
+                         is_open ? "waits for votes" : "has passed", join, is_open ? " once they are there" : "");
+    json.begin_object().key("group").text(id).key("genesis").text(file).key("in").text(decided_in);
+    json.key("proposal").number(proposal).key("decided").boolean(!is_open).end_object();
   }
-  return ids;
-}
-
-Result<void> check_keeps_quorum(const GroupTarget& target, const GroupMembers& members) {
-  const auto why = target.force ? std::nullopt : standstill(members.sealers, members.answering, members.voting);
-  if (!why) return {};
-  return fail(Code::refused, "group {} would stand still: {}. Nothing was changed; --force does it nevertheless",
-              target.id, *why);
-}
-
-// Nobody is harmed where the group stands still already, or where no other sealer runs.
-Result<void> check_may_stop(const GroupTarget& target, const std::vector<GroupFolder>& folders) {
-  if (std::ranges::none_of(folders, [](const GroupFolder& one) { return check_has_folder(one).has_value(); }))
-    return {};
-  auto group = find_local_group(target.folder, target.id);
-  const auto runs_it = [&](const LocalNode& node) { return node.pid != 0 && runs_group(node.config, target.id); };
-  if (!group && !target.force && std::ranges::any_of(target_nodes(target).value_or(std::vector<LocalNode>()), runs_it))
-    return fail(Code::refused, "the quorum cannot be checked: {}. --force goes on without that", group.error().text);
-  if (!group || target.force || !check_keeps_quorum(target, group->members)) return {};
-  const auto own = node_ids_in(folders);
-  if (!own) return pass(own);
-  std::erase_if(group->members.answering,
-                [&](const NodeId& id) { return own->contains(id) || !group->has_sealer(id); });
-  return group->members.answering.empty() ? Result<void>() : check_keeps_quorum(target, group->members);
-}
-
-// Those of `leaving` that are members, if the group goes on after each of them.
-Result<std::vector<NodeId>> departures(const GroupTarget& target, GroupMembers members,
-                                       const std::set<NodeId>& leaving) {
-  std::vector<NodeId> order;
-  for (const NodeId& id : leaving) {
-    const bool sealed = std::erase_if(members.sealers, [&](const Sealer& one) { return one.node == id; }) != 0;
-    if (sealed || std::ranges::count(members.observers, id) != 0) order.push_back(id);
-    if (members.sealers.empty())
-      return fail(Code::refused,
-                  "group {} would have no sealer left: --node names who leaves, and `hanse group remove` ends it",
-                  target.id);
-    if (const auto kept = sealed ? check_keeps_quorum(target, members) : Result<void>(); !kept) return pass(kept);
-  }
-  return order;
-}
-
-// By the nodes' own judgement: a member with another genesis answers, and still is not heard.
-Result<void> check_decides(const LocalGroup& group) {
-  std::string why;
-  for (const LocalNode& node : group.nodes) {
-    if (!is_node_running(node) || !runs_group(node.config, group.id)) continue;
-    const auto problems = ask_problems(active_member(node).config.rpc).value_or(std::vector<NodeProblem>());
-    const auto found = std::ranges::find_if(
-        problems, [&](const NodeProblem& one) { return one.group == group.id && one.name == "no_quorum"; });
-    if (found == problems.end()) return {};
-    why = found->text;
-  }
-  return fail(Code::refused,
-              "group {} cannot decide that anybody leaves: {}. `hanse doctor` says what to do; `hanse group remove` "
-              "gives the group up here without a decision",
-              group.id, why);
-}
-
-// Answers the proposals that wait for votes. The order goes through a node that stays, or else through the one that
-// leaves, which is a member until then.
-Result<std::vector<OpenProposal>> take_out_of_group(const GroupTarget& target,
-                                                    const std::vector<GroupFolder>& folders) {
-  const auto group = find_local_group(target.folder, target.id);
-  const auto leaving = node_ids_in(folders);
-  if (!group)
-    return fail(group.error().code,
-                "{}. A node must run the group to leave it; if it has left already, use `hanse group stop`",
-                group.error().text);
-  if (!leaving) return pass(leaving);
-  const auto order = departures(target, group->members, *leaving);
-  if (!order) return pass(order);
-  if (const auto decides = order->empty() ? Result<void>() : check_decides(*group); !decides) return pass(decides);
-  std::map<NodeId, std::string> urls;
-  for (const LocalNode& node : group->nodes) {
-    const auto url =
-        is_node_running(node) && runs_group(node.config, target.id) ? native_url(node.config) : std::nullopt;
-    if (!url) continue;
-    if (const auto key = load_key_file(group->part_of(node)->key_file)) urls[key->public_key] = *url;
-  }
-  const auto stays = std::ranges::find_if(
-      urls, [&](const auto& one) { return !leaving->contains(one.first) && group->has_sealer(one.first); });
-  std::vector<OpenProposal> open;
-  for (const NodeId& id : *order) {
-    const auto way = stays != urls.end() ? stays : urls.find(id);
-    if (way == urls.end()) return fail(Code::unreachable, "a node must run group {} to leave it", target.id);
-    const auto changed =
-        change_member({way->second, target.id, id, Step::leave}, {target.from, target.accounts, group->nodes});
-    if (!changed) return pass(changed);
-    if (const std::optional<OpenProposal>& proposal = *changed) open.push_back(*proposal);
-  }
-  return open;
+  Answer answer = render_groups(listing.nodes, json.end_array());
+  answer.text += notes;
+  if (!listing.errors.empty()) answer.exit_code = kFailed;
+  return answer;
 }
 
 Answer undecided_departure(const GroupTarget& target, const std::vector<OpenProposal>& open) {
@@ -222,90 +78,85 @@ Answer undecided_departure(const GroupTarget& target, const std::vector<OpenProp
   return {text, json.end_array().end_object().take()};
 }
 
-// `group leave` writes the journals only after the group has removed the nodes.
-bool resumes_departure(const GroupTarget& target, const std::vector<LocalNode>& nodes) {
-  const auto is_journaled = [&](const LocalNode& node) {
-    return read_site_journal(site_of(node.folder)).value_or(SiteJournal()).command == target.command();
-  };
-  const auto has_left = [&](const LocalNode& node) {
-    return is_journaled(node) || !runs_group(node.config, target.id);
-  };
-  return std::ranges::any_of(nodes, is_journaled) && std::ranges::all_of(nodes, has_left);
-}
-
-std::string steps_after_departure(const GroupTarget& target, const std::vector<LocalNode>& nodes) {
-  std::string text;
-  for (const LocalNode& node : nodes)
-    if (runs_group(node.config, target.id))
-      text += fmt::format(
-          "{0} has left group {1}. It has a standby, so it keeps the group open until you stop both processes, run "
-          "`hanse group stop {2} {1}`, and start them again.\n",
-          node.name, target.id, node.folder);
-  return text +
-         fmt::format(
-             "A governor keeps its vote until `hanse proposal new DIR governor ACCOUNT 0 --group {}` has passed.\n",
-             target.id);
-}
-
-Result<Answer> change_group_status(const GroupTarget& target, GroupVerb verb, std::vector<LocalNode>& nodes) {
-  const auto folders = folders_of_group(target, nodes);
-  if (!folders) return pass(folders);
-  if (const auto stopped = check_pairs_stopped(nodes); !stopped && verb != GroupVerb::leave) return pass(stopped);
-  std::vector<GroupStatus> wanted;
-  for (const LocalNode& node : nodes) {  // all of them before the first is changed
-    const auto status = status_after(verb, node, (*folders)[wanted.size()]);
-    if (!status) return pass(status);
-    wanted.push_back(*status);
-  }
-  if (verb == GroupVerb::leave && !resumes_departure(target, nodes)) {
-    const auto open = take_out_of_group(target, *folders);
-    if (!open) return pass(open);
-    if (!open->empty()) return undecided_departure(target, *open);
-  }
-  auto done = verb == GroupVerb::stop || verb == GroupVerb::remove ? check_may_stop(target, *folders) : Result<void>();
-  const auto write_status = [&](std::size_t i) { return set_group_status(nodes[i], (*folders)[i], wanted[i]); };
-  if (done) done = apply_group_change(nodes, target.id, target.command(), write_status);
-  if (!done) return pass(done);
-  Answer answer = list_groups(nodes, target.id, JsonWriter().begin_object());
-  if (verb == GroupVerb::leave) answer.text += steps_after_departure(target, nodes);
+Result<Answer> run_status_change(const GroupTarget& target, GroupVerb verb) {
+  const GroupChange change = TRY(change_group_status(target, verb, print_notice));
+  if (!change.undecided.empty()) return undecided_departure(target, change.undecided);
+  Answer answer = render_groups(change.nodes, JsonWriter().begin_object());
+  answer.text += change.next_steps;
   return answer;
 }
 
-// A node that cannot be read is named, and does not keep the others from being listed.
-Result<Answer> group_list(const GroupTarget& target) {
-  const auto folders = node_folders(target.folder);
-  if (!folders) return pass(folders);
-  std::vector<LocalNode> all;
-  std::map<std::string, std::string> errors;
-  for (const std::string& folder : *folders) {
-    auto node = load_node(folder);
-    all.push_back(node ? std::move(*node) : node_with_groups_only(folder));
-    if (!node) errors[all.back().name] = node.error().text;
-  }
-  const auto nodes = named_among(std::move(all), target);
-  if (!nodes) return pass(nodes);
-  std::erase_if(errors, [&](const auto& one) { return std::ranges::count(*nodes, one.first, &LocalNode::name) == 0; });
-  std::string notes;
+Result<Answer> show_founders(const FoundingRequest& request) {
+  const Founders own = TRY(group_key(request, print_notice));
+  std::vector<std::string> arguments;
   JsonWriter json;
-  json.begin_object().key("errors").begin_array();
-  for (const auto& [name, text] : errors) {
-    notes += fmt::format("error: {}: {}\n", name, text);
-    json.begin_object().key("node").text(name).key("text").text(text).end_object();
+  json.begin_object().key("sealers").begin_array();
+  for (const NodeId& node : own.nodes) {
+    json.text(to_hex(node));
+    arguments.push_back("--sealer " + to_hex(node));
   }
-  notes += list_proposed_groups(target.folder, json.end_array());
-  Answer answer = list_groups(*nodes, "", json);
-  answer.text += notes;
-  if (!errors.empty()) answer.exit_code = kFailed;
+  json.end_array().key("governors").begin_array();
+  for (const Address& governor : own.governors) {
+    json.text(to_hex0x(governor));
+    arguments.push_back("--governor " + to_hex0x(governor));
+  }
+  return Answer{fmt::format("{}\n", fmt::join(arguments, " ")), json.end_array().end_object().take()};
+}
+
+Answer render_founding(const FoundedGroup& founded, bool waits) {
+  const GroupConfig& config = founded.genesis.config;
+  const std::string digest = spoken_digest(founded.genesis);
+  std::string text = fmt::format("{} is the genesis of {}; its digits are {}\n", founded.file, config.group_id, digest);
+  if (!config.features.has(Feature::execution_v2))
+    text += "It has the execution rules v1, which older releases can run.\n";
+  JsonWriter json;
+  json.begin_object().key("group").text(config.group_id).key("genesis").text(founded.file).key("digest").text(digest);
+  json.key("web3_chain_id").number(config.web3_chain_id);
+  if (founded.proposal) json.key("proposal").number(*founded.proposal).key("decided").boolean(!founded.open_votes);
+  if (founded.open_votes) {
+    const char* const then = waits ? "This command waits for that, and starts it here"
+                                   : "Run it here, too, then: `hanse group list` tells when, and --wait waits";
+    return {fmt::format("{}{}: {}\nWith that file, `hanse group join DIR FILE` votes for the group, and starts "
+                        "it once the proposal has passed.\n{}.\n",
+                        text, founded.state, *founded.open_votes, then),
+            json.end_object().take()};
+  }
+  text += founded.proposal ? founded.state + "\n"
+                           : "no committee has voted on it: compare the digits with the members that are elsewhere\n";
+  Answer answer = render_groups(founded.nodes, json);
+  answer.text = text + answer.text + founded.next_steps;
   return answer;
 }
 
-void add_status_verb(Commands& commands, CLI::App& group, GroupVerb verb, const std::string& name,
+Result<Answer> run_founding(decltype(&group_new) operation, const FoundingRequest& request) {
+  const FoundedGroup first = TRY(operation(request, print_notice));
+  Answer answer = render_founding(first, request.waits);
+  if (!request.waits) return answer;
+  const auto on_wait = [&] { print_notice(answer.text); };
+  const FoundedGroup joined = TRY(join_once_decided(request, first, on_wait, print_notice));
+  return render_founding(joined, request.waits);
+}
+
+void add_target_options(Command& app, GroupTarget& target) {
+  app.add_option("DIR", target.folder, "the folder of a chain, an organisation or a node")->required();
+  app.add_option("--node", target.nodes, "only these nodes of the folder, as node0,node1")
+      ->delimiter(',')
+      ->allow_extra_args(false);
+}
+
+void add_signer_options(Command& app, GroupTarget& target) {
+  app.add_option("--from", target.from,
+                 "who signs, as for `hanse contract send`; without it the governance keys in the folder");
+  app.add_option("--accounts", target.accounts, "the folder that keeps the accounts")->capture_default_str();
+}
+
+void add_status_verb(Commands& commands, Command& group, GroupVerb verb, const std::string& name,
                      const std::string& description) {
   const auto target = std::make_shared<GroupTarget>();
   target->verb = name;
-  CLI::App& app = commands.add(
+  Command& app = commands.add(
       group, name, description, fmt::format("hanse group {} /tmp/chain trade --node node3", name),
-      [target, verb](Format) { return change_groups(*target, std::bind_front(change_group_status, *target, verb)); });
+      [target, verb](Format) { return run_status_change(*target, verb); });
   add_target_options(app, *target);
   app.add_option("GROUP", target->id, "the group's id")->required();
   if (verb == GroupVerb::leave) add_signer_options(app, *target);
@@ -313,72 +164,60 @@ void add_status_verb(Commands& commands, CLI::App& group, GroupVerb verb, const 
     app.add_flag("--force", target->force, "also where the group would stand still");
 }
 
+void add_founding_options(Command& app, FoundingRequest& options) {
+  app.add_option("GROUP", options.id, "the new group's id: 1 to 64 letters, digits, _ or -")->required();
+  const auto add_list = [&app](const std::string& name, std::vector<std::string>& values, const std::string& help) {
+    app.add_option(name, values, help + "; may be given several times")->allow_extra_args(false);
+  };
+  add_list("--sealer", options.sealers, "the id of a node elsewhere that seals beside those of the folder");
+  add_list("--observer", options.observers, "the id of a node that observes");
+  add_list("--governor", options.governors, "an account that governs beside the owners of the folder's nodes");
+  add_list("--set", options.settings, "a setting, as tx_count_limit=2000");
+  options.plan.web3_chain_id = 0;
+  add_genesis_options(app, options.plan, options.open);
+  app.get_option("--web3-chain-id")
+      ->default_str("")
+      ->description("the chain id of Ethereum clients (EIP-155); without it one that follows from the group's id");
+}
+
+void add_group_founding(Commands& commands, Command& group) {
+  const auto options = std::make_shared<FoundingRequest>();
+  const auto add = [&](const std::string& verb, const std::string& description, const std::string& arguments,
+                       auto run) {
+    Command& app = commands.add(
+        group, verb, description, fmt::format("hanse group {} {}", verb, arguments), [options, verb, run](Format) {
+          options->verb = verb;
+          return run(*options);
+        });
+    add_target_options(app, *options);
+    return &app;
+  };
+  Command* key =
+      add("key", "what another organisation needs to name these nodes in a new group", "./bank-b", show_founders);
+  Command* found = add("new", "found a group, and start it on these nodes once it is agreed on",
+                        "/tmp/chain trade --consensus raft", std::bind_front(run_founding, group_new));
+  Command* join = add("join", "vote for a group, and start it on these nodes once it is agreed on",
+                       "./bank-b trade.genesis", std::bind_front(run_founding, group_join));
+  add_founding_options(*found, *options);
+  join->add_option("FILE", options->file, "the group's genesis")->required();
+  for (Command* app : {key, found}) app->add_flag("--sm", options->sm, "the group uses SM2 and SM3");
+  for (Command* app : {found, join}) {
+    app->add_flag("--web3", options->web3, "serve it to Ethereum's clients, at /groups/ID of the web3 port");
+    Option* in =
+        app->add_option("--in", options->agreed_in, "the group whose committee decides; without it the first one");
+    app->add_flag("--no-proposal", options->without_proposal, "ask no committee")->excludes(in);
+    app->add_flag("--wait", options->waits, "wait until the committee has decided, and start the group then");
+    add_signer_options(*app, *options);
+  }
+}
+
 }  // namespace
 
-void add_target_options(CLI::App& app, GroupTarget& target) {
-  app.add_option("DIR", target.folder, "the folder of a chain, an organisation or a node")->required();
-  app.add_option("--node", target.nodes, "only these nodes of the folder, as node0,node1")
-      ->delimiter(',')
-      ->allow_extra_args(false);
-}
-
-void add_signer_options(CLI::App& app, GroupTarget& target) {
-  app.add_option("--from", target.from,
-                 "who signs, as for `hanse contract send`; without it the governance keys in the folder");
-  app.add_option("--accounts", target.accounts, "the folder that keeps the accounts")->capture_default_str();
-}
-
-Result<Answer> change_groups(const GroupTarget& target, const GroupAction& action) {
-  const auto named = target_nodes(target);
-  if (!named) return pass(named);
-  std::set<std::string> sites;
-  for (const LocalNode& node : *named) {
-    if (const auto follows = check_follows_folder(node); !follows) return pass(follows);
-    sites.insert(site_of(node.folder));
-  }
-  return run_site_command(sites, target.command(), [&] {
-    auto nodes = target_nodes(target);  // again, under the locks
-    return nodes ? action(*nodes) : pass(nodes);
-  });
-}
-
-Answer list_groups(const std::vector<LocalNode>& nodes, const std::string& id, JsonWriter& object) {
-  std::string text;
-  object.key("groups").begin_array();
-  for (const LocalNode& node : nodes) {
-    const auto budget_mb = node.config.memory_budget_mb;
-    text += budget_mb ? fmt::format("{}, memory budget {} MiB\n", node.name, *budget_mb) : node.name + "\n";
-    for (const GroupFolder& group : node.config.groups) {
-      if (!id.empty() && group.id != id) continue;
-      const auto present = check_has_folder(group);
-      const auto genesis = present ? Genesis::load(group.genesis_file) : pass(present);
-      const auto readable = read_status(group);
-      const std::string_view status = readable ? node::name_of(group.status) : "unknown";
-      const std::string note = !readable ? readable.error().text
-                               : genesis ? process_note(node, group)
-                                         : genesis.error().text;
-      text += fmt::format("  {:<12}  {}", group.id, status);
-      object.begin_object().key("node").text(node.name).key("group").text(group.id).key("status").text(status);
-      if (genesis) {
-        const std::string_view suite = genesis->config.suite == Suite::sm ? "sm" : "standard";
-        const std::string_view consensus = hanse::name_of(consensus_of(genesis->config));
-        text += fmt::format("  {:<5}  {:<8}  {}", consensus, suite, spoken_digest(*genesis));
-        object.key("consensus").text(consensus).key("suite").text(suite).key("digest").text(spoken_digest(*genesis));
-      }
-      text += note.empty() ? "\n" : fmt::format("  ({})\n", note);
-      object.key("note").text(note);
-      if (budget_mb) object.key("memory_budget_mb").number(std::uint64_t{*budget_mb});
-      object.end_object();
-    }
-  }
-  return {text, object.end_array().end_object().take()};
-}
-
 void add_group(Commands& commands) {
-  CLI::App& group = commands.noun("group", "the ledgers of a chain, which come and go while its nodes run");
+  Command& group = commands.noun("group", "the ledgers of a chain, which come and go while its nodes run");
   const auto target = std::make_shared<GroupTarget>();
   add_target_options(commands.add(group, "list", "the groups of each node, with the digits of their geneses",
-                                  "hanse group list /tmp/chain", [target](Format) { return group_list(*target); }),
+                                  "hanse group list /tmp/chain", [target](Format) { return show_groups(*target); }),
                      *target);
   add_group_founding(commands, group);
   add_status_verb(commands, group, GroupVerb::start, "start", "run a group that was stopped");

@@ -7,6 +7,6 @@
 
 namespace hanse::cli {
 
-void add_group_usage(Commands& commands, CLI::App& group);
+void add_group_usage(Commands& commands, Command& group);
 
 }  // namespace hanse::cli

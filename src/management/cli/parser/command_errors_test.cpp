@@ -2,7 +2,6 @@
 // Copyright the Hanse authors
 #include <gtest/gtest.h>
 
-#include <CLI/CLI.hpp>
 #include <fstream>
 
 #include "base/temporary_folder.hpp"
@@ -26,15 +25,15 @@ Ran run(std::vector<const char*> words) {
   Commands commands;
   Values values;
   const Action done = [](Format) -> Result<Answer> { return Answer{"done", "{}"}; };
-  CLI::App& chain = commands.noun("chain", "a chain");
-  CLI::App& fresh = commands.add(chain, "new", "makes one", "hanse chain new /tmp/chain", done);
+  Command& chain = commands.noun("chain", "a chain");
+  Command& fresh = commands.add(chain, "new", "makes one", "hanse chain new /tmp/chain", done);
   fresh.add_option("DIR", values.folder, "the chain's folder")->required();
-  fresh.add_option("--nodes", values.nodes, "how many")->check(CLI::Range(1, 64));
-  fresh.add_option("--suite", values.suite, "of keys")->check(CLI::IsMember({"standard", "sm"}));
+  fresh.add_option("--nodes", values.nodes, "how many")->check(Range(1, 64));
+  fresh.add_option("--suite", values.suite, "of keys")->one_of({"standard", "sm"});
   commands.add(chain, "status", "shows it", "hanse chain status /tmp/chain", done).add_option("DIR", values.folder);
-  CLI::App& node = commands.noun("node", "a node");
+  Command& node = commands.noun("node", "a node");
   commands.add(node, "run", "runs it", "hanse node run --dir x", done).add_option("--dir", values.folder)->required();
-  CLI::App& call = commands.add(node, "call", "asks it", "hanse node call 0x", done);
+  Command& call = commands.add(node, "call", "asks it", "hanse node call 0x", done);
   call.add_option("ADDRESS", values.address);
   call.add_option("--data", values.data);
   commands.add(commands.noun("tx", "a transaction"), "show", "shows it", "hanse tx show 0x88df", done)

@@ -4,8 +4,6 @@
 
 #include <gtest/gtest.h>
 
-#include <CLI/CLI.hpp>
-
 #include "management/cli/command.hpp"
 
 namespace hanse::cli {
@@ -13,15 +11,15 @@ namespace {
 
 std::vector<CommandEntry> table() {
   Commands commands;
-  CLI::App& app = commands.add(commands.noun("thing", "a thing"), "do", "it's [done]",
+  Command& app = commands.add(commands.noun("thing", "a thing"), "do", "it's [done]",
                                "hanse thing do\n  hanse thing do x", [](Format) -> Result<Answer> { return Answer{}; });
   std::string folder;
   int port = 8545;
   bool flag = false;
   app.add_option("DIR", folder, "a folder")->required();
-  app.add_option("--port", port, "a port")->check(CLI::Range(1, 65535))->capture_default_str();
+  app.add_option("--port", port, "a port")->check(Range(1, 65535))->capture_default_str();
   app.add_flag("--sm", flag, "a flag");
-  return command_table(commands.root());
+  return command_table(commands.root().parser());
 }
 
 TEST(CommandTable, HasWhatTheParserKnows) {

@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include <CLI/CLI.hpp>
-
 #include "access/rpc/version.hpp"
 #include "codec/json_writer.hpp"
 #include "management/cli/command.hpp"
@@ -19,22 +17,22 @@ Answer text_answer(std::string text) {
 }  // namespace
 
 void add_manual(Commands& commands) {
-  const CLI::App& root = commands.root();
+  const Command& root = commands.root();
   commands.add(commands.root(), "man", "the manual page, as man(1) reads it", "hanse man | man -l -",
-               [&root](Format) { return text_answer(manual_page(command_table(root), kVersion)); });
+               [&root](Format) { return text_answer(manual_page(command_table(root.parser()), kVersion)); });
   const auto shell = std::make_shared<std::string>();
   commands
       .add(commands.root(), "completion", "what a shell completes for hanse, as its script",
            "source <(hanse completion bash)",
            [&root, shell](Format) {
-             const auto table = command_table(root);
+             const auto table = command_table(root.parser());
              return text_answer(*shell == "zsh"    ? zsh_completion(table)
                                 : *shell == "fish" ? fish_completion(table)
                                                    : bash_completion(table));
            })
       .add_option("SHELL", *shell, "bash, zsh or fish")
       ->required()
-      ->check(CLI::IsMember({"bash", "zsh", "fish"}));
+      ->one_of({"bash", "zsh", "fish"});
 }
 
 }  // namespace hanse::cli

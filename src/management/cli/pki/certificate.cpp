@@ -1,272 +1,140 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The certificates of nodes: what there is, how long it is valid, and how a new one comes to its place.
-#include <CLI/CLI.hpp>
-#include <algorithm>
-#include <filesystem>
-#include <set>
-
-#include "access/net/tls/tls.hpp"
 #include "codec/json_writer.hpp"
-#include "keys/certificate_files.hpp"
-#include "keys/pem_file.hpp"
-#include "crypto/x509/x509_keys.hpp"
-#include "management/admin/pki/authority_files.hpp"
-#include "management/admin/pki/certificate_trust.hpp"
-#include "management/admin/pki/pki_change.hpp"
 #include "management/admin/governance/quorum_check.hpp"
-#include "os/files.hpp"
+#include "management/admin/pki/certificate_trust.hpp"
+#include "management/admin/pki/client_certificates.hpp"
+#include "management/admin/pki/node_certificates.hpp"
+#include "management/cli/pki/report_output.hpp"
 
 namespace hanse::cli {
 namespace {
 
-struct Options {
-  std::string folder, file, answer;
-  AuthorityOptions authority;
-  bool new_key = false, sm = false, force = false;
-};
-
-struct Row {
-  std::string node, kind, name, issuer, serial, file;
-  std::int64_t until_s = 0;
-  Suite suite = Suite::standard;
-  bool revoked = false;
-};
-
-Result<std::vector<Row>> rows_of(const node::NodeConfig& node) {
-  const std::string& file = node.gateway.cert_file;
-  const auto own = x509::load_own_certificates(file);
-  if (!own) return pass(own);
-  std::vector<Row> rows;
-  for (const x509::Certificate& one : *own)
-    rows.push_back({node.name, "node", one.name, one.issuer, one.serial, file, one.valid_until_s, one.suite});
-  for (const std::string& bundle : bundles_of(node)) {
-    const auto authorities = x509::load_certificates(bundle);
-    if (!authorities) return pass(authorities);
-    for (const x509::Certificate& one : *authorities)
-      rows.push_back({node.name, "authority", one.name, one.issuer, one.serial, bundle, one.valid_until_s, one.suite});
-    const std::string path = net::revocation_file(bundle);
-    std::error_code none;
-    if (!std::filesystem::exists(path, none)) continue;
-    const auto lists = x509::load_revocation_lists(path);
-    if (!lists) return pass(lists);
-    for (const x509::RevocationList& one : *lists) {
-      rows.push_back(
-          {node.name, "revoked", fmt::format("{} certificates", one.serials.size()), one.issuer, "", path, one.next_s});
-      for (std::size_t i = 0; i < own->size(); ++i) rows[i].revoked |= x509::revokes(one, (*own)[i]);
-    }
-  }
-  return rows;
+void add_authority_options(Command& app, AuthorityOptions& options) {
+  app.add_option("--authority", options.folder, "the folder with ca.crt and ca.key; without it `ca` beside the nodes");
+  app.add_option("--password-file", options.password_file,
+                 "its first line opens ca.key, where that is encrypted; otherwise it is asked for");
+  app.add_option("--days", options.days, "how long what is issued is valid")
+      ->check(Range(1, 36'500))
+      ->capture_default_str();
 }
 
-Result<Answer> show(const Options& options) {
-  const auto nodes = nodes_in(options.folder);
-  if (!nodes) return pass(nodes);
+Result<Answer> show_certificates(const std::string& folder) {
+  const auto rows = TRY(list_certificates(folder));
   Answer answer;
   JsonWriter json;
   json.begin_object().key("certificates").begin_array();
-  for (const node::NodeConfig& node : *nodes) {
-    const auto rows = rows_of(node);
-    if (!rows) return pass(rows);
-    for (const Row& row : *rows) {
-      const std::string until = row.until_s == 0 ? "-" : date_of(row.until_s);
-      answer.text +=
-          fmt::format("{:<8}  {:<9}  {:<20}  by {:<20}  until {}{}{}\n", row.node, row.kind, row.name, row.issuer,
-                      until, row.suite == Suite::sm ? "  SM2" : "", row.revoked ? "  REVOKED" : "");
-      json.begin_object().key("node").text(row.node).key("kind").text(row.kind).key("name").text(row.name);
-      json.key("issuer").text(row.issuer).key("serial").text(row.serial).key("file").text(row.file);
-      json.key("valid_until").number(row.until_s).key("revoked").boolean(row.revoked);
-      json.key("sm2").boolean(row.suite == Suite::sm).end_object();
-    }
+  for (const CertificateEntry& row : rows) {
+    const std::string until = row.until_s == 0 ? "-" : date_of(row.until_s);
+    answer.text +=
+        fmt::format("{:<8}  {:<9}  {:<20}  by {:<20}  until {}{}{}\n", row.node, row.kind, row.name, row.issuer,
+                    until, row.suite == Suite::sm ? "  SM2" : "", row.revoked ? "  REVOKED" : "");
+    json.begin_object().key("node").text(row.node).key("kind").text(row.kind).key("name").text(row.name);
+    json.key("issuer").text(row.issuer).key("serial").text(row.serial).key("file").text(row.file);
+    json.key("valid_until").number(row.until_s).key("revoked").boolean(row.revoked);
+    json.key("sm2").boolean(row.suite == Suite::sm).end_object();
   }
   answer.json = json.end_array().end_object().take();
   return answer;
 }
 
-// As its certificate calls it; where that cannot be read, as its configuration does.
-std::string name_of(const node::NodeConfig& node) {
-  const auto certificate = x509::load_certificate(node.gateway.cert_file);
-  return certificate && !certificate->name.empty() ? certificate->name : node.name;
-}
-
-Result<std::string> request_of(const node::NodeConfig& node, const std::string& key) {
-  auto request = x509::make_request(name_of(node), key);
-  if (!request) return fail(request.error().code, "{}: {}", node.gateway.key_file, request.error().text);
-  return request;
-}
-
-// TiKV's client reads its key by itself, so that one is never encrypted.
-void write_key(const node::NodeConfig& node, const std::string& key, CertificateChange& change) {
-  if (node.gateway.key_file == node.tikv.key_file) change.write_as_is(node.gateway.key_file, key, kSecretMode);
-  else change.write(node.gateway.key_file, key, kSecretMode);
-}
-
-// The parts of a suite that the authority does not certify: another one issued them, and they stay.
-std::string not_renewed(const std::string& before, const std::string& renewed) {
-  const std::vector<x509::Certificate> fresh = *x509::parse_certificates(renewed);
-  std::string rest;
-  for (const std::string& one : x509::split_certificates(before).value_or(std::vector<std::string>()))
-    if (std::ranges::count(fresh, x509::suite_of(one), &x509::Certificate::suite) == 0) rest += one;
-  return rest;
-}
-
-Result<void> plan_node_renewal(const Options& options, const Nodes& nodes, CertificateChange& change,
-                               CertificateReport& report) {
-  if (nodes.front().failover.begins_as_standby)
-    return fail(Code::refused,
-                "a standby has the certificate of its node: hanse certificate renew SITE, then hanse site sync SITE");
-  const auto authority = Authority::open(options.authority, options.folder);
-  if (!authority) return pass(authority);
-  for (const node::NodeConfig& node : nodes) {
-    const std::string before = read_pem_file(node.gateway.cert_file).value_or("");
-    const bool was_revoked = authority->has_revoked(before), is_new = options.new_key || was_revoked;
-    const auto present = is_new ? Result<std::string>(x509::create_key()) : read_open_key_file(node.gateway.key_file);
-    if (!present) return pass(present);
-    const std::string key = x509::complete_key(*present, authority->suite());
-    const auto request = request_of(node, key);
-    if (!request) return pass(request);
-    authority->keep(before, change);
-    const auto certificate = authority->answer(*request, "", x509::Usage::node, change);
-    if (!certificate) return pass(certificate);
-    if (is_new || key != *present) write_key(node, key, change);
-    change.write(node.gateway.cert_file, *certificate + not_renewed(before, *certificate), kPublicMode);
-    report.done.push_back(fmt::format("{}: renewed by {} until {}{}", node.name, authority->name(),
-                                      date_of(x509::parse_certificate(*certificate)->valid_until_s),
-                                      was_revoked ? "; it was revoked, and has a new key" : ""));
-  }
-  return {};
-}
-
-Result<Answer> renew(const Options& options) {
-  const PkiChange command{.folder = options.folder, .operation = "certificate renew", .scope = PkiScope::certificates};
-  return answer_from(run_pki_change(command, std::bind_front(plan_node_renewal, options)));
-}
-
-Result<node::NodeConfig> one_node(const std::string& folder) {
-  auto nodes = nodes_in(folder);
-  if (!nodes) return pass(nodes);
-  if (nodes->size() != 1)
-    return fail(Code::bad_config, "{} holds {} nodes; name the folder of one", folder, nodes->size());
-  return std::move(nodes->front());
-}
-
-Result<void> plan_node_request(const Options& options, const Nodes&, CertificateChange& change,
-                               CertificateReport& report) {
-  const auto node = one_node(options.folder);
-  if (!node) return pass(node);
-  const auto present = read_open_key_file(node->gateway.key_file);
-  if (!present) return pass(present);
-  const std::vector<Row> rows = rows_of(*node).value_or(std::vector<Row>());
-  const bool was_revoked = std::ranges::any_of(rows, &Row::revoked);
-  // After an earlier request the key no longer fits the revoked certificate, and that request must stay valid.
-  const bool needs_new_key =
-      was_revoked && x509::certifies_key(read_pem_file(node->gateway.cert_file).value_or(""), *present);
-  const std::string kept =
-      needs_new_key ? x509::create_key(x509::suite_of(read_pem_file(node->gateway.cert_file).value_or(""))) : *present;
-  const std::string key = x509::complete_key(kept, options.sm ? Suite::sm : Suite::standard);
-  const auto text = request_of(*node, key);
-  if (!text) return pass(text);
-  if (key != *present) write_key(*node, key, change);
-  change.write(options.file, *text, kPublicMode);
-  report.done.push_back(fmt::format("{} asks for a certificate for {}; the {} stays in its folder", options.file,
-                                    name_of(*node), was_revoked ? "key was revoked, and a new one" : "key"));
-  report.next.push_back(fmt::format(
-      "whoever holds the authority: hanse certificate issue DIR {} ANSWER; then: hanse certificate install {} ANSWER",
-      options.file, options.folder));
-  return {};
-}
-
-Result<Answer> request(const Options& options) {
-  const PkiChange command{.folder = options.folder, .operation = "certificate request", .scope = PkiScope::files};
-  return answer_from(run_pki_change(command, std::bind_front(plan_node_request, options)));
-}
-
-Result<Answer> issue(const Options& options) {
-  const auto authority = Authority::open(options.authority, options.folder);
-  if (!authority) return pass(authority);
-  const auto asked = read_pem_file(options.file);
-  if (!asked) return pass(asked);
-  CertificateChange change;
-  const auto certificate = authority->answer(*asked, "", x509::Usage::node, change);
-  if (!certificate) return fail(certificate.error().code, "{}: {}", options.file, certificate.error().text);
-  if (const auto fresh = authority->check_key_not_revoked(*certificate); !fresh && !options.force) return pass(fresh);
-  change.write(options.answer, *certificate, kPublicMode);
-  if (const auto applied = change.apply({}); !applied) return pass(applied);
-  const x509::Certificate issued = *x509::parse_certificate(*certificate);
-  CertificateReport report{
-      {fmt::format("{}: {} certifies {} until {}", options.answer, authority->name(), issued.name,
-                   date_of(issued.valid_until_s))},
-      {},
-      {fmt::format("where the request came from: hanse certificate install DIR {}", options.answer)}};
-  note_unanswered_parts(*asked, *certificate, report);
-  return report.answer();
-}
-
-Result<void> plan_install_lists(const std::string& file, const std::string& pem, const Nodes& nodes,
-                                CertificateChange& change, CertificateReport& report) {
-  if (const auto put = put_lists(nodes, pem, change); !put)
-    return fail(put.error().code, "{}: {}", file, put.error().text);
-  report.done.push_back(fmt::format("{}: what it revokes is refused", file));
-  return {};
-}
-
-Result<void> plan_install_certificate(const std::string& file, const std::string& pem, const Nodes& nodes,
-                                      CertificateChange& change, CertificateReport& report) {
-  const auto certificate = x509::parse_certificate(pem);
-  if (!certificate) return fail(certificate.error().code, "{}: {}", file, certificate.error().text);
-  change.write(nodes.front().gateway.cert_file, pem, kPublicMode);
-  report.done.push_back(fmt::format("{}: certified by {} until {}", nodes.front().name, certificate->issuer,
-                                    date_of(certificate->valid_until_s)));
-  return {};
-}
-
-// What another organisation answered or published: a certificate for this node's key, or revocation lists.
-Result<Answer> install(const Options& options) {
-  const auto pem = read_pem_file(options.file);
-  if (!pem) return pass(pem);
-  PkiChange command{.folder = options.folder, .operation = "certificate install", .force = options.force};
-  if (pem->contains("BEGIN X509 CRL"))
-    return answer_from(run_pki_change(command, std::bind_front(plan_install_lists, options.file, *pem)));
-  if (const auto node = one_node(options.folder); !node) return pass(node);
-  command.scope = PkiScope::certificates;
-  return answer_from(run_pki_change(command, std::bind_front(plan_install_certificate, options.file, *pem)));
+void add_certificate_trust(Commands& commands, Command& certificate) {
+  auto options = std::make_shared<TrustRequest>();
+  const auto add = [&](const char* verb, const char* description, const char* example,
+                       Result<CertificateReport> (*action)(const TrustRequest&)) -> Command& {
+    Command& app =
+        commands.add(certificate, verb, description, example, [options, action](Format) { return answer_from(action(*options)); });
+    app.add_option("DIR", options->folder, "a chain's or a node's folder")->required();
+    return app;
+  };
+  Command& revoked = add("revoke", "refuse nodes and clients from now on, though their certificates have not expired",
+                          "hanse certificate revoke ./mychain node2\n  hanse certificate revoke ./mychain", revoke_certificates);
+  revoked.add_option("WHO", options->who, "names of nodes or clients, or files; nobody: only sign the list anew");
+  revoked.add_flag("--force", options->force, kForceHelp);
+  add_authority_options(revoked, options->authority);
+  add("trust", "let in whom another authority certifies, too", "hanse certificate trust ./mychain bank-b-ca.crt", trust_authority)
+      .add_option("FILE", options->file, "the certificate of that authority")
+      ->required();
+  Command& distrusted = add("distrust", "take an authority out: whom it certified is refused",
+                             "hanse certificate distrust ./mychain chain0-ca", distrust_authority);
+  distrusted.add_flag("--force", options->force, kForceHelp);
+  distrusted
+      .add_option("NAME", options->name, "as `hanse certificate show` names it, or the first digits of its fingerprint")
+      ->required();
+  Command& replaced = add("new-authority", "begin to replace the authority in `ca`: a new one beside it",
+                           "hanse certificate new-authority ./mychain", rotate_authority);
+  replaced.add_flag("--sm", options->sm, "it issues certificates for TLCP too; it does anyway if the present one does");
+  add_authority_options(replaced, options->authority);
 }
 
 }  // namespace
 
 void add_certificate(Commands& commands) {
-  auto options = std::make_shared<Options>();
-  CLI::App& noun = commands.noun("certificate", "certificates of nodes, and the authorities that issue them");
+  auto options = std::make_shared<NodeCertificateRequest>();
+  Command& noun = commands.noun("certificate", "certificates of nodes, and the authorities that issue them");
   const auto add = [&](const char* verb, const char* description, const char* example,
-                       Result<Answer> (*action)(const Options&)) -> CLI::App& {
-    CLI::App& app =
-        commands.add(noun, verb, description, example, [options, action](Format) { return action(*options); });
+                       Result<CertificateReport> (*action)(const NodeCertificateRequest&)) -> Command& {
+    Command& app =
+        commands.add(noun, verb, description, example, [options, action](Format) { return answer_from(action(*options)); });
     app.add_option("DIR", options->folder, "a chain's or a node's folder")->required();
     return app;
   };
-  add("show", "certificates, authorities and revocation lists of the nodes, and until when they are valid",
-      "hanse certificate show ./mychain", show);
-  CLI::App& renewed =
+  commands
+      .add(noun, "show", "certificates, authorities and revocation lists of the nodes, and until when they are valid",
+           "hanse certificate show ./mychain", [options](Format) { return show_certificates(options->folder); })
+      .add_option("DIR", options->folder, "a chain's or a node's folder")
+      ->required();
+  Command& renewed =
       add("renew", "issue new certificates to nodes by the authority in `ca`, also to those that have expired",
-          "hanse certificate renew ./mychain/node0", renew);
+          "hanse certificate renew ./mychain/node0", renew_node_certificates);
   renewed.add_flag("--new-key", options->new_key, "for a new key as well, when somebody else may know the old one");
-  options->authority.add_to(renewed);
-  CLI::App& asked = add("request", "ask another one's authority for a certificate (PKCS#10)",
-                        "hanse certificate request ./node0 node0.csr", request);
+  add_authority_options(renewed, options->authority);
+  Command& asked = add("request", "ask another one's authority for a certificate (PKCS#10)",
+                        "hanse certificate request ./node0 node0.csr", request_node_certificate);
   asked.add_option("FILE", options->file, "the request that is written")->required();
   asked.add_flag("--sm", options->sm, "for TLCP too: the node gets two SM2 keys, if it has none");
-  CLI::App& issued = add("issue", "answer the request of a node with the authority in `ca`",
-                         "hanse certificate issue ./mychain node7.csr node7.crt", issue);
+  Command& issued = add("issue", "answer the request of a node with the authority in `ca`",
+                         "hanse certificate issue ./mychain node7.csr node7.crt", issue_node_certificate);
   issued.add_option("REQUEST", options->file, "what `hanse certificate request` wrote")->required();
-  issued.add_option("FILE", options->answer, "the certificate that is written")->required();
+  issued.add_option("FILE", options->output_file, "the certificate that is written")->required();
   issued.add_flag("--force", options->force, "certify the key even if it belongs to a revoked certificate");
-  options->authority.add_to(issued);
-  CLI::App& installed =
+  add_authority_options(issued, options->authority);
+  Command& installed =
       add("install", "give a node the certificate that answers its request, or nodes others' revocation lists",
-          "hanse certificate install ./node0 node0.crt", install);
+          "hanse certificate install ./node0 node0.crt", install_certificate_file);
   installed.add_option("FILE", options->file, "PEM: a certificate or revocation lists")->required();
   installed.add_flag("--force", options->force, kForceHelp);
   add_certificate_trust(commands, noun);
+}
+
+void add_client(Commands& commands) {
+  auto options = std::make_shared<ClientCertificateRequest>();
+  Command& noun = commands.noun("client", "what programs show nodes over TLS: a certificate for each");
+  const auto add = [&](const char* verb, const char* description, const char* example,
+                       Result<CertificateReport> (*action)(const ClientCertificateRequest&)) -> Command& {
+    return commands.add(noun, verb, description, example, [options, action](Format) { return answer_from(action(*options)); });
+  };
+  for (Command* app :
+       {&add("new", "make key and certificate of a client, in the folder clients/NAME",
+             "hanse client new ./mychain payments", create_client_certificate),
+        &add("renew", "issue a new certificate for the same key", "hanse client renew ./mychain payments", renew_client_certificate)}) {
+    app->add_option("DIR", options->folder, "the chain's folder")->required();
+    app->add_option("NAME", options->name, "the client's name")->required();
+    add_authority_options(*app, options->authority);
+  }
+  Command& asked = add("request", "at the client: make its key, and ask for a certificate (PKCS#10)",
+                        "hanse client request ./tls payments", request_client_certificate);
+  asked.add_option("FOLDER", options->to, "where sdk.key stays and sdk.csr is written")->required();
+  asked.add_option("NAME", options->name, "the client's name")->required();
+  asked.add_flag("--sm", options->sm, "for TLCP too: the client gets two SM2 keys, if it has none");
+  Command& issued =
+      add("issue", "answer the request of a client", "hanse client issue ./mychain sdk.csr ./for-payments", issue_client_certificate);
+  issued.add_option("DIR", options->folder, "the chain's folder")->required();
+  issued.add_option("REQUEST", options->file, "what `hanse client request` wrote")->required();
+  issued.add_option("FOLDER", options->to, "where ca.crt and sdk.crt are written")->required();
+  issued.add_option("--name", options->name, "another name than the request has");
+  issued.add_flag("--force", options->force, "certify the key even if it belongs to a revoked certificate");
+  add_authority_options(issued, options->authority);
 }
 
 }  // namespace hanse::cli

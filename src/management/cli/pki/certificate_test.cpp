@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The commands about certificates on the files of a chain that does not run; tests/accept/certificates.mjs has one that
+// The commands about certificates on the files of a chain that does not run; tests/e2e/certificates.mjs has one that
 // does.
 #include <gtest/gtest.h>
 #include <sys/stat.h>
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <filesystem>
 

@@ -38,7 +38,7 @@ auto read_decoded(const std::string& path, const Decode& decode) -> decltype(dec
   const auto text = read_joined(path);
   if (!text) return pass(text);
   auto decoded = decode(*text);
-  if (!decoded) return fail(decoded.error().code, "{}: {}", path, decoded.error().text);
+  if (!decoded) return fail(decoded.error(), "{}: {}", path, decoded.error().text);
   return decoded;
 }
 

@@ -106,7 +106,7 @@ Result<Answer> paillier_add(const PrivacyOptions& options) {
     const auto next = read_decoded(options.files[i], from_hex);
     if (!next) return pass(next);
     sum = privacy::paillier::add(*sum, *next);
-    if (!sum) return fail(sum.error().code, "{} cannot be added: {}", options.files[i], sum.error().text);
+    if (!sum) return fail(sum.error(), "{} cannot be added: {}", options.files[i], sum.error().text);
   }
   return ciphertext_answer(sum);
 }

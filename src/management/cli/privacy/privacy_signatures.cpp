@@ -48,7 +48,7 @@ Result<std::vector<privacy::BigNumber>> read_ring_keys(const std::string& path) 
   std::vector<privacy::BigNumber> keys;
   for (const std::string& word : *words) {
     const auto key = lsag::decode_public_key(word);
-    if (!key) return fail(key.error().code, "{}, key {}: {}", path, keys.size(), key.error().text);
+    if (!key) return fail(key.error(), "{}, key {}: {}", path, keys.size(), key.error().text);
     keys.push_back(*key);
   }
   return keys;

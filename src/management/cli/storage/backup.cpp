@@ -1,17 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include <CLI/CLI.hpp>
-#include <filesystem>
-
 #include "base/hex.hpp"
 #include "codec/json_writer.hpp"
+#include "management/admin/storage/node_backup.hpp"
 #include "management/cli/command.hpp"
-#include "management/admin/site/node_pair.hpp"
-#include "node/folder/closed_group.hpp"
-#include "node/folder/group_status.hpp"
-#include "node/folder/ledger_location.hpp"
-#include "node/folder/open_store.hpp"
-#include "node/process/channels.hpp"
 
 namespace hanse::cli {
 namespace {
@@ -25,7 +17,7 @@ std::string line_of(const std::string& name, std::string_view verb, std::uint64_
   return line + "\n";
 }
 
-Answer report(const node::BackedUp& all, std::string_view folder, std::string_view verb) {
+Answer render_backup(const node::BackedUp& all, std::string_view folder, std::string_view verb) {
   Answer answer;
   JsonWriter json;
   json.begin_object().key("folder").text(folder).key("groups").begin_array();
@@ -53,84 +45,15 @@ Answer report(const node::BackedUp& all, std::string_view folder, std::string_vi
   return answer;
 }
 
-Result<Answer> back_up_process(const std::string& node_folder, const std::string& to) {
-  if (stands_by(process_at(node_folder, Role::node)))
-    return fail(Code::refused, "{} stands by: back up the primary, on its machine", node_folder);
-  const auto config = node::load_node_config(node_folder);
-  if (!config) return pass(config);
-  if (const auto local = node::check_ledger_is_local(*config); !local) return pass(local);
-  if (config->storage == node::StorageEngine::memory)
-    return fail(Code::not_supported, "{} keeps its blocks in memory: there is nothing to back up", node_folder);
-  Result<node::BackedUp> written;
-  if (running_process(node_folder)) {
-    written = node::back_up_node(*config, to, true);
-  } else {
-    const auto lock = NodeLock::take(node_folder);  // so that nobody starts it meanwhile
-    if (!lock) return pass(lock);
-    written = node::back_up_node(*config, to, false);
-  }
-  if (!written) return pass(written);
-  const node::ChannelFiles channels{node_folder};
-  for (const node::ChannelStore& store : channels.lost())
-    fmt::print(stderr, "warning: {} is gone, and not in this backup\n", channels.folder_of(store));
-  return report(*written, to, "backed up");
+Result<Answer> run_backup(const std::string& node_folder, const std::string& to) {
+  const node::BackedUp written = TRY(back_up(node_folder, to, print_notice));
+  return render_backup(written, to, "backed up");
 }
 
-Result<Answer> back_up(const std::string& node_folder, const std::string& to) {
-  const auto current = current_member(node_folder);
-  if (!current) return pass(current);
-  if (!current->warning.empty()) fmt::print(stderr, "warning: {}\n", current->warning);
-  return back_up_process(current->node.folder, to);
-}
-
-// A restored member of a pair leads only after a promotion, which overwrites the other member's databases.
-std::string step_after_restore(const node::NodeConfig& config, const node::BackedUpGroups& restored) {
-  if (!config.failover.port) return "";
-  for (const LocalProcess& member : pair_members(config.folder)) {
-    const auto other = node::load_node_config(member.folder);
-    if (std::error_code ignored; !other || std::filesystem::equivalent(member.folder, config.folder, ignored)) continue;
-    for (const node::BackedUpGroup& group : restored)
-      if (const auto* same = node::find_group(*other, group.id);
-          same != nullptr && !node::is_given_up(same->data_folder))
-        return fmt::format(
-            "warning: this node has a standby, and {} may be newer than the backup. Do not promote the "
-            "restored copy: see docs/MAX.md, \"When neither leads\"",
-            same->data_folder);
-  }
-  return fmt::format("This node has a standby. If both members lost these databases: hanse site promote {} --votes",
-                     config.folder);
-}
-
-// Databases that both members of a pair have lost belong with the remaining ones of the member that led last.
-Result<node::NodeConfig> restore_target(const std::string& node_folder) {
-  const auto later = later_leader(node_folder);
-  auto named = node::load_node_config(node_folder);
-  const auto leader = named && later ? node::load_node_config(later->folder) : named;
-  if (!leader) return leader;
-  const auto is_lost = [](const node::GroupFolder& group) {
-    return group.status == node::GroupStatus::running && node::is_given_up(group.data_folder);
-  };
-  return std::ranges::any_of(leader->groups, is_lost) || !node::check_no_partial_restore(*leader) ? leader : named;
-}
-
-Result<Answer> restore(const std::string& from, const std::string& node_folder, const node::RestoreOptions& options) {
-  const auto config = restore_target(node_folder);
-  if (!config) return pass(config);
-  if (const auto local = node::check_ledger_is_local(*config); !local) return pass(local);
-  if (config->storage == node::StorageEngine::memory)
-    return fail(Code::not_supported, "{} keeps its blocks in memory: set [storage] engine = rocksdb first",
-                node_folder);
-  const auto locks = lock_pair(node_folder);
-  if (!locks) return pass(locks);
-  const auto restored = node::restore_node(from, *config, options);
-  if (!restored) return pass(restored);
-  for (const std::string& id : restored->missing)
-    fmt::print(stderr,
-               "warning: group {} has no database and is not in this backup: restore another backup, or see "
-               "docs/OPERATIONS.md, \"A disk was lost\"\n",
-               id);
-  Answer answer = report(*restored, node_folder, "restored");
-  answer.text += step_after_restore(*config, restored->groups);
+Result<Answer> run_restore(const std::string& from, const std::string& node_folder, const node::RestoreOptions& options) {
+  const RestoredBackup restored = TRY(restore_backup(from, node_folder, options, print_notice));
+  Answer answer = render_backup(restored.contents, node_folder, "restored");
+  answer.text += restored.next_step;
   return answer;
 }
 
@@ -142,15 +65,15 @@ void add_backup(Commands& commands) {
     node::RestoreOptions restore;
   };
   auto options = std::make_shared<Options>();
-  CLI::App& backup = commands.add(commands.root(), "backup",
+  Command& backup = commands.add(commands.root(), "backup",
                                   "copy the blocks of a node, which may run, into a new folder, and check the copy",
                                   "hanse backup /tmp/chain/node0 /mnt/backups/node0-monday",
-                                  [options](Format) { return back_up(options->node, options->backup); });
+                                  [options](Format) { return run_backup(options->node, options->backup); });
   backup.add_option("DIR", options->node, "the node's folder")->required();
   backup.add_option("TO", options->backup, "a new or empty directory, on another disk")->required();
-  CLI::App& restored = commands.add(commands.root(), "restore", "let a node that lost its blocks begin from its backup",
+  Command& restored = commands.add(commands.root(), "restore", "let a node that lost its blocks begin from its backup",
                                     "hanse restore /mnt/backups/node0-monday /tmp/chain/node0", [options](Format) {
-                                      return restore(options->backup, options->node, options->restore);
+                                      return run_restore(options->backup, options->node, options->restore);
                                     });
   restored.add_option("FROM", options->backup, "what `hanse backup` wrote")->required();
   restored.add_option("DIR", options->node, "the node's folder, with its keys; the node does not run")->required();

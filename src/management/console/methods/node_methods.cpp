@@ -8,16 +8,20 @@
 #include "management/console/log_tail.hpp"
 #include "management/console/methods.hpp"
 #include "node/folder/service_config.hpp"
+#include "os/process.hpp"
 
 namespace hanse::console {
 namespace {
 
+// These commands observe and signal the node from outside, so they need a process of their own. They find a node by its
+// POSIX lock, which the holder cannot see (running_process() would report this node as stopped). They also block on the
+// node's own ports and main loop: a child is killed when the node stops, whereas a call would hold up the shutdown.
 Result<Json> run_hanse(const Call& call, const char* noun, const std::string& verb,
                        const std::vector<std::string>& more = {}, bool force = false) {
-  Program program{.words = {"/proc/self/exe", noun, verb, "-o", "json"}};
-  if (force) program.words.emplace_back("--force");
-  program.words.insert(program.words.end(), {"--", call.node.config.folder});
-  std::ranges::copy(more, std::back_inserter(program.words));
+  Program program{.argv = {"/proc/self/exe", noun, verb, "-o", "json"}};
+  if (force) program.argv.emplace_back("--force");
+  program.argv.insert(program.argv.end(), {"--", call.node.config.folder});
+  std::ranges::copy(more, std::back_inserter(program.argv));
   const auto end = run_program(program, call.stop);
   if (!end) return pass(end);
   auto answer = parse_json(end->output);

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/chain/dev_options.hpp"
+
+#include <filesystem>
+
+#include "base/hex.hpp"
+#include "crypto/mnemonic.hpp"
+#include "management/admin/chain/state_files.hpp"
+#include "management/admin/chain/test_accounts.hpp"
+#include "protocol/genesis.hpp"
+#include "storage/ledger/state_history.hpp"
+
+namespace hanse::admin {
+namespace {
+
+// Deployment tools wait for five confirmations, of which a developer should not notice much.
+constexpr std::uint32_t kEmptyBlocks = 5, kEmptyBlockPeriodMs = 200;
+
+std::map<Address, U256> balances_of(const DevOptions& options, const std::vector<KeyPair>& accounts) {
+  U256 wei = options.coins();
+  static_cast<void>(multiply_by(wei, 1'000'000'000'000'000'000));  // kCoinsMax of them fit
+  std::map<Address, U256> balances;
+  for (const KeyPair& key : accounts) balances[address_of(key.suite, key.public_key)] = wei;
+  return balances;
+}
+
+Result<void> check_alone(const DevOptions& options) {
+  if (options.is_development()) return {};
+  for (const auto& [name, is_set] : {std::pair{"--block-time", options.block_time_s != 0},
+                                     {"--timestamp", options.timestamp_s.has_value()},
+                                     {"--state", !options.state_file.empty()},
+                                     {"--load-state", !options.load_file.empty()},
+                                     {"--dump-state", !options.dump_file.empty()}})
+    if (is_set) return fail(Code::bad_config, "{} needs one node without --data, whose blocks nobody else has", name);
+  return {};
+}
+
+}  // namespace
+
+std::string DevOptions::words() const { return mnemonic.value_or(std::string(kTestMnemonic)); }
+std::uint64_t DevOptions::coins() const { return balance.value_or(kTestAccountEther); }
+
+Result<std::vector<KeyPair>> accounts_of(const DevOptions& options) {
+  return keys_of_mnemonic(options.words(), options.account_count.value_or(std::size(kTestAccountSecrets)));
+}
+
+Result<ChainPlan> chain_of(const DevOptions& options, const std::vector<KeyPair>& accounts) {
+  if (const auto alone = check_alone(options); !alone) return pass(alone);
+  ChainPlan plan = options.plan;
+  plan.groups = {{.id = "group0"}};
+  plan.balances = balances_of(options, accounts);
+  plan.web3_chain_id = options.chain_id.value_or(plan.web3_chain_id);
+  plan.block_gas_limit = options.gas_limit.value_or(GroupConfig().block_gas_limit);
+  if (options.timestamp_s) plan.timestamp_ms = static_cast<TimeMs>(*options.timestamp_s) * 1000;
+  plan.allows_any_origin = true;
+  plan.history_blocks = ledger::kWholeHistory;
+  if (options.folder.empty()) plan.storage = node::StorageEngine::memory;
+  if (plan.node_count > 1) {
+    plan.empty_blocks = kEmptyBlocks;
+    plan.empty_block_period_ms = kEmptyBlockPeriodMs;
+  }
+  return plan;
+}
+
+Result<node::DevelopmentPlan> development_of(const DevOptions& options, const std::vector<KeyPair>& accounts) {
+  node::DevelopmentPlan plan{.accounts = accounts,
+                             .block_interval_ms = static_cast<TimeMs>(options.block_time_s * 1000)};
+  if (options.timestamp_s) plan.clock_ms = static_cast<TimeMs>(*options.timestamp_s) * 1000;
+  const bool is_new = !options.state_file.empty() && !std::filesystem::exists(state_file(options.state_file));
+  const std::string& file = options.state_file.empty() ? options.load_file : options.state_file;
+  if (file.empty() || is_new) return plan;
+  auto state = read_state(file);
+  if (!state) return pass(state);
+  plan.state = std::move(*state);
+  return plan;
+}
+
+Result<void> check_kept(const DevOptions& options, const std::vector<KeyPair>& accounts, const Genesis& kept) {
+  const auto differs = [](const auto& asked, const auto& has) { return asked && *asked != has; };
+  const bool asks_for_accounts = options.account_count || options.balance || options.mnemonic;
+  const char* wrong = nullptr;
+  if (differs(options.chain_id, kept.config.web3_chain_id)) wrong = "--chain-id";
+  if (differs(options.gas_limit, kept.config.block_gas_limit)) wrong = "--gas-limit";
+  if (options.plan.native_rules && !kept.config.features.has(Feature::native_rules)) wrong = "--native";
+  if (asks_for_accounts && balances_of(options, accounts) != kept.balances)
+    wrong = "--accounts, --balance or --mnemonic";
+  if (wrong == nullptr) return {};
+  return fail(Code::bad_config, "{} holds a chain that began otherwise: leave {} out, or name another folder",
+              options.folder, wrong);
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// What the command line of `hanse dev` asks for, and the chain that follows from it. Names and meanings are anvil's
+// where anvil has the option.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "management/admin/chain/chain_files.hpp"
+#include "node/development/development_plan.hpp"
+
+namespace hanse::admin {
+
+// The largest balance of an account, in coins.
+constexpr std::uint64_t kCoinsMax = 1'000'000'000'000;
+
+struct DevOptions {
+  ChainPlan plan;
+  std::string folder;  // empty: a temporary one, removed at the end
+  bool no_open = false, quiet = false;
+
+  // Of the chain, when it is made.
+  std::optional<std::uint64_t> chain_id, gas_limit, account_count, balance;
+  std::optional<std::string> mnemonic;
+
+  // Of a chain that this process makes alone and keeps in memory.
+  double block_time_s = 0;
+  std::optional<std::uint64_t> timestamp_s;
+  std::string state_file, load_file, dump_file;
+
+  std::string words() const;    // the mnemonic
+  std::uint64_t coins() const;  // of each account
+  bool is_development() const { return folder.empty() && plan.node_count == 1; }
+  const std::string& file_to_dump() const { return state_file.empty() ? dump_file : state_file; }
+};
+
+// Errors: bad_config, bad_key, and what reading the state gives.
+Result<std::vector<KeyPair>> accounts_of(const DevOptions& options);
+Result<ChainPlan> chain_of(const DevOptions& options, const std::vector<KeyPair>& accounts);
+Result<node::DevelopmentPlan> development_of(const DevOptions& options, const std::vector<KeyPair>& accounts);
+// Whether the chain that the folder holds is the one that is asked for.
+Result<void> check_kept(const DevOptions& options, const std::vector<KeyPair>& accounts, const Genesis& kept);
+
+}  // namespace hanse::admin

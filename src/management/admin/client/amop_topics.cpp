@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/client/amop_topics.hpp"
+
+#include <chrono>
+
+#include "base/hex.hpp"
+#include "base/text_encoding.hpp"
+
+namespace hanse::admin {
+namespace {
+
+Result<Address> address_named(const TopicRequest& request, const std::string& name) {
+  if (const auto address = fixed_from_hex<Address::kSize>(name)) return *address;
+  const auto key = find_account(request.accounts, name, Suite::standard);
+  return key ? Result<Address>(address_of(key->suite, key->public_key)) : pass(key);
+}
+
+// The topic's whole name. Who names keys without an owner owns it.
+Result<std::string> private_name(const TopicRequest& request, const Address& own) {
+  if (amop::is_private(request.topic))
+    return amop::owner_of(request.topic) ? Result<std::string>(request.topic)
+                                         : fail(Code::bad_request,
+                                                "\"{}\" is written private/0x<owner>/<name>, the "
+                                                "owner's address in lower case",
+                                                request.topic);
+  const auto owner = request.owner.empty() ? Result<Address>(own) : address_named(request, request.owner);
+  return owner ? Result<std::string>(amop::private_topic(*owner, request.topic)) : pass(owner);
+}
+
+// The present time, so that a later list counts whoever keeps the last number.
+std::uint64_t next_version(std::uint64_t present) {
+  const auto now = std::chrono::system_clock::now().time_since_epoch();
+  const auto now_ms = std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
+  return std::max(present + 1, static_cast<std::uint64_t>(now_ms));
+}
+
+Result<void> allow(sdk::AmopClient& client, const TopicRequest& request, const KeyPair& key, const std::string& topic,
+                   const amop::Rights& rights) {
+  if (amop::owner_of(topic) != rights.key)
+    return fail(Code::refused, "{} is not yours: only its owner says who may use it", topic);
+  amop::AccessList list{.topic = topic, .version = next_version(rights.version)};
+  for (const std::string& name : request.allowed) {
+    const auto address = address_named(request, name);
+    if (!address) return pass(address);
+    list.publishers.push_back(*address);
+  }
+  list.subscribers = list.publishers;
+  return client.set_list(key, std::move(list));
+}
+
+}  // namespace
+
+Result<sdk::AmopClient> connect_amop(const TopicRequest& request) {
+  auto client = sdk::AmopClient::connect(request.url);
+  if (client || client.error().code != Code::unreachable) return client;
+  return fail(Code::unreachable, "no node answers at {}; --rpc names another one ({})", request.url,
+              client.error().text);
+}
+
+// Shows the key of a private topic, and sets its list where one was given. Answers the topic's whole name.
+Result<std::string> enter_topic(sdk::AmopClient& client, const TopicRequest& request, bool publishes, const Notify& notify) {
+  if (!request.is_private()) return request.topic;
+  if (request.key.empty()) return fail(Code::bad_request, "the topic is private: name your account with --key");
+  const auto key = find_account(request.accounts, request.key, Suite::standard);
+  if (!key) return pass(key);
+  auto topic = private_name(request, address_of(key->suite, key->public_key));
+  if (!topic) return topic;
+  const auto rights = client.show_key(*key, *topic);
+  if (!rights) return pass(rights);
+  if (!request.allowed.empty()) {
+    const auto set = allow(client, request, *key, *topic, *rights);
+    return set ? topic : pass(set);
+  }
+  if (publishes ? rights->publishes : rights->subscribes) return topic;
+  if (rights->version != 0 || publishes)
+    return fail(
+        Code::refused, "{} may not use {}: {}", to_hex0x(rights->key), *topic,
+        rights->version == 0 ? "its owner has named nobody yet (--allow)" : "its owner's list does not name it");
+  notify(fmt::format("{}: its owner has named nobody yet; messages come once that is done", *topic));
+  return topic;
+}
+
+}  // namespace hanse::admin

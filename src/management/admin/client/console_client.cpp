@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/client/console_client.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include "access/net/address.hpp"
+#include "access/net/http/http_client.hpp"
+#include "base/text_encoding.hpp"
+#include "management/admin/pki/password.hpp"
+#include "management/admin/site/node_pair.hpp"
+#include "node/folder/node_config.hpp"
+#include "os/files.hpp"
+
+namespace hanse::admin {
+namespace {
+
+Result<std::string> console_value(const std::string& name, const std::string& text) {
+  if (text.starts_with("@@")) return text.substr(1);
+  const bool is_secret = name.ends_with("password") || name == "login" || name == "url";
+  if (is_secret && (text == "-" || text.starts_with('@'))) {
+    const auto secret = read_password(text.substr(1), true);
+    return secret ? Result<std::string>(secret->text) : pass(secret);
+  }
+  return text.starts_with('@') ? read_text_file(text.substr(1)) : text;
+}
+
+Result<std::string> console_body(const std::vector<std::string>& arguments) {
+  nlohmann::json body = nlohmann::json::object();
+  for (const std::string& argument : arguments) {
+    const std::size_t sign = argument.find('=');
+    if (sign == std::string::npos) return fail(Code::bad_request, "\"{}\" is not NAME=VALUE", printable(argument));
+    const auto value = console_value(argument.substr(0, sign), argument.substr(sign + 1));
+    if (!value) return value;
+    if (!is_utf8(*value)) return fail(Code::bad_encoding, "{} is no UTF-8", printable(argument.substr(0, sign)));
+    body[argument.substr(0, sign)] = *value;
+  }
+  return body.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+}
+
+// Only the primary of a pair serves a console.
+Result<node::NodeConfig> find_console_config(const ConsoleRequest& options, const Notify& notify) {
+  const auto named = load_node(options.folder);
+  if (!named) return pass(named);
+  const LocalNode active = active_member(*named);
+  if (stands_by(active))
+    return fail(Code::refused, "{} is not the primary of its pair: run this command on the primary's machine",
+                active.folder);
+  if (active.config.failover.port)
+    notify(fmt::format(
+               "note: this is the console of {}. Each member of a pair has its own users, tokens and alert settings: "
+               "repeat changes to them after `hanse site switch`",
+               active.config.name));
+  return active.config;
+}
+
+}  // namespace
+
+Result<std::string> call_console(const ConsoleRequest& options, const Notify& notify) {
+  const auto config = find_console_config(options, notify);
+  if (!config) return pass(config);
+  const auto token = read_text_file(node::console_token_file(config->folder));
+  if (!token && !config->console.enabled)
+    return fail(Code::not_supported,
+                "this node has no console: set [console] enabled = yes in its config.ini and restart it");
+  if (!token) return fail(Code::io, "is the node running? {}", token.error().text);
+  const auto is_plain = [](unsigned char c) {
+    return std::isalnum(c) != 0 || std::string_view("-_./").contains(static_cast<char>(c));
+  };
+  if (!std::ranges::all_of(options.method, is_plain))
+    return fail(Code::unknown_method, "no such method; `openapi.json` lists them");
+  const auto body = console_body(options.arguments);
+  if (!body) return pass(body);
+  net::IoPool io(1);
+  net::HttpClient client(io, {.host = net::reachable_host(config->rpc.listen_host),
+                              .port = config->rpc.console_port.value_or(0),
+                              .connection_count = 1,
+                              .timeout_ms = 70'000,
+                              .bearer_token = std::string(trimmed(*token))});
+  const auto response = client.post_and_wait("/api/v1/" + options.method, *body);
+  if (!response) return fail(response.error(), "is the node running? {}", response.error().text);
+  const auto answer = nlohmann::json::parse(response->body, nullptr, false);
+  if (answer.is_discarded()) return fail(Code::refused, "{}", printable(trimmed(response->body)));
+  if (response->status != 200)
+    return fail(static_cast<Code>(answer.at("error").value("code", 1)), "{}",
+                printable(answer.at("error").value("text", "")));
+  return response->body;
+}
+
+}  // namespace hanse::admin

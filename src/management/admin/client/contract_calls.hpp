@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// Deploys and calls contracts with arguments given as text.
+#pragma once
+
+#include "management/admin/client/account_store.hpp"
+#include "management/admin/client/group_client.hpp"
+
+namespace hanse::admin {
+
+struct ContractRequest {
+  Endpoint endpoint;
+  std::string accounts = default_account_folder();
+  std::string from, value = "0";
+  std::string file, contract, constructor;        // deploy
+  std::string address, function, data;            // call, send
+  std::vector<std::string> arguments;
+  bool checks_code = false;  // send
+};
+
+struct CallOutput {
+  Bytes bytes;
+  std::vector<std::string> values;  // one for each output type in the signature
+};
+
+// Deploys the contract in `file` and waits for its block. Errors: execution_failed if it reverts.
+Result<Outcome> contract_deploy(const ContractRequest& options);
+// Sends a transaction and waits for its block. Errors: execution_failed, and refused with `checks_code`.
+Result<Outcome> contract_send(const ContractRequest& options);
+// Calls a function without a transaction and decodes its output.
+Result<CallOutput> contract_call(const ContractRequest& options);
+
+}  // namespace hanse::admin

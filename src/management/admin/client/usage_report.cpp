@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/client/usage_report.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <nlohmann/json.hpp>
+
+#include "access/sdk/client.hpp"
+#include "codec/json_writer.hpp"
+#include "management/admin/chain/local_node.hpp"
+#include "management/admin/client/node_client.hpp"
+#include "management/admin/process/node_process.hpp"
+#include "management/admin/site/node_pair.hpp"
+#include "node/folder/group_status.hpp"
+
+namespace hanse::admin {
+namespace {
+
+port::Usage usage_in(const nlohmann::json& object) {
+  port::Usage usage;
+  for (const UsageColumn& column : kUsageColumns) object.at(column.rpc_name).get_to(usage.*column.value);
+  return usage;
+}
+
+void add_usage_page(UsageReport& report, const nlohmann::json& page) {
+  page.at("lastBlock").get_to(report.last);
+  report.total += usage_in(page.at("total"));
+  for (const auto& one : page.at("accounts")) report.accounts[one.at("account").get<std::string>()] += usage_in(one);
+  const auto& own = page.at("node");
+  own.at("peerBytesIn").get_to(report.peers_in);
+  own.at("peerBytesOut").get_to(report.peers_out);
+  own.at("clientBytesIn").get_to(report.clients_in);
+  own.at("clientBytesOut").get_to(report.clients_out);
+  own.at("storeBytes").get_to(report.store_bytes);
+}
+
+std::unexpected<Error> usage_failure(const UsageRequest& options, const Error& error) {
+  const std::string& url = options.url;
+  if (error.cause == Cause::unknown_group)  // the port says that of a stopped group too
+    return fail(
+        error.code,
+        "the node at {0} runs no group {1}: it is stopped or removed there, or does not exist. `hanse group list "
+        "DIR` says which, and `hanse group start DIR {1}` starts a stopped one",
+        url, options.group);
+  if (error.code == Code::unreachable)
+    return fail(error, "no node answers at {}; --rpc names another one ({})", url, error.text);
+  if (error.cause == Cause::unknown_method)
+    return fail(Code::not_supported, "{} is not a FISCO BCOS port, or its build is too old ({})", url, error.text);
+  return std::unexpected(error);
+}
+
+Result<UsageReport> ask_usage(const UsageRequest& options) try {
+  sdk::JsonRpcClient client(options.url);
+  const auto params = [&] { return JsonWriter().begin_array().text(options.group).text(""); };
+  const auto head = client.call("getBlockNumber", params().end_array().take());
+  if (!head) return usage_failure(options, head.error());
+  const BlockNumber last = options.last.value_or(nlohmann::json::parse(*head).get<BlockNumber>());
+  UsageReport report{.group = options.group, .url = options.url, .last = options.first - 1};
+  do {
+    const BlockNumber first = report.last + 1;
+    JsonWriter range = params().number(first).number(last);
+    if (!options.account.empty()) range.text(options.account);
+    const auto page = client.call("getGroupUsage", range.end_array().take());
+    if (!page) return usage_failure(options, page.error());
+    add_usage_page(report, nlohmann::json::parse(*page));
+    if (report.last < first) return fail(Code::bad_encoding, "{} answers a page without blocks", options.url);
+  } while (report.last < last);
+  return report;
+} catch (const nlohmann::json::exception& problem) {
+  return fail(Code::bad_encoding, "the answer of {} cannot be read: {}", options.url, problem.what());
+}
+
+// Fills in group and URL. A single word on the command line is the group unless it names a folder.
+Result<void> choose_usage_source(UsageRequest& options) {
+  std::error_code ignored;
+  const bool names_folder =
+      options.folder.contains('/') || (options.url.empty() && std::filesystem::is_directory(options.folder, ignored));
+  if (options.group.empty() && !names_folder) std::swap(options.group, options.folder);
+  if (options.group.empty()) options.group = "group0";
+  if (options.folder.empty() && options.url.empty()) options.url = "http://127.0.0.1:20200";
+  if (!options.url.empty()) return {};
+  const auto nodes = load_nodes(options.folder);
+  if (!nodes) return pass(nodes);
+  for (const LocalNode& one : *nodes) {
+    if (!is_node_running(one)) continue;  // another chain may have its port
+    options.url = native_url(one.config).value_or("");
+    if (!options.url.empty() && answers(options.url, options.group)) return {};
+  }
+  const auto runs_it = [&](const LocalNode& one) { return runs_group(one.config, options.group); };
+  for (const LocalNode& one : *nodes)
+    if (const node::GroupFolder* group = find_group(one.config, options.group);
+        group && std::ranges::none_of(*nodes, runs_it))
+      return fail(Code::unreachable, "group {} is {}: `hanse group {} {} {}` brings it back", group->id,
+                  name_of(group->status), group->status == node::GroupStatus::stopped ? "start" : "recover",
+                  options.folder, group->id);
+  return fail(Code::unreachable, "no node of {0} runs group {1} and answers; see `hanse group list {0}`",
+              options.folder, options.group);
+}
+
+}  // namespace
+
+Result<UsageReport> query_usage(UsageRequest options) {
+  TRY(choose_usage_source(options));
+  return ask_usage(options);
+}
+
+// The largest first, and equal ones by address.
+std::vector<AccountUsage> top_accounts(const UsageReport& report, std::string_view by, std::size_t count) {
+  const auto value = std::ranges::find(kUsageColumns, by, &UsageColumn::name)->value;
+  std::vector<AccountUsage> rows(report.accounts.begin(), report.accounts.end());
+  std::ranges::stable_sort(rows, std::greater(), [value](const AccountUsage& row) { return row.second.*value; });
+  rows.resize(std::min(rows.size(), count));
+  return rows;
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,324 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/governance/group_founding.hpp"
+
+#include <chrono>
+#include <filesystem>
+#include <thread>
+
+#include "base/hex.hpp"
+#include "management/admin/chain/invitation.hpp"
+#include "management/admin/governance/execution_check.hpp"
+#include "management/admin/governance/group_proposal.hpp"
+#include "management/admin/governance/local_group.hpp"
+#include "management/admin/site/node_pair.hpp"
+#include "management/admin/site/pair_checks.hpp"
+#include "os/files.hpp"
+#include "protocol/settings.hpp"
+
+namespace hanse::admin {
+namespace {
+
+template <class Id>
+void add_once(std::vector<Id>& ids, const Id& id) {
+  if (std::ranges::count(ids, id) == 0) ids.push_back(id);
+}
+
+template <class Id>
+Result<void> add_from_hex(std::vector<Id>& ids, std::string_view option, const std::vector<std::string>& texts) {
+  for (const std::string& text : texts) {
+    const auto id = fixed_from_hex<Id::kSize>(text);
+    if (!id)
+      return fail(Code::bad_config, "{} {}: {}; `hanse group key` prints what belongs here", option, text,
+                  id.error().text);
+    add_once(ids, *id);
+  }
+  return {};
+}
+
+Result<Founders> own_founders(const std::vector<LocalNode>& nodes, Suite suite) {
+  Founders founders;
+  for (const LocalNode& node : nodes) {
+    const auto keys = founding_keys(node, suite);
+    if (!keys) return pass(keys);
+    add_once(founders.nodes, keys->node.public_key);
+    add_once(founders.governors, address_of(suite, keys->governor.public_key));
+  }
+  return founders;
+}
+
+// A folder keeps the nodes that were removed from the chain.
+void pass_over_removed(const FoundingRequest& request, std::vector<LocalNode>& nodes) {
+  const auto group = find_local_group(request.folder, request.agreed_in);
+  if (!group || !request.nodes.empty()) return;
+  const auto was_removed = [&](const LocalNode& node) {
+    const node::GroupFolder* part = group->part_of(node);
+    if (part == nullptr) return false;
+    const auto key = load_key_file(part->key_file);
+    return key && !group->has_sealer(key->public_key) &&
+           std::ranges::count(group->members.observers, key->public_key) == 0;
+  };
+  if (!std::ranges::all_of(nodes, was_removed)) std::erase_if(nodes, was_removed);
+}
+
+Result<Founders> all_founders(const FoundingRequest& request, const std::vector<LocalNode>& nodes) {
+  const bool is_open = request.open || request.plan.fund_test_accounts;
+  if (is_open && !request.governors.empty())
+    return fail(Code::bad_config, "--governor: an open group has no committee");
+  if (!is_open && !request.sealers.empty() && request.governors.empty())
+    return fail(Code::bad_config, "--sealer needs --governor, or its owner has no vote; `hanse group key` prints both");
+  auto founders = own_founders(nodes, request.suite());
+  if (!founders) return founders;
+  if (is_open) founders->governors.clear();
+  auto added = add_from_hex(founders->nodes, "--sealer", request.sealers);
+  if (added) added = add_from_hex(founders->governors, "--governor", request.governors);
+  return added ? founders : pass(added);
+}
+
+// Organisations do not know all of each other's groups, so they cannot count on. It fits the 31 bits of older tools.
+std::uint64_t web3_chain_id_for(const std::string& chain_id, const std::string& group_id) {
+  constexpr std::uint64_t kFirst = 1'000'000'000;
+  return kFirst + read_be<std::uint64_t>(sha256(as_bytes(chain_id + "/" + group_id)).bytes.data()) % kFirst;
+}
+
+Result<void> set_in_genesis(Genesis& genesis, const std::string& setting) {
+  const std::size_t equals = setting.find('=');
+  if (equals == std::string::npos) return fail(Code::bad_config, "--set {}: write KEY=VALUE", setting);
+  const std::string key = setting.substr(0, equals);
+  const auto changed = change_setting(genesis.config, key, setting.substr(equals + 1), 0);
+  const auto read = changed ? Genesis::parse(genesis.to_text()) : pass(changed);
+  if (!read) return fail(Code::bad_config, "--set {}: {}", setting, read.error().text);
+  if (setting_of(read->config, key)) return {};
+  return fail(Code::bad_config, "--set {}: a genesis cannot hold that; set it once the group runs", setting);
+}
+
+Result<Genesis> founding_genesis(const FoundingRequest& request, const std::vector<LocalNode>& nodes) {
+  const auto founders = all_founders(request, nodes);
+  if (!founders) return pass(founders);
+  ChainPlan plan = request.plan;
+  plan.chain_id = nodes.front().config.chain_id;
+  plan.groups = {{request.id, request.suite()}};
+  if (plan.web3_chain_id == 0) plan.web3_chain_id = web3_chain_id_for(plan.chain_id, request.id);
+  auto genesis = planned_genesis(plan, 0, *founders,
+                                 std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1));
+  if (!genesis) return genesis;
+  auto done = add_from_hex(genesis->config.observers, "--observer", request.observers);
+  for (const std::string& setting : request.settings)
+    if (done) done = set_in_genesis(*genesis, setting);
+  return done ? Genesis::parse(genesis->to_text()) : pass(done);
+}
+
+Result<void> check_nodes_take(const FoundingRequest& request, const std::vector<LocalNode>& nodes, const Genesis& genesis) {
+  const GroupConfig& config = genesis.config;
+  if (request.web3 && config.suite == Suite::sm)
+    return fail(Code::bad_config, "--web3: Ethereum's clients cannot use a group of the sm suite");
+  for (const LocalNode& node : nodes) {
+    if (auto joinable = check_joinable(node, genesis); !joinable) return joinable;
+    for (const node::GroupFolder& group : node.config.groups) {
+      const auto other = Genesis::load(group.genesis_file);
+      if (other && group.id != config.group_id && config.suite == Suite::standard &&
+          other->config.suite == config.suite && other->config.web3_chain_id == config.web3_chain_id)
+        return fail(Code::refused, "group {} has the web3 chain id {} too: its transactions could be replayed in {}",
+                    group.id, config.web3_chain_id, config.group_id);
+    }
+  }
+  return {};
+}
+
+struct FoundingCommittee {
+  LocalGroup group;
+  Committee committee;
+};
+
+// A folder that holds all founders of a group has nobody to ask, and so need not run.
+bool holds_all_founders(const std::string& folder, const std::string& id) {
+  std::set<NodeId> own;
+  Sealers founders;
+  for (const LocalNode& node : load_nodes(folder).value_or(std::vector<LocalNode>())) {
+    const node::GroupFolder* group = find_group(node.config, id);
+    if (group == nullptr) continue;
+    if (const auto key = load_key_file(group->key_file)) own.insert(key->public_key);
+    if (const auto genesis = Genesis::load(group->genesis_file)) founders = sealers_and_candidates(genesis->config);
+  }
+  return !founders.empty() && std::ranges::all_of(founders, [&](const Sealer& one) { return own.contains(one.node); });
+}
+
+// Null: no committee is asked.
+Result<std::unique_ptr<FoundingCommittee>> founding_committee(const FoundingRequest& request, const LocalNode& first) {
+  if (request.without_proposal) return nullptr;
+  const std::string id = request.agreed_in.empty() ? first.config.groups.front().id : request.agreed_in;
+  const auto cannot_ask = [&](const Error& why) {
+    return fail(why,
+                "the committee of {} cannot be asked: {}. --in names another group, and --no-proposal does without", id,
+                why.text);
+  };
+  auto group = find_local_group(request.folder, id);
+  if (!group && !is_node_running(first) && holds_all_founders(request.folder, id)) return nullptr;
+  const auto governed = group ? is_governed(*group->client) : pass(group);
+  if (!governed) return cannot_ask(governed.error());
+  if (!*governed && request.agreed_in.empty()) return nullptr;
+  auto committee = *governed ? ask_committee(*group->client) : fail(Code::not_supported, "it has none");
+  if (!committee) return cannot_ask(committee.error());
+  if (committee->rules == 0)
+    return cannot_ask(
+        {Code::not_supported, "it is of an older kind, until `hanse proposal new DIR committee-rules 1`"});
+  return std::make_unique<FoundingCommittee>(std::move(*group), std::move(*committee));
+}
+
+// Proposes the genesis or votes for it. None: nobody has proposed it, and `proposes` is false.
+Result<std::optional<NumberedProposal>> agree_on(const FoundingRequest& request, const FoundingCommittee& asked,
+                                                 const Genesis& genesis, bool proposes) {
+  GroupClient& client = *asked.group.client;
+  auto found = find_founding(client, asked.committee, genesis);
+  if (!found) return found;
+  const NumberedProposal last = found->value_or(NumberedProposal{.proposal = {.status = ProposalStatus::unknown}});
+  const bool is_open = last.proposal.status == ProposalStatus::open;
+  if (last.proposal.status == ProposalStatus::passed || (!is_open && !proposes)) return found;
+  const auto keys =
+      keys_of({request.from, request.accounts, asked.group.nodes}, asked.group.id, client.suite(), asked.committee);
+  if (!keys) return is_open && request.from.empty() ? found : pass(keys);
+  auto made = is_open ? vote(client, asked.committee, *keys, {last.id})
+                      : propose(client, asked.committee, *keys, {founding_changes(genesis)});
+  if (made) return std::move(*made);
+  found =
+      find_founding(client, asked.committee, genesis);  // another proposal, or the deciding vote, may have been faster
+  return !found || found->value_or(last).proposal.status == ProposalStatus::passed ? found : pass(made);
+}
+
+std::string advice_to_outsiders(const std::vector<LocalNode>& nodes, const GroupConfig& group) {
+  std::string text;
+  for (const LocalNode& node : nodes)
+    if (const auto key = load_key_file(find_group(node.config, group.group_id)->key_file);
+        key && !is_member(group, key->public_key))
+      text += fmt::format("{} is no founder. A member lets it observe with `hanse node demote DIR {} --group {}`\n",
+                          node.name, to_hex(key->public_key), group.group_id);
+  return text;
+}
+
+// A pair votes for a group while it runs, and joins the group while it is stopped.
+Result<void> join_nodes(const FoundingRequest& request, std::vector<LocalNode>& nodes, const Genesis& genesis) {
+  const std::string& id = genesis.config.group_id;
+  for (const LocalNode& node : nodes) {
+    if (runs_group(node.config, id) && !request.web3) continue;
+    if (const auto stopped = check_pairs_stopped({node}); !stopped)
+      return fail(stopped.error(),
+                  "{}. Group {} needs no further vote: stop both, run `hanse group join {} {} --no-proposal{}`, and "
+                  "start them again",
+                  stopped.error().text, id, request.folder, request.file, request.web3 ? " --web3" : "");
+    const auto group = group_folder(node, id);
+    if (!group) return pass(group);
+    const node::GroupFolder folder = group->value_or(node::group_in(id, node.folder + "/groups/" + id));
+    if (auto current = check_pair_may_start_group(node, folder); !current) return current;
+  }
+  return apply_group_change(nodes, id, request.command(),
+                            [&](std::size_t i) { return write_joined(nodes[i], genesis, request.web3); });
+}
+
+Result<FoundedGroup> agree_and_join(const FoundingRequest& request, std::vector<LocalNode>& nodes, const Genesis& genesis,
+                              const FoundingCommittee* asked, bool proposes) {
+  const std::string& id = genesis.config.group_id;
+  const auto agreed = asked ? agree_on(request, *asked, genesis, proposes) : std::optional<NumberedProposal>();
+  if (!agreed) return pass(agreed);
+  FoundedGroup founded{genesis, request.file};
+  if (const std::optional<NumberedProposal>& proposal = *agreed; proposal && asked) {
+    const ProposalStatus status = proposal->proposal.status;
+    founded.proposal = proposal->id;
+    founded.state = fmt::format("proposal {} of {} is {}", proposal->id, asked->group.id, text_of(status));
+    if (status == ProposalStatus::open) {
+      founded.open_votes = votes_text(*proposal, asked->committee);
+      return founded;
+    }
+    if (status != ProposalStatus::passed)
+      return fail(Code::refused, "group {} was not agreed on: {}", id, founded.state);
+  }
+  TRY(join_nodes(request, nodes, genesis));
+  founded.nodes = list_groups(nodes, id);
+  founded.next_steps = advice_to_outsiders(nodes, genesis.config);
+  return founded;
+}
+
+std::string written_genesis_file(const FoundingRequest& request) {
+  return std::filesystem::path(request.folder) / (request.id + ".genesis");
+}
+
+// During an upgrade, a new group gets the rules that all members can run. A repeated command keeps its first choice.
+bool needs_execution_v1(const FoundingRequest& request) {
+  if (const auto earlier = Genesis::load(written_genesis_file(request)))
+    return !earlier->config.features.has(Feature::execution_v2);
+  const auto group = find_local_group(request.folder, "");
+  const auto support = group ? query_execution_support(group->url, group->id) : pass(group);
+  return support && !support->outdated.empty();
+}
+
+}  // namespace
+
+Result<Founders> group_key(const FoundingRequest& request, const Notify& notify) {
+  auto [locks, nodes] = TRY(lock_target_nodes(request, notify));
+  pass_over_removed(request, nodes);
+  return own_founders(nodes, request.suite());
+}
+
+// The file is written before the proposal, so that a command that is repeated goes on with the same genesis.
+Result<FoundedGroup> group_new(const FoundingRequest& given, const Notify& notify) {
+  auto [locks, nodes] = TRY(lock_target_nodes(given, notify));
+  FoundingRequest request = given;
+  pass_over_removed(request, nodes);
+  if (!request.plan.has_execution_v2.has_value() && needs_execution_v1(request)) request.plan.has_execution_v2 = false;
+  auto genesis = founding_genesis(request, nodes);
+  if (!genesis) return pass(genesis);
+  request.file = written_genesis_file(request);
+  if (const auto earlier = Genesis::load(request.file)) genesis->timestamp_ms = earlier->timestamp_ms;
+  if (const auto taken = check_nodes_take(request, nodes, *genesis); !taken) return pass(taken);
+  for (const LocalNode& other : load_nodes(request.folder).value_or(nodes))
+    if (const auto same = find_group(other.config, request.id) ? check_joinable(other, *genesis) : Result<void>();
+        !same)
+      return pass(same);
+  const auto asked = founding_committee(request, nodes.front());
+  if (!asked) return pass(asked);
+  if (const FoundingCommittee* one = asked->get())
+    if (const auto free = find_founding(*one->group.client, one->committee, *genesis); !free) return pass(free);
+  if (const auto written = write_small_file(request.file, genesis->to_text(), kPublicMode); !written)
+    return pass(written);
+  return agree_and_join(request, nodes, *genesis, asked->get(), true);
+}
+
+// Without --node only the founders among the folder's nodes join, if it has any.
+Result<FoundedGroup> group_join(const FoundingRequest& request, const Notify& notify) {
+  auto [locks, nodes] = TRY(lock_target_nodes(request, notify));
+  const auto genesis = Genesis::load(request.file);
+  if (!genesis) return pass(genesis);
+  const auto is_outsider = [&](const LocalNode& node) {
+    const auto keys = founding_keys(node, genesis->config.suite);
+    return keys && !is_member(genesis->config, keys->node.public_key);
+  };
+  if (request.nodes.empty() && !std::ranges::all_of(nodes, is_outsider)) std::erase_if(nodes, is_outsider);
+  if (const auto taken = check_nodes_take(request, nodes, *genesis); !taken) return pass(taken);
+  const auto asked = founding_committee(request, nodes.front());
+  if (!asked) return pass(asked);
+  return agree_and_join(request, nodes, *genesis, asked->get(), false);
+}
+
+// After `new` or `join` gave `first`. The folder is not locked meanwhile: votes may take days, in which the node that
+// is asked may also restart.
+Result<FoundedGroup> join_once_decided(FoundingRequest request, FoundedGroup first, const std::function<void()>& on_wait, const Notify& notify) {
+  if (request.file.empty()) request.file = written_genesis_file(request);
+  const auto genesis = Genesis::load(request.file);
+  const auto nodes = load_nodes(request.folder);
+  if (!genesis || !nodes) return genesis ? pass(nodes) : pass(genesis);
+  const auto asked = founding_committee(request, nodes->front());
+  if (!asked) return pass(asked);
+  if (!*asked) return first;
+  GroupClient& client = *(*asked)->group.client;
+  auto found = find_founding(client, (*asked)->committee, *genesis);
+  if (!found) return pass(found);
+  std::optional<NumberedProposal>& proposal = *found;
+  if (!proposal) return first;
+  if (proposal->proposal.status == ProposalStatus::open) on_wait();
+  while (proposal->proposal.status == ProposalStatus::open) {
+    std::this_thread::sleep_for(std::chrono::seconds(1));
+    if (auto later = ask_proposal(client, (*asked)->committee, proposal->id)) proposal = std::move(*later);
+  }
+  return group_join(request, notify);
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/governance/group_lifecycle.hpp"
+
+#include "management/admin/chain/chain_files.hpp"
+#include "management/admin/client/node_problems.hpp"
+#include "management/admin/governance/local_group.hpp"
+#include "management/admin/site/node_pair.hpp"
+#include "management/admin/site/pair_checks.hpp"
+#include "management/admin/site/site_journal.hpp"
+
+namespace hanse::admin {
+namespace {
+
+using node::GroupFolder;
+using node::GroupStatus;
+
+// Without --node, those that do not have the group are passed over.
+Result<std::vector<GroupFolder>> folders_of_group(const GroupTarget& target, std::vector<LocalNode>& nodes) {
+  std::vector<GroupFolder> folders;
+  for (LocalNode& node : std::exchange(nodes, {})) {
+    const auto found = group_folder(node, target.id);
+    if (!found) return pass(found);
+    const std::optional<GroupFolder>& group = *found;
+    if (!group && !target.nodes.empty()) return fail(Code::group_not_found, "{} has no group {}", node.name, target.id);
+    if (!group) continue;
+    folders.push_back(*group);
+    nodes.push_back(std::move(node));
+  }
+  if (!folders.empty()) return folders;
+  return fail(Code::group_not_found, "{} has no group \"{}\"; `hanse group list` shows those that it has",
+              target.folder, target.id);
+}
+
+Result<std::set<NodeId>> node_ids_in(const std::vector<GroupFolder>& folders) {
+  std::set<NodeId> ids;
+  for (const GroupFolder& group : folders) {
+    const auto key = load_key_file(group.key_file);
+    if (!key) return pass(key);
+    ids.insert(key->public_key);
+  }
+  return ids;
+}
+
+Result<void> check_keeps_quorum(const GroupTarget& target, const GroupMembers& members) {
+  const auto why = target.force ? std::nullopt : standstill(members.sealers, members.answering, members.voting);
+  if (!why) return {};
+  return fail(Code::refused, "group {} would stand still: {}. Nothing was changed; --force does it nevertheless",
+              target.id, *why);
+}
+
+// Nobody is harmed where the group stands still already, or where no other sealer runs.
+Result<void> check_may_stop(const GroupTarget& target, const std::vector<GroupFolder>& folders) {
+  if (std::ranges::none_of(folders, [](const GroupFolder& one) { return check_has_folder(one).has_value(); }))
+    return {};
+  auto group = find_local_group(target.folder, target.id);
+  const auto runs_it = [&](const LocalNode& node) { return node.pid != 0 && runs_group(node.config, target.id); };
+  if (!group && !target.force && std::ranges::any_of(target_nodes(target).value_or(std::vector<LocalNode>()), runs_it))
+    return fail(Code::refused, "the quorum cannot be checked: {}. --force goes on without that", group.error().text);
+  if (!group || target.force || !check_keeps_quorum(target, group->members)) return {};
+  const auto own = node_ids_in(folders);
+  if (!own) return pass(own);
+  std::erase_if(group->members.answering,
+                [&](const NodeId& id) { return own->contains(id) || !group->has_sealer(id); });
+  return group->members.answering.empty() ? Result<void>() : check_keeps_quorum(target, group->members);
+}
+
+// By the nodes' own judgement: a member with another genesis answers, and still is not heard.
+Result<void> check_decides(const LocalGroup& group) {
+  std::string why;
+  for (const LocalNode& node : group.nodes) {
+    if (!is_node_running(node) || !runs_group(node.config, group.id)) continue;
+    const auto problems = ask_problems(active_member(node).config.rpc).value_or(std::vector<NodeProblem>());
+    const auto found = std::ranges::find_if(
+        problems, [&](const NodeProblem& one) { return one.group == group.id && one.name == "no_quorum"; });
+    if (found == problems.end()) return {};
+    why = found->text;
+  }
+  return fail(Code::refused,
+              "group {} cannot decide that anybody leaves: {}. `hanse doctor` says what to do; `hanse group remove` "
+              "gives the group up here without a decision",
+              group.id, why);
+}
+
+// Answers the proposals that wait for votes. The order goes through a node that stays, or else through the one that
+// leaves, which is a member until then.
+Result<std::vector<OpenProposal>> take_out_of_group(const GroupTarget& target,
+                                                    const std::vector<GroupFolder>& folders) {
+  const auto group = find_local_group(target.folder, target.id);
+  const auto leaving = node_ids_in(folders);
+  if (!group)
+    return fail(group.error(),
+                "{}. A node must run the group to leave it; if it has left already, use `hanse group stop`",
+                group.error().text);
+  if (!leaving) return pass(leaving);
+  const auto order = plan_departures(target, group->members, *leaving);
+  if (!order) return pass(order);
+  if (const auto decides = order->empty() ? Result<void>() : check_decides(*group); !decides) return pass(decides);
+  std::map<NodeId, std::string> urls;
+  for (const LocalNode& node : group->nodes) {
+    const auto url =
+        is_node_running(node) && runs_group(node.config, target.id) ? native_url(node.config) : std::nullopt;
+    if (!url) continue;
+    if (const auto key = load_key_file(group->part_of(node)->key_file)) urls[key->public_key] = *url;
+  }
+  const auto stays = std::ranges::find_if(
+      urls, [&](const auto& one) { return !leaving->contains(one.first) && group->has_sealer(one.first); });
+  std::vector<OpenProposal> open;
+  for (const NodeId& id : *order) {
+    const auto way = stays != urls.end() ? stays : urls.find(id);
+    if (way == urls.end()) return fail(Code::unreachable, "a node must run group {} to leave it", target.id);
+    const auto changed =
+        change_member({way->second, target.id, id, Step::leave}, {target.from, target.accounts, group->nodes});
+    if (!changed) return pass(changed);
+    if (const std::optional<OpenProposal>& proposal = *changed) open.push_back(*proposal);
+  }
+  return open;
+}
+
+// `group leave` writes the journals only after the group has removed the nodes.
+bool resumes_departure(const GroupTarget& target, const std::vector<LocalNode>& nodes) {
+  const auto is_journaled = [&](const LocalNode& node) {
+    return read_site_journal(site_of(node.folder)).value_or(SiteJournal()).command == target.command();
+  };
+  const auto has_left = [&](const LocalNode& node) {
+    return is_journaled(node) || !runs_group(node.config, target.id);
+  };
+  return std::ranges::any_of(nodes, is_journaled) && std::ranges::all_of(nodes, has_left);
+}
+
+std::string steps_after_departure(const GroupTarget& target, const std::vector<LocalNode>& nodes) {
+  std::string text;
+  for (const LocalNode& node : nodes)
+    if (runs_group(node.config, target.id))
+      text += fmt::format(
+          "{0} has left group {1}. It has a standby, so it keeps the group open until you stop both processes, run "
+          "`hanse group stop {2} {1}`, and start them again.\n",
+          node.name, target.id, node.folder);
+  return text +
+         fmt::format(
+             "A governor keeps its vote until `hanse proposal new DIR governor ACCOUNT 0 --group {}` has passed.\n",
+             target.id);
+}
+
+}  // namespace
+
+Result<GroupChange> change_group_status(const GroupTarget& target, GroupVerb verb, const Notify& notify) {
+  LockedNodes locked = TRY(lock_target_nodes(target, notify));
+  std::vector<LocalNode>& nodes = locked.nodes;
+  const auto folders = folders_of_group(target, nodes);
+  if (!folders) return pass(folders);
+  if (const auto stopped = check_pairs_stopped(nodes); !stopped && verb != GroupVerb::leave) return pass(stopped);
+  std::vector<GroupStatus> wanted;
+  for (const LocalNode& node : nodes) {  // all of them before the first is changed
+    const auto status = next_group_status(verb, node, (*folders)[wanted.size()]);
+    if (!status) return pass(status);
+    wanted.push_back(*status);
+  }
+  if (verb == GroupVerb::leave && !resumes_departure(target, nodes)) {
+    const auto open = take_out_of_group(target, *folders);
+    if (!open) return pass(open);
+    if (!open->empty()) return GroupChange{.undecided = *open};
+  }
+  auto done = verb == GroupVerb::stop || verb == GroupVerb::remove ? check_may_stop(target, *folders) : Result<void>();
+  const auto write_status = [&](std::size_t i) { return set_group_status(nodes[i], (*folders)[i], wanted[i]); };
+  if (done) done = apply_group_change(nodes, target.id, target.command(), write_status);
+  if (!done) return pass(done);
+  return GroupChange{list_groups(nodes, target.id), verb == GroupVerb::leave ? steps_after_departure(target, nodes) : ""};
+}
+
+Result<GroupStatus> next_group_status(GroupVerb verb, const LocalNode& node, const GroupFolder& group) {
+  const bool is_removed = group.status == GroupStatus::removed;
+  if (verb == GroupVerb::recover && is_removed && node.config.storage == node::StorageEngine::memory)
+    return fail(Code::refused, "{} keeps its blocks and votes in memory: those of {} are gone", node.name, group.id);
+  if (verb == GroupVerb::recover) return is_removed ? GroupStatus::stopped : group.status;
+  if (verb == GroupVerb::start && is_removed)
+    return fail(Code::refused,
+                "group {} was removed from {}: `hanse group recover` brings it back, and --node names other nodes",
+                group.id, node.name);
+  if (verb == GroupVerb::start) {
+    if (const auto current = check_pair_may_start_group(node, group); !current) return pass(current);
+    return GroupStatus::running;
+  }
+  if (runs_group(node.config, group.id) &&
+      std::ranges::count(node.config.groups, GroupStatus::running, &GroupFolder::status) == 1)
+    return fail(Code::refused, "{} is the last group that {} runs: use `hanse chain stop` or `hanse node remove`",
+                group.id, node.name);
+  if (verb != GroupVerb::remove && node.pid != 0 && node.config.storage == node::StorageEngine::memory)
+    return fail(Code::refused,
+                "{} keeps its blocks in memory, and would forget those of {}: it can only remove the group", node.name,
+                group.id);
+  return verb == GroupVerb::remove || is_removed ? GroupStatus::removed : GroupStatus::stopped;
+}
+
+// Those of `leaving` that are members, if the group goes on after each of them.
+Result<std::vector<NodeId>> plan_departures(const GroupTarget& target, GroupMembers members,
+                                       const std::set<NodeId>& leaving) {
+  std::vector<NodeId> order;
+  for (const NodeId& id : leaving) {
+    const bool sealed = std::erase_if(members.sealers, [&](const Sealer& one) { return one.node == id; }) != 0;
+    if (sealed || std::ranges::count(members.observers, id) != 0) order.push_back(id);
+    if (members.sealers.empty())
+      return fail(Code::refused,
+                  "group {} would have no sealer left: --node names who leaves, and `hanse group remove` ends it",
+                  target.id);
+    if (const auto kept = sealed ? check_keeps_quorum(target, members) : Result<void>(); !kept) return pass(kept);
+  }
+  return order;
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,280 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/governance/membership.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <filesystem>
+#include <thread>
+
+#include "base/hex.hpp"
+#include "keys/key_file.hpp"
+#include "management/admin/chain/chain_files.hpp"
+#include "management/admin/chain/local_node.hpp"
+#include "management/admin/chain/new_node.hpp"
+#include "management/admin/client/account_store.hpp"
+#include "management/admin/client/node_client.hpp"
+#include "management/admin/governance/member_change.hpp"
+#include "management/admin/governance/member_order.hpp"
+#include "management/admin/governance/quorum_check.hpp"
+#include "management/admin/pki/change_journal.hpp"
+#include "management/admin/process/process_control.hpp"
+#include "management/admin/site/node_pair.hpp"
+#include "node/folder/group_status.hpp"
+#include "node/folder/open_store.hpp"
+#include "os/files.hpp"
+
+namespace hanse::admin {
+namespace {
+
+using Clock = std::chrono::steady_clock;
+
+constexpr auto kLookEvery = std::chrono::milliseconds(100);
+constexpr auto kNoProgressFor = std::chrono::seconds(60);
+
+struct Subject {
+  std::string name;                   // for a person
+  std::optional<LocalNode> local;     // none: it runs elsewhere
+  NodeId id;                          // of one that runs elsewhere
+};
+
+Result<Subject> find_subject(const std::vector<LocalNode>& nodes, const std::string& name) {
+  for (const LocalNode& node : nodes)
+    if (name == node.name || name == std::to_string(index_of(node.folder))) return Subject{node.name, node, {}};
+  const auto id = fixed_from_hex<NodeId::kSize>(name);
+  if (!id) return fail(Code::not_found, "\"{}\" is neither a node of this chain's folder, as node4, nor the {} digits of a node id", name, 2 * NodeId::kSize);
+  return Subject{name.substr(0, 16), std::nullopt, *id};
+}
+
+Result<NodeId> id_in(const Subject& subject, const std::string& group) {
+  if (!subject.local) return subject.id;
+  for (const node::GroupFolder& each : subject.local->config.groups) {
+    if (each.id != group) continue;
+    const auto key = load_key_file(each.key_file);
+    return key ? Result<NodeId>(key->public_key) : pass(key);
+  }
+  return fail(Code::not_found, "{} has no part in group {}", subject.name, group);
+}
+
+Result<std::string> url_of_another(const std::vector<LocalNode>& nodes, const Subject& subject,
+                                   const std::string& group) {
+  std::optional<std::string> found;
+  for (const LocalNode& node : nodes) {
+    auto url = runs_group(node.config, group) && is_node_running(node) ? native_url(node.config) : std::nullopt;
+    if (!url) continue;
+    found = std::move(url);
+    if (!subject.local || site_of(subject.local->folder) != site_of(node.folder)) break;
+  }
+  if (!found)
+    return fail(Code::unreachable, "no node of this chain runs group {} here; start it with `hanse chain start`",
+                group);
+  return *found;
+}
+
+// Returns the group that --group names. Without the option it returns the groups that a local node runs, or all groups
+// for a node that runs elsewhere. A node that leaves also leaves the groups that it has stopped.
+std::vector<std::string> groups_concerned(const MembershipRequest& options, const std::vector<LocalNode>& nodes,
+                                          const Subject& subject, Step step) {
+  const auto is_concerned = [&](const std::string& id) {
+    if (!options.group.empty()) return id == options.group;
+    if (!subject.local) return true;
+    return step == Step::leave ? find_group(subject.local->config, id) != nullptr
+                               : runs_group(subject.local->config, id);
+  };
+  std::vector<std::string> ids;
+  for (const LocalNode& node : nodes)
+    for (const node::GroupFolder& group : node.config.groups)
+      if (runs_group(node.config, group.id) && is_concerned(group.id) && std::ranges::count(ids, group.id) == 0)
+        ids.push_back(group.id);
+  return ids;
+}
+
+bool is_member_at(const GroupSeat& seat) { return member_ids(seat.members).contains(seat.id); }
+
+Result<std::vector<GroupSeat>> seats_of(const MembershipRequest& options, const std::vector<LocalNode>& nodes,
+                                     const Subject& subject, Step step = Step::observe) {
+  std::vector<GroupSeat> seats;
+  for (const std::string& group : groups_concerned(options, nodes, subject, step)) {
+    const auto url = url_of_another(nodes, subject, group);
+    if (!url) return pass(url);
+    const auto id = id_in(subject, group);
+    if (!id) return pass(id);
+    auto members = ask_members(*url, group);
+    if (!members) return pass(members);
+    seats.push_back({group, *id, *url, std::move(*members)});
+  }
+  if (seats.empty()) return fail(Code::group_not_found, "the chain has no group {} that runs", options.group);
+  if (!subject.local) drop_private_groups(seats);
+  return seats;
+}
+
+Result<void> check_keeps_quorum(const MembershipRequest& options, const GroupSeat& seat, const Sealers& next) {
+  if (next == seat.members.sealers || options.force) return {};
+  return check_quorum(seat.group, next, seat.members);
+}
+
+// Until it has the block that the others had a moment ago, as long as it comes nearer.
+Result<void> wait_until_synced(const node::NodeConfig& config, const GroupSeat& seat, const std::string& name) {
+  BlockNumber reached = -1, head = std::numeric_limits<BlockNumber>::max();
+  for (auto deadline = Clock::now() + kNoProgressFor; Clock::now() < deadline; std::this_thread::sleep_for(kLookEvery)) {
+    const auto others = ask_status(seat.url, seat.group);
+    const auto own = ask_own_status(config, native_url(config).value_or(""), seat.group);
+    if (!own || !others) continue;
+    if (own->block_number >= std::min(head, others->block_number) && own->peers > 0) return {};
+    head = others->block_number;
+    if (own->block_number > reached) deadline = Clock::now() + kNoProgressFor;
+    reached = std::max(reached, own->block_number);
+  }
+  return fail(Code::timeout, "{} stays at block {} of group {}; `hanse doctor` on its folder says why", name, reached,
+              seat.group);
+}
+
+Result<MembershipResult> apply_step(const MembershipRequest& options, const std::vector<LocalNode>& nodes, const Subject& subject, Step step) {
+  const auto seats = seats_of(options, nodes, subject, step);
+  if (!seats) return pass(seats);
+  for (const GroupSeat& seat : *seats)             // all of them before the first is changed
+    if (const auto good = check_keeps_quorum(options, seat, sealers_after(seat, step, options.weight)); !good) return pass(good);
+  MembershipResult result{.node = subject.name, .step = step};
+  for (const GroupSeat& seat : *seats) {
+    if (step == Step::leave && subject.local && !is_member_at(seat)) {  // an interrupted run removed it
+      result.groups.push_back({seat, seat.members.sealers, std::nullopt});
+      continue;
+    }
+    if (step == Step::seal && subject.local && !options.force)
+      if (const auto there = wait_until_synced(subject.local->config, seat, subject.name); !there) return pass(there);
+    const MemberOrder order{seat.url, seat.group, seat.id, step, options.weight};
+    const auto proposal = change_member(order, {options.from, options.accounts, nodes});
+    if (!proposal) return pass(proposal);
+    result.groups.push_back({seat, sealers_after(seat, step, options.weight), *proposal});
+  }
+  return result;
+}
+
+// Returns the directory of the node that an interrupted `node add` created, or nothing.
+std::optional<std::string> half_added_node(const MembershipRequest& options, const ChangeJournal& journal) {
+  const std::vector<std::string> state = journal.pending().value_or(JournalRecord()).state;
+  for (const std::string& folder : chain_nodes(options.folder).value_or(std::vector<std::string>()))
+    if (state == std::vector{folder_name(folder)}) return folder;
+  return std::nullopt;
+}
+
+Result<std::string> create_node(const MembershipRequest& options, ChangeJournal& journal) {
+  auto folder = next_node_folder(options.folder);
+  if (!folder) return folder;
+  if (const auto begun = journal.commit("node add", {folder_name(*folder)}); !begun) return pass(begun);
+  const auto joining = options.by_snapshot ? node::Joining::snapshot : node::Joining::replay;
+  folder = write_new_node(options.folder, options.site, joining, options.group);
+  if (!folder) journal.finish();
+  else if (const auto synced = sync_path(options.folder); !synced) return pass(synced);
+  return folder;
+}
+
+// A resumed command must not demote a node that seals already.
+Result<MembershipResult> admit_node(const MembershipRequest& options, const std::vector<LocalNode>& nodes, const Subject& subject) {
+  const auto seats = seats_of(options, nodes, subject);
+  if (!seats) return pass(seats);
+  const auto seals = [](const GroupSeat& seat) {
+    return std::ranges::count(seat.members.sealers, seat.id, &Sealer::node) > 0;
+  };
+  if (std::ranges::none_of(*seats, seals)) return apply_step(options, nodes, subject, Step::observe);
+  MembershipResult result{.node = subject.name, .step = Step::seal};
+  for (const GroupSeat& seat : *seats)
+    if (seals(seat)) result.groups.push_back({seat, seat.members.sealers, std::nullopt});
+  return result;
+}
+
+// A node that a group has admitted keeps its keys, and the command can be resumed.
+void discard_unless_admitted(const MembershipRequest& options, const std::vector<LocalNode>& nodes, const LocalNode& added,
+                             ChangeJournal& journal) {
+  for (const GroupSeat& seat : seats_of(options, nodes, {added.name, added, {}}).value_or(std::vector<GroupSeat>()))
+    if (std::ranges::count(seat.members.observers, seat.id) > 0) return;
+  std::error_code ignored;
+  std::filesystem::rename(added.folder, added.folder + ".unfinished", ignored);
+  std::filesystem::remove_all(added.folder + ".unfinished", ignored);
+  journal.finish();
+}
+
+// Registered before it starts, so that the others let it in at once.
+Result<MembershipResult> add_or_resume_node(const MembershipRequest& options, ChangeJournal& journal, const Notify& notify) {
+  auto nodes = load_nodes(options.folder);
+  if (!nodes) return pass(nodes);
+  const auto resumed = half_added_node(options, journal);
+  if (resumed) notify("resuming the interrupted `node add` of " + *resumed);
+  const auto folder = resumed ? Result<std::string>(*resumed) : create_node(options, journal);
+  if (!folder) return pass(folder);
+  auto node = load_node(*folder);
+  if (!node) return pass(node);
+  std::erase_if(*nodes, [&](const LocalNode& one) { return one.name == node->name; });
+  Subject subject{node->name, *node, {}};
+  auto changed = admit_node(options, *nodes, subject);
+  if (!changed) {
+    if (!resumed && changed.error().code != Code::timeout) discard_unless_admitted(options, *nodes, *node, journal);
+    return pass(changed);
+  }
+  if (!changed->is_decided()) {
+    changed->unstarted_folder = *folder;
+    return changed;
+  }
+  Processes processes = processes_of_site(*folder);
+  if (const auto started = start_all(processes); !started) return pass(started);
+  subject.local = *node;
+  const auto seats = seats_of(options, *nodes, subject);
+  if (!seats) return pass(seats);
+  for (const GroupSeat& seat : *seats)
+    if (const auto there = wait_until_synced(node->config, seat, subject.name); !there) return pass(there);
+  if (!options.seals) return changed;
+  return apply_step(options, *nodes, subject, Step::seal);
+}
+
+}  // namespace
+
+bool MembershipResult::is_decided() const {
+  return std::ranges::none_of(groups, [](const Group& group) { return group.proposal.has_value(); });
+}
+
+void drop_private_groups(std::vector<GroupSeat>& seats) {
+  const bool is_newcomer = std::ranges::none_of(seats, is_member_at);
+  const std::set<NodeId> everyone = member_ids(seats.front().members);
+  std::erase_if(seats, [&](const GroupSeat& seat) {
+    return is_newcomer ? member_ids(seat.members) != everyone : !is_member_at(seat);
+  });
+}
+
+Sealers sealers_after(const GroupSeat& seat, Step step, Weight weight) {
+  Sealers next = seat.members.sealers;
+  std::erase_if(next, [&](const Sealer& sealer) { return sealer.node == seat.id; });
+  if (step == Step::seal) next.push_back({seat.id, weight});
+  return next;
+}
+
+Result<MembershipResult> change_membership(const MembershipRequest& options, Step step) {
+  const auto nodes = load_nodes(options.folder);
+  if (!nodes) return pass(nodes);
+  const auto subject = find_subject(*nodes, options.node);
+  if (!subject) return pass(subject);
+  const bool stops_node = step == Step::leave && subject->local && options.group.empty();
+  if (stops_node && !options.force)
+    if (const auto safe = check_channel_quorums_after_stop(*subject->local); !safe) return pass(safe);
+  auto changed = apply_step(options, *nodes, *subject, step);
+  if (!changed) return pass(changed);
+  if (!changed->is_decided() || !stops_node) return changed;
+  changed->has_remote_standby = has_remote_member(subject->local->config);
+  // Clients would read old blocks from it. Its services stay if other nodes stand behind them.
+  Processes leaving = processes_of_site(subject->local->folder);
+  if (std::ranges::count(leaving, Role::node, &LocalProcess::role) > 1) {
+    leaving.resize(1);
+    std::ranges::move(standbys_in(subject->local->folder), std::back_inserter(leaving));
+  }
+  TRY(stop_all(leaving));
+  return changed;
+}
+
+Result<MembershipResult> add_chain_node(const MembershipRequest& options, const Notify& notify) {
+  auto journal = ChangeJournal::open(options.folder, "node-add");
+  if (!journal) return pass(journal);
+  auto result = add_or_resume_node(options, *journal, notify);
+  if (result) journal->finish();
+  return result;
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// A governor's operations. Each one talks to a running local node, and signs with the account `from` or else with the
+// governance keys in the directory.
+#pragma once
+
+#include "management/admin/client/account_store.hpp"
+#include "management/admin/governance/proposal_report.hpp"
+
+namespace hanse::admin {
+
+struct ProposalRequest {
+  std::string folder, group, from;
+  std::string accounts = default_account_folder();
+  std::string what;
+  std::vector<std::string> values;
+  std::uint64_t id = 0;
+  std::uint32_t needed = 1;
+  BlockNumber voting_blocks = precompiled::kVotingBlocks;
+  bool disagrees = false, all = false, force = false;
+};
+
+struct ProposalList {
+  std::string group;
+  Committee committee;
+  std::vector<NumberedProposal> proposals;  // newest first
+};
+
+// Connects to the group. Errors: unreachable, not_supported (the group has no committee).
+Result<GovernedGroup> find_governed_group(const ProposalRequest& request);
+// Proposes `what` with `values` and casts one vote. Without `force`, it fails if the change would stall the group.
+Result<ProposalReport> proposal_new(const ProposalRequest& request);
+// Votes on proposal `id` with every key. Without `force`, it fails if the vote would cost the group its quorum.
+Result<ProposalReport> proposal_vote(const ProposalRequest& request);
+// Withdraws proposal `id` as its proposer.
+Result<ProposalReport> proposal_withdraw(const ProposalRequest& request);
+// Returns proposal `id` with its effect and history.
+Result<ProposalReport> proposal_show(const ProposalRequest& request);
+// Returns the last 20 proposals, or `all`.
+Result<ProposalList> proposal_list(const ProposalRequest& request);
+// Lets the accounts in `values` sign for a governor. Returns false if more of its signers must request the same.
+Result<bool> proposal_signers(const ProposalRequest& request);
+
+}  // namespace hanse::admin

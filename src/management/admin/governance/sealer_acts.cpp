@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/governance/sealer_acts.hpp"
+
+#include <filesystem>
+
+#include "base/hex.hpp"
+#include "computing/precompiled/governance/members.hpp"
+#include "keys/device/device_key.hpp"
+#include "management/admin/governance/choose_governors.hpp"
+#include "management/admin/governance/local_group.hpp"
+#include "management/admin/governance/member_change.hpp"
+#include "management/admin/governance/quorum_check.hpp"
+#include "os/files.hpp"
+
+namespace hanse::admin {
+namespace {
+
+Sealers sealers_during_suspension(const LocalGroup& group, const SealersAct& act) {
+  Sealers sealers = group.members.sealers;
+  std::erase_if(sealers, [&](const Sealer& one) { return one.node == act.node; });
+  return sealers;
+}
+
+// What the act does, and to what.
+Result<std::string> explain_act(const LocalGroup& group, const SealersAct& act) {
+  std::string text = fmt::format("act {} of group {} in chain {}, until block {}:\n  {}\n", act.number, act.group_id,
+                                 act.chain_id, act.last_block, words_of(act));
+  if (act.suspends()) {
+    const Sealers after = sealers_during_suspension(group, act);
+    return text + fmt::format("  {}\n", change_text(group.members.sealers, after, group.members.voting));
+  }
+  const auto governed = is_governed(*group.client);
+  if (!governed) return pass(governed);
+  if (!*governed) return text + "  so far the group has no committee\n";
+  const auto committee = ask_committee(*group.client);
+  if (!committee) return pass(committee);
+  return text + fmt::format("  so far these govern, and what they proposed ends:{}\n", governors_text(*committee));
+}
+
+Result<void> add_signatures(std::span<const KeyPair> keys, SignedAct& act) {
+  for (const KeyPair& key : keys) {
+    if (act.act.suspends() && key.public_key == act.act.node) continue;
+    auto signature = try_sign(key, digest_of(key.suite, act.act));
+    if (!signature) return pass(signature);
+    act.signatures[key.public_key] = std::move(*signature);
+  }
+  return {};
+}
+
+std::string weights_text(const Standing& standing) {
+  return fmt::format("the signatures weigh {}, it takes {}", standing.weight, standing.quorum);
+}
+
+// Any account can send an act. Where gas has a price, the account of a sealer's node key does so for free.
+Result<KeyPair> act_sender(const ActRequest& request, const LocalGroup& group) {
+  const Suite suite = group.client->suite();
+  if (!request.from.empty()) return find_account(request.accounts, request.from, suite);
+  const auto price = ask_setting(*group.client, "tx_gas_price");
+  if (!price) return pass(price);
+  if (U256::from_quantity(*price).value_or(U256()).is_zero()) return KeyPair::generate(suite);
+  const auto keys = keys_of_sealers(group);
+  if (!keys) return pass(keys);
+  if (keys->empty()) return fail(Code::bad_request, "gas has a price: choose an account that has coins with --from");
+  return keys->front();
+}
+
+// `otherwise`: what to do where the signatures are too few.
+Result<ActReport> send_act(const ActRequest& request, const LocalGroup& group, const SignedAct& act, std::string_view otherwise) {
+  const auto standing = check_act(*group.client, act);
+  if (!standing) return pass(standing);
+  if (!standing->is_signed()) return fail(Code::refused, "{}; {}", weights_text(*standing), otherwise);
+  if (act.act.suspends() && !request.force)
+    if (auto safe = check_quorum(group.id, sealers_during_suspension(group, act.act), group.members); !safe)
+      return pass(safe);
+  const auto text = explain_act(group, act.act);
+  if (!text) return pass(text);
+  const auto account = act_sender(request, group);
+  if (!account) return pass(account);
+  const auto sent = carry_out(*group.client, *account, act);
+  if (!sent) return pass(sent);
+  const std::string done = fmt::format("carried out in block {}; it holds from the next one on\n", sent->block_number);
+  return ActReport{*text + done, act.act, *standing, sent->block_number};
+}
+
+Result<ActReport> save_act(const LocalGroup& group, const SignedAct& act, const std::string& file) {
+  const auto standing = check_act(*group.client, act);
+  if (!standing) return pass(standing);
+  auto text = explain_act(group, act.act);
+  if (!text) return pass(text);
+  if (const auto written = write_small_file(file, act.to_text(), kPublicMode); !written) return pass(written);
+  *text += fmt::format("{}: {}\n", file, weights_text(*standing));
+  *text += standing->is_signed() ? fmt::format("`hanse committee send DIR {}` carries it out\n", file)
+                                 : fmt::format("the next operator signs with `hanse committee sign DIR {}`\n", file);
+  return ActReport{std::move(*text), act.act, *standing};
+}
+
+// Signed with all keys of the folder, then carried out, or written for others to sign.
+Result<ActReport> begin_act(const ActRequest& request, const LocalGroup& group, std::span<const KeyPair> keys, SealersAct what) {
+  const auto count = ask_act_count(*group.client);
+  if (!count) return pass(count);
+  what.chain_id = group.chain_id;
+  what.group_id = group.id;
+  what.number = *count + 1;
+  what.last_block = group.head + request.wait;
+  SignedAct act{std::move(what), {}};
+  if (const auto added = add_signatures(keys, act); !added) return pass(added);
+  if (!request.file.empty()) return save_act(group, act, request.file);
+  return send_act(request, group, act, "--file FILE writes it for other operators to sign");
+}
+
+Result<NodeId> node_named(const LocalGroup& group, const std::string& name) {
+  for (const LocalNode& node : group.nodes) {
+    const node::GroupFolder* part = group.part_of(node);
+    if (part == nullptr || name != std::filesystem::path(node.folder).filename().string()) continue;
+    const auto key = load_key_file(part->key_file);
+    return key ? Result<NodeId>(key->public_key) : pass(key);
+  }
+  const auto id = fixed_from_hex<NodeId::kSize>(name);
+  if (id) return *id;
+  return fail(Code::not_found, "\"{}\" is neither a node of this folder, as node3, nor a node id", name);
+}
+
+}  // namespace
+
+Result<ActReport> committee_new(const ActRequest& request) {
+  const auto group = find_local_group(request.folder, request.group);
+  if (!group) return pass(group);
+  const auto keys = keys_of_sealers(*group);
+  if (!keys) return pass(keys);
+  auto governors = choose_governors(*group, request.governors);
+  if (!governors) return pass(governors);
+  SealersAct act;
+  act.governors = std::move(*governors);
+  return begin_act(request, *group, *keys, std::move(act));
+}
+
+Result<ActReport> node_suspend(const ActRequest& request) {
+  const auto group = find_local_group(request.folder, request.group);
+  if (!group) return pass(group);
+  const auto node = node_named(*group, request.node);
+  if (!node) return pass(node);
+  const auto keys = keys_of_sealers(*group);
+  if (!keys) return pass(keys);
+  SealersAct act;
+  act.node = *node;
+  act.blocks = request.blocks;
+  return begin_act(request, *group, *keys, std::move(act));
+}
+
+Result<ActReport> committee_sign(const ActRequest& request, const std::function<bool(const std::string&)>& confirm) {
+  auto act = load_signed_act(request.file);
+  if (!act) return pass(act);
+  const auto group = find_local_group(request.folder, act->act.group_id);
+  if (!group) return pass(group);
+  const auto keys = keys_of_sealers(*group);
+  if (!keys) return pass(keys);
+  if (const auto sound = check_act(*group->client, *act); !sound) return pass(sound);
+  const auto text = explain_act(*group, act->act);
+  if (!text) return pass(text);
+  if (!request.is_sure && !confirm(*text)) return fail(Code::refused, "nothing was signed");
+  if (const auto added = add_signatures(*keys, *act); !added) return pass(added);
+  return save_act(*group, *act, request.file);
+}
+
+Result<ActReport> committee_send(const ActRequest& request) {
+  const auto act = load_signed_acts(request.files);
+  if (!act) return pass(act);
+  const auto group = find_local_group(request.folder, act->act.group_id);
+  return group ? send_act(request, *group, *act, "more operators sign with `hanse committee sign`") : pass(group);
+}
+
+Result<std::vector<GovernorAccount>> committee_account(const ActRequest& request) {
+  const auto nodes = load_nodes(request.folder);
+  if (!nodes) return pass(nodes);
+  std::vector<GovernorAccount> accounts;
+  for (const LocalNode& node : *nodes)
+    for (const node::GroupFolder& group : node.config.groups) {
+      if (!request.group.empty() && group.id != request.group) continue;
+      const auto account = governing_account(group);
+      if (!account) return pass(account);
+      accounts.push_back({group.id, *account, governance_key_file(group)});
+    }
+  return accounts;
+}
+
+Result<CommitteeState> query_committee_state(const ActRequest& request) {
+  constexpr std::uint64_t kActsShown = 20;
+  const LocalGroup group = TRY(find_local_group(request.folder, request.group));
+  CommitteeState state{group.id};
+  state.is_governed = TRY(is_governed(*group.client));
+  if (state.is_governed) state.committee = TRY(ask_committee(*group.client));
+  for (const NodeId& node : group.members.observers) {
+    const std::string key = std::string(precompiled::kSuspended) + to_hex(node);
+    const std::string value = TRY(ask_setting(*group.client, key));
+    if (const auto suspension = precompiled::read_suspension({key, value}))
+      state.suspended_until.emplace_back(node, suspension->last_block);
+  }
+  const std::uint64_t count = ask_act_count(*group.client).value_or(0);  // a node of an earlier version knows none
+  for (std::uint64_t number = count; number > 0 && number + kActsShown > count; --number) {
+    PastAct act = TRY(ask_act(*group.client, number));
+    state.acts.emplace_back(number, std::move(act));
+  }
+  return state;
+}
+
+std::string governors_text(const Committee& committee) {
+  std::string text;
+  for (const Governor& one : committee.governors) text += fmt::format(" {}:{}", to_hex0x(one.account), one.weight);
+  return text;
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/pki/client_certificates.hpp"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "keys/pem_file.hpp"
+#include "management/admin/pki/authority_files.hpp"
+#include "management/admin/pki/client_files.hpp"
+#include "management/admin/pki/pki_change.hpp"
+#include "management/admin/pki/trust_bundle.hpp"
+#include "os/files.hpp"
+
+namespace hanse::admin {
+namespace {
+
+namespace fs = std::filesystem;
+
+void write_files(const std::string& folder, const std::vector<ClientFile>& files, CertificateChange& change) {
+  for (const ClientFile& file : files) change.write(folder + "/" + file.name, file.text, file.mode);
+}
+
+// The request for the keys that a client has, and for new ones where it lacks some.
+Result<std::string> request_for(const std::string& folder, const std::string& name, const std::string& present,
+                                Suite suite, CertificateChange& change) {
+  const std::string key = present.empty() ? x509::create_key(suite) : x509::complete_key(present, suite);
+  auto request = x509::make_request(name, key);
+  if (request && key != present) write_files(folder, client_files("", "", key), change);
+  return request;
+}
+
+// The CAs of the nodes that a client may connect to. Where the CA is kept apart, sdk/ or else ca/ has them.
+Result<std::string> authorities_for_client(const std::string& folder, const Nodes& nodes, const Authority& authority) {
+  std::string all;
+  for (const node::NodeConfig& node : nodes) {
+    auto bundle = read_pem_file(node.gateway.ca_file);
+    if (!bundle) return bundle;
+    all += *bundle + '\n';
+  }
+  if (nodes.empty()) {
+    for (const char* name : {"/sdk/ca.crt", "/sdk/sm_ca.crt"}) all += read_pem_file(folder + name).value_or("");
+    all = all.empty() ? authority.generations() : all + '\n' + authority.certificate();
+  }
+  return add_authority("", all);
+}
+
+// Certifies the request and writes to `options.to` all that an SDK needs except the key. Returns the certificate.
+Result<std::string> certify_request(const ClientCertificateRequest& options, const Authority& authority, const std::string& request,
+                                 const Nodes& nodes, CertificateChange& change, CertificateReport& report) {
+  authority.keep(read_client_certificates(options.to), change);
+  auto certificate = authority.answer(request, options.name, x509::Usage::client, change);
+  if (!certificate) return certificate;
+  auto trusted = authorities_for_client(options.folder, nodes, authority);
+  if (!trusted) return trusted;
+  write_files(options.to, client_files(*trusted, *certificate, ""), change);
+  const x509::Certificate issued = *x509::parse_certificate(*certificate);
+  report.done.push_back(fmt::format("{}: {} certifies the client {} until {}", options.to, authority.name(),
+                                    issued.name, date_of(issued.valid_until_s)));
+  note_unanswered_parts(request, *certificate, report);
+  return certificate;
+}
+
+// For a client whose keys are kept here. It gets new keys if `key` is empty or was revoked.
+Result<void> certify_local_client(ClientCertificateRequest options, const std::string& key, const Nodes& nodes,
+                                  CertificateChange& change, CertificateReport& report) {
+  options.to = client_folder(options.folder, options.name);
+  const auto authority = Authority::open(options.authority, options.folder);
+  if (!authority) return pass(authority);
+  const bool was_revoked = authority->has_revoked(read_client_certificates(options.to));
+  const auto request = request_for(options.to, options.name, was_revoked ? "" : key, authority->suite(), change);
+  if (!request) return pass(request);
+  const auto certificate = certify_request(options, *authority, *request, nodes, change, report);
+  return certificate ? Result<void>() : pass(certificate);
+}
+
+Result<void> plan_new_client(const ClientCertificateRequest& options, const Nodes& nodes, CertificateChange& change,
+                             CertificateReport& report) {
+  const std::string to = client_folder(options.folder, options.name);
+  std::error_code none;
+  if (fs::exists(to, none))
+    return fail(Code::in_use, "{} is there already; `hanse client renew` issues another certificate", to);
+  report.next.emplace_back(
+      "give the client that folder, which its SDK takes as certPath, and keep no copy of its keys");
+  return certify_local_client(options, "", nodes, change, report);
+}
+
+Result<void> plan_client_renewal(const ClientCertificateRequest& options, const Nodes& nodes, CertificateChange& change,
+                                 CertificateReport& report) {
+  const auto key = read_client_keys(client_folder(options.folder, options.name));
+  if (!key)
+    return fail(key.error(), "{}; a client that keeps its key asks with `hanse client request`", key.error().text);
+  return certify_local_client(options, *key, nodes, change, report);
+}
+
+// At the client: its key is made there, or is there already.
+Result<void> plan_client_request(const ClientCertificateRequest& options, const Nodes&, CertificateChange& change,
+                                 CertificateReport& report) {
+  const std::string key_file = options.to + "/sdk.key", file = options.to + "/sdk.csr";
+  std::error_code none;
+  const auto key = fs::exists(key_file, none) ? read_client_keys(options.to) : Result<std::string>("");
+  if (!key) return pass(key);
+  const auto text = request_for(options.to, options.name, *key, options.sm ? Suite::sm : Suite::standard, change);
+  if (!text) return pass(text);
+  change.write(file, *text, kPublicMode);
+  report.done.push_back(
+      fmt::format("{} asks for a certificate for {}; the key stays in {}", file, options.name, key_file));
+  report.next.emplace_back(
+      "whoever holds the authority: hanse client issue DIR sdk.csr TO; then put what is in TO beside the key");
+  return {};
+}
+
+Result<void> plan_client_issue(const ClientCertificateRequest& options, const Nodes& nodes, CertificateChange& change,
+                               CertificateReport& report) {
+  const auto asked = read_pem_file(options.file);
+  if (!asked) return pass(asked);
+  const auto authority = Authority::open(options.authority, options.folder);
+  if (!authority) return pass(authority);
+  const auto certificate = certify_request(options, *authority, *asked, nodes, change, report);
+  if (!certificate) return pass(certificate);
+  report.next.push_back(
+      fmt::format("give the client the certificates in {}, for the folder where its sdk.key is", options.to));
+  return options.force ? Result<void>() : authority->check_key_not_revoked(*certificate);
+}
+
+}  // namespace
+
+Result<CertificateReport> create_client_certificate(const ClientCertificateRequest& options) {
+  const PkiChange command{.folder = options.folder,
+                          .operation = "client new " + options.name,
+                          .scope = PkiScope::files,
+                          .needs_nodes = false,
+                          .runs_once = true};
+  return run_pki_change(command, std::bind_front(plan_new_client, options));
+}
+
+Result<CertificateReport> renew_client_certificate(const ClientCertificateRequest& options) {
+  const PkiChange command{.folder = options.folder,
+                          .operation = "client renew " + options.name,
+                          .scope = PkiScope::files,
+                          .needs_nodes = false};
+  return run_pki_change(command, std::bind_front(plan_client_renewal, options));
+}
+
+Result<CertificateReport> request_client_certificate(const ClientCertificateRequest& options) {
+  if (const auto created = create_parent_directories(options.to + "/sdk.csr"); !created) return pass(created);
+  const PkiChange command{
+      .folder = options.to, .operation = "client request", .scope = PkiScope::files, .needs_nodes = false};
+  return run_pki_change(command, std::bind_front(plan_client_request, options));
+}
+
+Result<CertificateReport> issue_client_certificate(const ClientCertificateRequest& options) {
+  const PkiChange command{
+      .folder = options.folder, .operation = "client issue", .scope = PkiScope::files, .needs_nodes = false};
+  return run_pki_change(command, std::bind_front(plan_client_issue, options));
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/process/chain_status.hpp"
+
+#include <algorithm>
+#include <future>
+
+#include "management/admin/chain/chain_files.hpp"
+#include "management/admin/client/node_client.hpp"
+#include "management/admin/client/node_problems.hpp"
+#include "management/admin/process/node_process.hpp"
+#include "management/admin/site/node_pair.hpp"
+#include "management/admin/site/site_health.hpp"
+#include "node/folder/group_status.hpp"
+
+namespace hanse::admin {
+namespace {
+
+NodeReport query_node(const std::string& folder, const std::string& group_id) {
+  NodeReport row{.folder = folder, .config = {}, .pid = running_process(folder)};
+  auto config = node::load_node_config(folder);
+  if (!config) {
+    row.problem = config.error().text;
+    return row;
+  }
+  row.config = std::move(*config);
+  const auto url = native_url(*row.config);
+  const node::GroupFolder* named = find_group(*row.config, group_id);
+  const LocalNode own{process_at(folder, Role::node), *row.config};
+  if (!is_node_running(own)) {
+    row.problem = "not running";
+  } else if (named != nullptr && named->status != node::GroupStatus::running) {
+    row.problem = fmt::format("group {} is {} here: `hanse group {}` brings it back", group_id, name_of(named->status),
+                              named->status == node::GroupStatus::stopped ? "start" : "recover");
+  } else if (!url) {
+    row.problem =
+        row.config->site.rpc_port ? "runs, but none of its RPC services runs here" : "runs without a native RPC port";
+  } else if (auto status =
+                 ask_own_status(*row.config, *url, group_id.empty() ? first_running_group(*row.config).id : group_id)) {
+    row.status = std::move(*status);
+  } else {
+    row.problem = status.error().text;
+  }
+  if (const LocalNode active = active_member(own); active.pid != 0)
+    if (auto problems = ask_problems(active.config.rpc)) row.problems = std::move(*problems);
+  return row;
+}
+
+// Why the node could not have a transaction of the group decided; none: it could. A node reports a lost quorum only
+// after a while, and not without a metrics port, so its peers are counted too.
+std::optional<std::string> why_not_ready(const NodeReport& row, const std::string& group_id) {
+  if (!row.config || !row.status) return row.problem;
+  const std::string& id = group_id.empty() ? first_running_group(*row.config).id : group_id;
+  for (const NodeProblem& one : row.problems)
+    if ((one.group.empty() || one.group == id) && (one.severity == "not_ready" || one.severity == "stopped"))
+      return one.text;
+  const auto members = ask_members(native_url(*row.config).value_or(""), id);
+  if (!members) return members.error().text;
+  const auto why = standstill(members->sealers, members->answering, members->voting);
+  return why ? std::optional("no quorum: " + *why) : std::nullopt;
+}
+
+}  // namespace
+
+Result<ChainStatus> query_chain_status(const std::string& folder, const std::string& group_id, bool checks_readiness) {
+  const auto processes = processes_in(folder);
+  if (!processes) return pass(processes);
+  std::vector<std::future<NodeReport>> asked;  // a node that hangs costs its own time only
+  Processes services;
+  for (const LocalProcess& one : *processes) {
+    if (one.role == Role::node) asked.push_back(std::async(std::launch::async, query_node, one.folder, group_id));
+    else services.push_back(one);
+  }
+  ChainStatus status;
+  status.services = health_of(services);
+  for (auto& one : asked) status.nodes.push_back(one.get());
+  if (!checks_readiness) return status;
+  std::vector<std::string> causes;
+  for (const NodeReport& row : status.nodes) {
+    const auto why = why_not_ready(row, group_id);
+    if (!why) return status;
+    causes.push_back(fmt::format("{}: {}", folder_name(row.folder), *why));
+  }
+  status.not_ready = std::move(causes);
+  return status;
+}
+
+}  // namespace hanse::admin

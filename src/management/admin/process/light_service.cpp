@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/process/light_service.hpp"
+
+#include <csignal>
+
+#include "access/net/address.hpp"
+#include "base/text_encoding.hpp"
+#include "management/admin/process/node_process.hpp"
+#include "management/light/light_client.hpp"
+#include "node/proof/proof_words.hpp"
+
+namespace hanse::admin {
+namespace {
+
+// A light client has no configuration file to show that it predates the origin checks, so the genesis decides: releases
+// without those checks could not set this feature.
+bool predates_origin_checks(const Genesis& genesis) { return !genesis.config.features.has(Feature::execution_v2); }
+
+Result<net::OriginPolicy> origin_policy_of(const LightRequest& options) {
+  for (const std::string& origin : options.origins)
+    if (!net::is_origin_pattern(origin))
+      return fail(Code::bad_request,
+                  "--allowed-origins {}: expected * or an origin without a path, such as https://app.example.com",
+                  printable(origin));
+  for (const std::string& host : options.hosts)
+    if (!net::is_host_pattern(host))
+      return fail(Code::bad_request, "--allowed-hosts {}: expected * or a host name without a port", printable(host));
+  if (options.origins.empty() && options.hosts.empty() && predates_origin_checks(options.config.genesis))
+    return net::OriginPolicy();
+  std::vector<std::string> hosts = options.hosts;
+  hosts.push_back(options.config.host);
+  return net::OriginPolicy{.origins = options.origins, .hosts = std::move(hosts)};
+}
+
+}  // namespace
+
+Result<void> run_light(LightRequest options, const std::function<void(const RunningLightClient&)>& on_ready) {
+  auto genesis = Genesis::load(options.genesis_file);
+  if (!genesis) return pass(genesis);
+  light::LightConfig& config = options.config;
+  config.genesis = std::move(*genesis);
+  config.is_native = !options.group.empty();
+  const std::string& group = config.genesis.config.group_id;
+  if (config.is_native && options.group != group)
+    return fail(Code::bad_request, "{} is the genesis of {}, not of {}", options.genesis_file, group,
+                printable(options.group));
+  if (!config.is_native && config.genesis.config.suite == Suite::sm)
+    return fail(Code::bad_request, "a group of the sm suite has no Web3 port: add --group {}, and name native ports",
+                group);
+  auto policy = origin_policy_of(options);
+  if (!policy) return pass(policy);
+  config.allowed = std::move(*policy);
+  std::signal(SIGPIPE, SIG_IGN);
+  const StopSignals stop;
+  const auto log = Log::open({});
+  const auto client = log ? light::LightClient::start(config, log->with("light", group)) : pass(log);
+  if (!client) return pass(client);
+  if (!config.allowed.origins)
+    log->with("light", group)
+        .warn("any web page can read the chain through this port; --allowed-hosts localhost prevents that");
+  const std::string url = "http://" + net::to_text({config.host, (*client)->port()});
+  const std::string fingerprint = proof::fingerprint_of(config.genesis.to_text());
+  on_ready({group, url, fingerprint});
+  stop.wait();
+  return {};
+}
+
+}  // namespace hanse::admin

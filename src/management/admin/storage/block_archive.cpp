@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/storage/block_archive.hpp"
+
+#include <filesystem>
+
+#include "base/hex.hpp"
+#include "base/text_encoding.hpp"
+#include "management/admin/site/node_pair.hpp"
+#include "node/proof/proof_words.hpp"
+#include "node/archive/files.hpp"
+#include "node/archive/prove.hpp"
+#include "node/folder/pending_operation.hpp"
+#include "os/files.hpp"
+
+namespace hanse::admin {
+namespace {
+
+// Works on the member of a pair that led last, whose databases replace the other member's at the next start.
+Result<node::archive::Outcome> move_blocks(
+    const ArchiveRequest& request, const Notify& notify, std::string_view verb,
+    const std::function<Result<node::archive::Outcome>(const node::NodeConfig&)>& move) {
+  const auto current = current_member(request.node);
+  if (!current) return pass(current);
+  const auto locks = lock_pair(request.node);
+  if (!locks) return pass(locks);
+  if (current->is_stale) return fail(Code::refused, "this node has a standby. {}", current->warning);
+  if (!current->warning.empty()) notify(fmt::format("warning: {}", current->warning));
+  const std::string command =
+      fmt::format("hanse archive {}{}", verb, request.group.empty() ? "" : " --group " + request.group);
+  auto operation = node::PendingOperation::begin(current->node.folder, "archive", command);
+  auto outcome = operation ? move(current->node.config) : pass(operation);
+  if (!outcome) return outcome;
+  if (const auto finished = operation->finish(); !finished) return pass(finished);
+  return outcome;
+}
+
+}  // namespace
+
+Result<node::archive::Outcome> archive_make(const ArchiveRequest& request, const Notify& notify) {
+  if (!request.below && !request.keep)
+    return fail(Code::bad_request,
+                "say which blocks go: those --below a number, or all but the last ones, with --keep");
+  return move_blocks(request, notify, "make", [&](const node::NodeConfig& config) {
+    return node::archive::archive_group(config, request.group, request.archive,
+                                        {request.below, request.keep.value_or(0)});
+  });
+}
+
+Result<node::archive::Outcome> archive_restore(const ArchiveRequest& request, const Notify& notify) {
+  return move_blocks(request, notify, "restore", [&](const node::NodeConfig& config) {
+    return node::archive::restore_group(config, request.group, request.archive);
+  });
+}
+
+Result<VerifiedProof> archive_prove(const ArchiveRequest& request) {
+  const std::string typed = request.transaction + request.receipt;
+  if (typed.empty()) return fail(Code::bad_request, "say what is to be proved: --tx HASH, or --receipt HASH");
+  const auto hash = fixed_from_hex<Hash::kSize>(typed);
+  if (!hash) return fail(Code::bad_request, "\"{}\" is not the hash of a transaction: {}", typed, hash.error().text);
+  if (std::error_code ignored; std::filesystem::exists(request.proof_file, ignored))
+    return fail(Code::io, "{} exists: name another file, or remove it", request.proof_file);
+  const auto made =
+      node::archive::prove(request.archive, {*hash, !request.receipt.empty(), request.event, request.block});
+  if (!made) return pass(made);
+  const auto genesis = Genesis::parse(made->genesis, "the archive's genesis");
+  const auto proven = genesis ? proof::verify(*genesis, *made) : pass(genesis);
+  if (!proven) return pass(proven);
+  if (const auto written = write_small_file(request.proof_file, proof::to_json(*made) + "\n", kPublicMode); !written)
+    return pass(written);
+  return VerifiedProof{*proven, proof::fingerprint_of(made->genesis)};
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/storage/device_key_files.hpp"
+
+#include <unistd.h>
+
+#include <filesystem>
+#include <future>
+
+#include "keys/device/device_requests.hpp"
+#include "keys/device/pkcs11_token.hpp"
+#include "management/admin/pki/change_journal.hpp"
+
+namespace hanse::admin {
+namespace {
+
+// Before the device is changed.
+Result<DeviceReference> reference_for(const DeviceKeyRequest& request) {
+  auto reference = parse_key_uri(request.uri);
+  if (!reference) return reference;
+  std::error_code ignored;
+  if (std::filesystem::exists(std::filesystem::symlink_status(request.file, ignored)))
+    return fail(Code::in_use, "{} is there already, and may be the only copy of a key: move it away first",
+                request.file);
+  const std::string folder = std::filesystem::absolute(request.file, ignored).parent_path();
+  if (::access(folder.c_str(), W_OK) != 0)
+    return fail(Code::io, "{} cannot be written into: {}", folder, std::strerror(errno));
+  return reference;
+}
+
+Result<KeyFileInfo> link_key(DeviceReference reference, const std::string& file) {
+  const auto public_key = ask_public_key(reference);
+  if (!public_key) return pass(public_key);
+  reference.public_key = *public_key;
+  const KeyPair key = key_in_device(std::move(reference));
+  if (const auto signs = key.device->probe(); !signs) return pass(signs);
+  if (const auto saved = save_key_file(file, key); !saved) return pass(saved);
+  return KeyFileInfo{key, file};
+}
+
+// The journal records that the token had no such key, so a repeated command may adopt the key that it finds.
+Result<void> create_token_key(const DeviceUri& uri, const KeyPair* imported, const std::string& operation,
+                              ChangeJournal& journal) {
+  const auto present = pkcs11_public_key(uri);
+  if (!present && present.error().code != Code::not_found && present.error().code != Code::bad_key)
+    return pass(present);
+  if (present && journal.pending().value_or(JournalRecord()).operation == operation) return {};
+  if (!present)
+    if (auto begun = journal.commit(operation); !begun) return begun;
+  auto made = pkcs11_make_signing_key(uri, imported);
+  if (!made) journal.finish();
+  return made;
+}
+
+Result<KeyFileInfo> create_and_link_key(const DeviceKeyRequest& request, const std::string& operation, ChangeJournal& journal) {
+  auto reference = reference_for(request);
+  if (!reference) return pass(reference);
+  if (reference->suite == Suite::sm)
+    return fail(Code::not_supported,
+                "GM/T 0018 has no function that makes or imports a key inside the device: use the vendor's tool, then "
+                "`hanse key link`");
+  std::optional<KeyPair> imported;
+  if (!request.from.empty()) {
+    auto key = load_key_file(request.from);
+    if (!key) return pass(key);
+    if (key->device) return fail(Code::bad_key, "{} names a key in a device, which never leaves it", request.from);
+    if (key->suite == Suite::sm) return fail(Code::bad_key, "{} is a key of SM2, which PKCS#11 lacks", request.from);
+    imported = std::move(*key);
+  }
+  const auto made = create_token_key(reference->uri, imported ? &*imported : nullptr, operation, journal);
+  if (!made && made.error().code == Code::in_use)
+    return fail(Code::in_use, "{}: `hanse key link` writes a file for it", made.error().text);
+  if (!made) return pass(made);
+  auto linked = link_key(std::move(*reference), request.file);
+  journal.finish();
+  if (!linked)
+    return fail(linked.error(),
+                "the token has the key, and `hanse key link` writes the file once this is mended: {}",
+                linked.error().text);
+  linked->imported_from = request.from;
+  return linked;
+}
+
+// With as many at once as the device has sessions, so that none waits long enough to be refused.
+Result<void> sign_many(const KeyPair& key, std::size_t count) {
+  DeviceRequests requests;
+  for (std::size_t done = 0; done < count;) {
+    std::vector<DeviceRequests::Item> items;
+    for (; done < count && items.size() < key.device->reference().uri.sessions; ++done)
+      items.push_back({key, sha256(as_bytes(fmt::format("hanse key check {}", done)))});
+    std::promise<Result<std::vector<Bytes>>> promise;
+    auto answer = promise.get_future();
+    requests.sign_all(items, DeviceKey::Urgency::first,
+                      [promise = std::move(promise)](auto made) mutable { promise.set_value(std::move(made)); });
+    if (const auto made = answer.get(); !made) return pass(made);
+  }
+  return {};
+}
+
+}  // namespace
+
+Result<KeyFileInfo> key_new(const DeviceKeyRequest& request) {
+  if (const auto parsed = parse_key_uri(request.uri); !parsed) return pass(parsed);
+  std::error_code ignored;
+  const std::filesystem::path file = std::filesystem::absolute(request.file, ignored);
+  auto journal = ChangeJournal::open(file.parent_path(), file.filename());
+  if (!journal)
+    return fail(journal.error(), "{} cannot be written into: {}", file.parent_path().string(),
+                journal.error().text);
+  const std::string operation = fmt::format("key new {} {}", request.uri, request.from);
+  if (journal->pending().value_or(JournalRecord()).operation != operation || !std::filesystem::exists(file, ignored))
+    return create_and_link_key(request, operation, *journal);
+  journal->finish();
+  return key_show(request);
+}
+
+Result<KeyFileInfo> key_link(const DeviceKeyRequest& request) {
+  auto reference = reference_for(request);
+  return reference ? link_key(std::move(*reference), request.file) : pass(reference);
+}
+
+Result<KeyFileInfo> key_show(const DeviceKeyRequest& request) {
+  const auto key = load_key_file(request.file);
+  return key ? Result<KeyFileInfo>(KeyFileInfo{*key, request.file}) : pass(key);
+}
+
+Result<DeviceCheck> key_check(const DeviceKeyRequest& request) {
+  const auto key = load_key_file(request.file);
+  if (!key) return pass(key);
+  if (!key->device) return fail(Code::bad_key, "{} holds the key itself: there is no device to check", request.file);
+  const std::size_t sessions = key->device->reference().uri.sessions;
+  if (const auto opened = sign_many(*key, sessions); !opened) return pass(opened);
+  const DeviceKey::Status first = key->device->status();
+  const auto began = std::chrono::steady_clock::now();
+  if (const auto made = sign_many(*key, request.count); !made) return pass(made);
+  const std::chrono::duration<double> took = std::chrono::steady_clock::now() - began;
+  const DeviceKey::Status last = key->device->status();
+  const std::uint64_t each_us = (last.busy_us - first.busy_us) / (last.signatures - first.signatures);
+  const auto rate = static_cast<std::uint64_t>(static_cast<double>(request.count) / took.count());
+  return DeviceCheck{{*key, request.file}, request.count, sessions, each_us, rate, last.failures};
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/storage/node_backup.hpp"
+
+#include <filesystem>
+
+#include "management/admin/site/node_pair.hpp"
+#include "node/folder/closed_group.hpp"
+#include "node/folder/group_status.hpp"
+#include "node/folder/ledger_location.hpp"
+#include "node/folder/open_store.hpp"
+
+namespace hanse::admin {
+namespace {
+
+Result<node::BackedUp> back_up_process(const std::string& node_folder, const std::string& to, const Notify& notify) {
+  if (stands_by(process_at(node_folder, Role::node)))
+    return fail(Code::refused, "{} stands by: back up the primary, on its machine", node_folder);
+  const auto config = node::load_node_config(node_folder);
+  if (!config) return pass(config);
+  if (const auto local = node::check_ledger_is_local(*config); !local) return pass(local);
+  if (config->storage == node::StorageEngine::memory)
+    return fail(Code::not_supported, "{} keeps its blocks in memory: there is nothing to back up", node_folder);
+  Result<node::BackedUp> written;
+  if (running_process(node_folder)) {
+    written = node::back_up_node(*config, to, true);
+  } else {
+    const auto lock = NodeLock::take(node_folder);  // so that nobody starts it meanwhile
+    if (!lock) return pass(lock);
+    written = node::back_up_node(*config, to, false);
+  }
+  if (!written) return pass(written);
+  const node::ChannelFiles channels{node_folder};
+  for (const node::ChannelStore& store : channels.lost())
+    notify(fmt::format("warning: {} is gone, and not in this backup", channels.folder_of(store)));
+  return written;
+}
+
+// A restored member of a pair leads only after a promotion, which overwrites the other member's databases.
+std::string step_after_restore(const node::NodeConfig& config, const node::BackedUpGroups& restored) {
+  if (!config.failover.port) return "";
+  for (const LocalProcess& member : pair_members(config.folder)) {
+    const auto other = node::load_node_config(member.folder);
+    if (std::error_code ignored; !other || std::filesystem::equivalent(member.folder, config.folder, ignored)) continue;
+    for (const node::BackedUpGroup& group : restored)
+      if (const auto* same = node::find_group(*other, group.id);
+          same != nullptr && !node::is_given_up(same->data_folder))
+        return fmt::format(
+            "warning: this node has a standby, and {} may be newer than the backup. Do not promote the "
+            "restored copy: see docs/MAX.md, \"When neither leads\"",
+            same->data_folder);
+  }
+  return fmt::format("This node has a standby. If both members lost these databases: hanse site promote {} --votes",
+                     config.folder);
+}
+
+// Databases that both members of a pair have lost belong with the remaining ones of the member that led last.
+Result<node::NodeConfig> restore_target(const std::string& node_folder) {
+  const auto later = later_leader(node_folder);
+  auto named = node::load_node_config(node_folder);
+  const auto leader = named && later ? node::load_node_config(later->folder) : named;
+  if (!leader) return leader;
+  const auto is_lost = [](const node::GroupFolder& group) {
+    return group.status == node::GroupStatus::running && node::is_given_up(group.data_folder);
+  };
+  return std::ranges::any_of(leader->groups, is_lost) || !node::check_no_partial_restore(*leader) ? leader : named;
+}
+
+}  // namespace
+
+Result<node::BackedUp> back_up(const std::string& node_folder, const std::string& to, const Notify& notify) {
+  const auto current = current_member(node_folder);
+  if (!current) return pass(current);
+  if (!current->warning.empty()) notify(fmt::format("warning: {}", current->warning));
+  return back_up_process(current->node.folder, to, notify);
+}
+
+Result<RestoredBackup> restore_backup(const std::string& from, const std::string& node_folder, const node::RestoreOptions& options, const Notify& notify) {
+  const auto config = restore_target(node_folder);
+  if (!config) return pass(config);
+  if (const auto local = node::check_ledger_is_local(*config); !local) return pass(local);
+  if (config->storage == node::StorageEngine::memory)
+    return fail(Code::not_supported, "{} keeps its blocks in memory: set [storage] engine = rocksdb first",
+                node_folder);
+  const auto locks = lock_pair(node_folder);
+  if (!locks) return pass(locks);
+  const auto restored = node::restore_node(from, *config, options);
+  if (!restored) return pass(restored);
+  for (const std::string& id : restored->missing)
+    notify(fmt::format("warning: group {} has no database and is not in this backup: restore another backup, or see "
+               "docs/OPERATIONS.md, \"A disk was lost\"",
+               id));
+  return RestoredBackup{*restored, step_after_restore(*config, restored->groups)};
+}
+
+}  // namespace hanse::admin

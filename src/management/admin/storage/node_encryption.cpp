@@ -1,0 +1,296 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/admin/storage/node_encryption.hpp"
+
+#include <fcntl.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <fstream>
+#include <thread>
+
+#include "base/text_encoding.hpp"
+#include "codec/json_writer.hpp"
+#include "keys/encryption/encrypted_pem.hpp"
+#include "keys/encryption/file_stream.hpp"
+#include "management/admin/chain/local_node.hpp"
+#include "management/admin/site/node_pair.hpp"
+#include "management/admin/site/site_change.hpp"
+#include "management/admin/site/site_standby.hpp"
+#include "management/console/database.hpp"
+#include "node/folder/ledger_location.hpp"
+#include "node/folder/pending_operation.hpp"
+#include "os/files.hpp"
+#include "protocol/genesis.hpp"
+
+namespace hanse::admin {
+namespace {
+
+namespace fs = std::filesystem;
+using PartState = node::EncryptedPart::State;
+
+constexpr std::chrono::minutes kNoProgressFor{10};
+
+// Two commands at once could each add a key, and the one that writes last would drop the other's.
+class KeysLock {
+ public:
+  static Result<std::unique_ptr<KeysLock>> take(const std::string& folder) {
+    auto lock = std::make_unique<KeysLock>();
+    struct stat found{};
+    lock->descriptor_ = ::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (lock->descriptor_ < 0 || ::fstat(lock->descriptor_, &found) != 0)
+      return fail(Code::io, "{} cannot be opened: {}", folder, std::strerror(errno));
+    if (::geteuid() == 0 && found.st_uid != 0)
+      return fail(Code::refused, "the node could not read what root writes into {}: sudo -u '#{}' hanse encryption …",
+                  folder, found.st_uid);
+    if (::flock(lock->descriptor_, LOCK_EX | LOCK_NB) != 0)
+      return fail(Code::in_use, "another command changes {}: wait for it", folder);
+    return lock;
+  }
+  KeysLock() = default;
+  KeysLock(const KeysLock&) = delete;
+  KeysLock& operator=(const KeysLock&) = delete;
+  ~KeysLock() {
+    if (descriptor_ >= 0) ::close(descriptor_);
+  }
+
+ private:
+  int descriptor_ = -1;
+};
+
+// The node, and its standby where that is on this machine.
+Result<std::vector<LocalNode>> with_standby(const LocalNode& home) {
+  std::vector<LocalNode> all{home};
+  for (const LocalProcess& standby : standbys_in(home.folder)) {
+    auto config = node::load_node_config(standby.folder);
+    if (!config) return pass(config);
+    all.push_back({standby, std::move(*config)});
+  }
+  return all;
+}
+
+NodeEncryption inspect_encryption(const LocalNode& one) {
+  NodeEncryption status{one.config.name, one.folder, node::is_encrypted(one.config)};
+  const std::string file = node::keys_file_in(one.config.folder);
+  const auto wrapped = encryption::load_wrapped_keys(file);
+  auto keys = wrapped ? encryption::load_node_keys(file) : pass(wrapped);
+  if (!status.is_encrypted) {
+    const std::string& key_file = one.config.groups.front().key_file;
+    if (!encryption::is_encrypted_pem(read_text_file(key_file).value_or(""))) return status;
+    keys = encryption::keys_for(key_file);
+  }
+  if (!keys || !wrapped) {
+    status.error = keys ? wrapped.error().text : keys.error().text;
+    return status;
+  }
+  status.keys = *wrapped;
+  status.earlier_key_count = keys->ring.size() - 1;
+  status.parts = node::encrypted_parts(one.config, *keys);
+  for (node::EncryptedPart& part : status.parts) {
+    const fs::path inside = fs::path(part.path).lexically_relative(one.config.folder);
+    if (!inside.empty() && *inside.begin() != "..") part.path = inside.string();
+  }
+  return status;
+}
+
+// Opening the console's database brings it under the newest key.
+Result<void> encrypt_files_of(const LocalNode& one) {
+  auto done = node::encrypt_private_keys(one.config);
+  if (done) done = node::encrypt_stores(one.config, one.pid != 0);
+  const std::string database = node::console_database_in(one.config);
+  std::error_code ignored;
+  const bool is_open = one.pid != 0 && one.config.console.enabled && !stands_by(one);
+  if (!done || is_open || !(fs::exists(database, ignored) || fs::exists(database + ".enc", ignored))) return done;
+  const auto opened = console::Database::open(database);
+  return opened ? Result<void>() : pass(opened);
+}
+
+// A standby has copies of its node's keys, and of encryption.ini.
+Result<void> encrypt_all(const std::vector<LocalNode>& both) {
+  if (auto done = encrypt_files_of(both.front()); !done || both.size() == 1) return done;
+  const auto synced = apply_site_change(plan_sync(both.front().folder));
+  return synced ? encrypt_files_of(both.back()) : pass(synced);
+}
+
+Result<std::vector<NodeLock>> lock_stopped(const std::vector<LocalNode>& both) {
+  std::vector<NodeLock> locks;
+  for (const LocalNode& one : both) {
+    if (one.pid != 0) continue;
+    auto lock = NodeLock::take(one.folder);
+    if (!lock) return pass(lock);
+    locks.push_back(std::move(*lock));
+  }
+  return locks;
+}
+
+Result<void> refuse_standby(const LocalNode& one) {
+  if (!one.config.failover.begins_as_standby) return {};
+  return fail(Code::refused,
+              "{} is a standby, which has the keys of its node: run this on the node's folder, and copy the standby's "
+              "files from there",
+              one.folder);
+}
+
+Result<void> begin_encryption(const LocalNode& home, std::optional<encryption::EncryptionPlan> plan) {
+  if (node::is_encrypted(home.config)) {
+    const auto keys = encryption::load_wrapped_keys(node::keys_file_in(home.config.folder));
+    if (!keys) return pass(keys);
+    if (!plan || (plan->service == keys->service && plan->cipher.value_or(keys->cipher) == keys->cipher)) return {};
+    return fail(Code::bad_config, "{} is encrypted already, with {} under {}: `hanse encryption rotate` changes that",
+                home.folder, name_of(keys->cipher), describe(keys->service));
+  }
+  if (auto is_node = refuse_standby(home); !is_node) return is_node;
+  if (!plan) return fail(Code::bad_config, "name the key service: --password-file, --vault or --pkcs11");
+  const auto is_sm = [](const node::GroupFolder& group) {
+    const auto genesis = Genesis::load(group.genesis_file);
+    return genesis && genesis->config.suite == Suite::sm;
+  };
+  if (!plan->cipher)
+    plan->cipher = std::ranges::any_of(home.config.groups, is_sm) ? encryption::Cipher::sm4 : encryption::Cipher::aes;
+  return node::write_first_key(home.config, *plan);
+}
+
+// Marks all nodes first, so that `hanse doctor` also names those that an interrupted command did not reach.
+Result<std::vector<node::PendingOperation>> begin_operations(const std::vector<LocalNode>& nodes,
+                                                             std::string_view verb) {
+  std::vector<node::PendingOperation> operations;
+  for (const LocalNode& home : nodes) {
+    if (const auto restored = node::check_no_partial_restore(home.config); !restored) return pass(restored);
+    auto operation = node::PendingOperation::begin(home.folder, "encryption", fmt::format("hanse encryption {}", verb));
+    if (!operation) return pass(operation);
+    operations.push_back(std::move(*operation));
+  }
+  return operations;
+}
+
+void warn_of_remote_standby(const LocalNode& home, const Notify& notify) {
+  if (!has_remote_member(home.config) || home.config.failover.begins_as_standby) return;
+  notify(fmt::format("warning: the standby of {} is on another machine and was not changed: copy encryption.ini and the "
+             "private keys there, stop it, and run `hanse encryption on` for its directory",
+             home.config.name));
+}
+
+// Until the running node has nothing left under an earlier key, or says why it does not get on.
+Result<void> wait_for_rotation(const LocalNode& one) {
+  const auto keys = encryption::load_node_keys(node::keys_file_in(one.config.folder));
+  if (!keys) return pass(keys);
+  std::string last;
+  for (auto changed = std::chrono::steady_clock::now();; std::this_thread::sleep_for(std::chrono::milliseconds(200))) {
+    std::string left;
+    for (const node::EncryptedPart& part : node::encrypted_parts(one.config, *keys))
+      if (part.state == PartState::rotating) left += fmt::format(" {} {}", part.path, part.detail);
+    if (left.empty() || !running_process(one.folder)) return {};
+    const auto now = std::chrono::steady_clock::now();
+    if (std::exchange(last, left) != left) changed = now;
+    if (now - changed > kNoProgressFor)
+      return fail(Code::timeout, "{} has not got on for {} minutes:{}", one.folder, kNoProgressFor.count(), left);
+  }
+}
+
+}  // namespace
+
+bool is_healthy(const NodeEncryption& status) {
+  return !status.error && std::ranges::none_of(status.parts, [](const node::EncryptedPart& part) {
+    return part.state == PartState::plain || part.state == PartState::failing;
+  });
+}
+
+Result<Answer> encryption_status(const std::string& folder) {
+  const auto nodes = load_nodes(folder);
+  if (!nodes) return pass(nodes);
+  Answer answer;
+  JsonWriter json;
+  json.begin_object().key("nodes").begin_array();
+  for (const LocalNode& home : *nodes) {
+    const auto both = with_standby(home);
+    if (!both) return pass(both);
+    for (const LocalNode& one : *both)
+      if (!report_node(one, answer, json)) answer.exit_code = kFailed;
+  }
+  answer.json = json.end_array().end_object().take();
+  return answer;
+}
+
+Result<std::vector<NodeEncryption>> encryption_on(const EncryptionRequest& request, const Notify& notify) {
+  const auto nodes = load_nodes(request.folder);
+  if (!nodes) return pass(nodes);
+  std::vector<std::vector<LocalNode>> sites;
+  for (const LocalNode& home : *nodes) {
+    auto both = with_standby(home);
+    if (!both) return pass(both);
+    for (const LocalNode& one : *both)
+      if (one.pid != 0)
+        return fail(Code::in_use, "{} runs: stop it first. The other members go on while one node is encrypted",
+                    one.folder);
+    sites.push_back(std::move(*both));
+  }
+  auto operations = begin_operations(*nodes, "on");
+  if (!operations) return pass(operations);
+  for (const auto& both : sites) {
+    const auto lock = KeysLock::take(both.front().folder);
+    const auto stopped = lock ? lock_stopped(both) : pass(lock);
+    auto done = stopped ? begin_encryption(both.front(), request.plan) : pass(stopped);
+    if (done) done = encrypt_all(both);
+    if (!done) return pass(done);
+  }
+  for (node::PendingOperation& operation : *operations)
+    if (const auto finished = operation.finish(); !finished) return pass(finished);
+  for (const LocalNode& home : *nodes) warn_of_remote_standby(home, notify);
+  return encryption_status(request.folder);
+}
+
+Result<std::vector<NodeEncryption>> encryption_rotate(const EncryptionRequest& request, const Notify& notify) {
+  const auto nodes = load_nodes(request.folder);
+  if (!nodes) return pass(nodes);
+  for (const LocalNode& home : *nodes) {
+    if (const auto is_node = refuse_standby(home); !is_node) return pass(is_node);
+    if (!node::is_encrypted(home.config))
+      return fail(Code::bad_config, "{} has no encryption.ini: `hanse encryption on` encrypts a node", home.folder);
+  }
+  auto operations = begin_operations(*nodes, "rotate");
+  if (!operations) return pass(operations);
+  std::vector<LocalNode> all;
+  for (const LocalNode& home : *nodes) {
+    const auto lock = KeysLock::take(home.folder);
+    const auto both = lock ? with_standby(home) : pass(lock);
+    const auto stopped = both ? lock_stopped(*both) : pass(both);
+    auto done = stopped ? node::write_next_key(home.config, request.plan.value_or(encryption::EncryptionPlan()))
+                        : pass(stopped);
+    if (done) done = encrypt_all(*both);
+    if (!done) return pass(done);
+    all.insert(all.end(), both->begin(), both->end());
+  }
+  for (node::PendingOperation& operation : *operations)
+    if (const auto finished = operation.finish(); !finished) return pass(finished);
+  for (const LocalNode& home : *nodes) warn_of_remote_standby(home, notify);
+  for (const LocalNode& one : all)
+    if (const auto waited = request.no_wait ? Result<void>() : wait_for_rotation(one); !waited) return pass(waited);
+  return encryption_status(request.folder);
+}
+
+Result<void> decrypt_file(const std::string& from, const std::string& to) {
+  if (std::error_code ignored; fs::exists(fs::symlink_status(to, ignored)))
+    return fail(Code::io, "{} exists: name another file, or remove it", to);
+  const auto header = encryption::header_of_file(from);
+  if (!header) return pass(header);
+  if (!*header) {
+    const auto text = read_text_file(from);
+    if (!text || !encryption::is_encrypted_pem(*text))
+      return fail(Code::bad_request, "{} is no encrypted key and no file of an encrypted archive", from);
+    const auto pem = encryption::decrypt_pem(from, *text);
+    return pem ? write_small_file(to, *pem, kSecretMode) : pass(pem);
+  }
+  const auto file = encryption::DecryptedFile::open(from);
+  if (!file) return pass(file);
+  const std::string partial = to + ".decrypting";
+  if (auto made = write_small_file(partial, "", kSecretMode); !made) return made;
+  std::ofstream out(partial, std::ios::binary);
+  const bool is_written = (out << (*file)->stream().rdbuf() << std::flush).good();
+  if (is_written && !(*file)->error() && ::rename(partial.c_str(), to.c_str()) == 0) return {};
+  std::error_code ignored;
+  fs::remove(partial, ignored);
+  return std::unexpected((*file)->error().value_or(Error{Code::io, to + " cannot be written"}));
+}
+
+}  // namespace hanse::admin

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/cli/process/doctor.hpp"
+
+#include <algorithm>
+
+#include "codec/json_writer.hpp"
+#include "management/admin/name_list.hpp"
+
+namespace hanse::cli {
+namespace {
+
+bool keeps_from_running(const Examined& node) { return std::ranges::any_of(node.findings, &Finding::stops); }
+
+void write_node(JsonWriter& json, const Examined& node) {
+  json.begin_object().key("name").text(node.name).key("runs").boolean(node.runs).key("findings").begin_array();
+  for (const Finding& one : node.findings) {
+    json.begin_object().key("severity").text(one.stops ? "error" : "warning").key("subject").text(one.subject);
+    json.key("text").text(one.text).key("fix").text(one.fix).end_object();
+  }
+  json.end_array().key("notes").begin_array();
+  for (const std::string& note : node.notes) json.text(note);
+  json.end_array().end_object();
+}
+
+// Those whose `list` has it. Empty: the first of them is an earlier one, where it was said already.
+template <class What>
+std::string who_has(const What& what, std::vector<What> Examined::* list, const std::vector<Examined>& nodes,
+                    const Examined& node) {
+  std::vector<std::string> names;
+  for (const Examined& one : nodes)
+    if (std::ranges::count(one.*list, what) > 0) names.push_back(one.name);
+  return names.front() == node.name ? some_of(names) : "";
+}
+
+std::string state_of(const Examined& node) {
+  if (node.runs) return "nothing is wrong";
+  return keeps_from_running(node) ? "does not run" : "does not run; nothing was found that keeps it from it";
+}
+
+}  // namespace
+
+Answer render_diagnosis(const std::vector<Examined>& nodes) {
+  Answer answer;
+  JsonWriter json;
+  json.begin_object().key("nodes").begin_array();
+  for (const Examined& node : nodes) {
+    write_node(json, node);
+    for (const Finding& one : node.findings) {
+      if (!one.is_advisory) answer.exit_code = kFailed;
+      const std::string names = who_has(one, &Examined::findings, nodes, node);
+      if (names.empty()) continue;
+      add_advice(answer.text,
+                 fmt::format("{}  {:<7}  {}: {}\n", names, one.stops ? "error" : "warning", one.subject, one.text),
+                 fmt::format("{:>{}}fix: {}\n", "", node.name.size() + 11, one.fix));
+    }
+    if (node.findings.empty() || !node.runs) answer.text += fmt::format("{}  {}\n", node.name, state_of(node));
+    for (const std::string& note : node.notes) {
+      const std::string names = who_has(note, &Examined::notes, nodes, node);
+      if (!names.empty()) answer.text += fmt::format("{}  note     {}\n", names, note);
+    }
+  }
+  answer.json = json.end_array().end_object().take();
+  return answer;
+}
+
+void add_doctor(Commands& commands) {
+  auto folder = std::make_shared<std::string>();
+  Command& app = commands.add(commands.root(), "doctor", "look for what keeps a node from running, or soon will; exit code 0: nothing",
+                               "hanse doctor /tmp/chain", [folder](Format) -> Result<Answer> {
+                                 const auto examined = examine_folder(*folder);
+                                 if (!examined) return pass(examined);
+                                 return render_diagnosis(*examined);
+                               });
+  app.add_option("DIR", *folder, "the folder of a chain, a node or a service")->required();
+}
+
+}  // namespace hanse::cli

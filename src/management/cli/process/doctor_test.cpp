@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+#include "management/cli/process/doctor.hpp"
+
+namespace hanse::cli {
+namespace {
+
+TEST(Doctor, SaysOnceWhatManyNodesHaveInCommon) {
+  const Finding common{true, "no_quorum", "nothing is decided", "start the others"};
+  std::vector<Examined> nodes;
+  for (int i = 0; i < 50; ++i)
+    nodes.push_back({.name = fmt::format("node{}", i), .findings = {common}, .runs = true, .notes = {"an open group"}});
+  nodes[3].findings.push_back({false, "disk", "it is nearly full", "free some space"});
+  nodes[3].findings.push_back({false, "disk", "it will be full", "free some space"});
+  const Answer answer = render_diagnosis(nodes);
+  EXPECT_TRUE(answer.text.contains("node7 and 42 more  error    no_quorum: nothing is decided\n"));
+  EXPECT_TRUE(answer.text.contains("node3  warning  disk: it will be full\n                fix: free some space\n"));
+  EXPECT_EQ(std::ranges::count(answer.text, '\n'), 6) << answer.text;
+  EXPECT_EQ(answer.exit_code, kFailed);
+}
+
+}  // namespace
+}  // namespace hanse::cli

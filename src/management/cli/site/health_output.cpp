@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include <algorithm>
+
+#include "management/admin/chain/chain_files.hpp"
+#include "management/admin/site/site_health.hpp"
+#include "management/cli/site/health_output.hpp"
+
+namespace hanse::cli {
+namespace {
+
+void write_optional(JsonWriter& json, std::string_view key, std::optional<std::int64_t> number) {
+  number ? json.key(key).number(*number) : json.key(key).null();
+}
+
+}  // namespace
+
+void write_health(JsonWriter& json, const ProcessHealth& health) {
+  const LocalProcess& process = health.process;
+  json.begin_object().key("site").text(folder_name(site_of(process.folder))).key("name").text(process.name);
+  json.key("role").text(site::name_of(process.role)).key("folder").text(process.folder).key("pid");
+  process.pid == 0 ? json.null() : json.number(std::int64_t{process.pid});
+  health.build.empty() ? json.key("build").null() : json.key("build").text(health.build);
+  json.key("ready").boolean(health.is_ready).key("peers").number(health.peer_count).key("links").begin_array();
+  for (const auto& [to, is_up] : health.links)
+    json.begin_object().key("to").text(to).key("up").boolean(is_up).end_object();
+  json.end_array();
+  if (health.leads) json.key("primary").boolean(*health.leads).key("in_step").boolean(health.is_in_step);
+  write_optional(json, "block_number", health.block_number);
+  write_optional(json, "web3", health.config.rpc.web3_port);
+  write_optional(json, "rpc", health.config.rpc.native_port);
+  write_optional(json, "p2p", health.config.p2p_port);
+  write_optional(json, "console", health.config.rpc.console_port);
+  write_problems(json, health.problems);
+  json.end_object();
+}
+
+std::string health_line(const ProcessHealth& health) {
+  const LocalProcess& process = health.process;
+  std::string line = fmt::format("{:<16} {:<8} {:>8}  ", label_of(process), site::name_of(process.role),
+                                 process.pid == 0 ? "-" : std::to_string(process.pid));
+  if (health.build.empty()) return line + (process.pid == 0 ? "not running\n" : "no answer\n");
+  line += fmt::format("{}  {:<9}", health.build, health.is_ready ? "ready" : "not ready");
+  const auto up = std::ranges::count_if(health.links, [](const auto& link) { return link.second; });
+  if (health.config.link) line += fmt::format("  links {}/{}", up, health.links.size());
+  if (health.leads) line += *health.leads ? "  primary" : health.is_in_step ? "  stands by, in step" : "  stands by";
+  if (process.role == Role::gateway || (is_node(process.role) && health.leads != false))
+    line += fmt::format("  peers {}", health.peer_count);
+  if (health.block_number) line += fmt::format("  block {}", *health.block_number);
+  return line + '\n';
+}
+
+}  // namespace hanse::cli
