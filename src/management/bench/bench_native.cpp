@@ -60,7 +60,7 @@ Result<std::vector<sdk::Account>> native_senders(sdk::JsonRpcClient& client, con
   for (std::size_t i = 0; i < kUsers; ++i) {
     const auto account =
         is_free ? sdk::Account::generate(terms.suite)
-                : sdk::Account::from_hex(terms.suite, kTestAccountSecrets[i % std::size(kTestAccountSecrets)]);
+                : sdk::Account::from_hex(terms.suite, admin::kTestAccountSecrets[i % std::size(admin::kTestAccountSecrets)]);
     if (!account) return pass(account);
     senders.push_back(*account);
   }

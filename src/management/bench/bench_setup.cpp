@@ -55,11 +55,11 @@ std::vector<Sender> make_senders(std::size_t node_count) {
   std::vector<Sender> senders;
   const std::size_t count = (kSendersMin + node_count - 1) / node_count * node_count;
   for (std::size_t i = 0; i < count; ++i) {
-    if (i >= std::size(kTestAccountSecrets)) {
+    if (i >= std::size(admin::kTestAccountSecrets)) {
       senders.push_back({sdk::Account::generate(Suite::standard)});
       continue;
     }
-    const auto account = sdk::Account::from_hex(Suite::standard, kTestAccountSecrets[i]);
+    const auto account = sdk::Account::from_hex(Suite::standard, admin::kTestAccountSecrets[i]);
     CHECK(account);
     senders.push_back({*account});
   }
@@ -88,7 +88,7 @@ Result<BlockNumber> fund_fresh(sdk::Web3Client& client, const std::vector<Sender
   if (!multiply_by(each, gas * count) || !add_to(each, U256(count)))
     return fail(Code::bad_config, "the gas price is too high");
   BlockNumber block = 0;
-  for (const Sender& sender : senders | std::views::drop(std::size(kTestAccountSecrets))) {
+  for (const Sender& sender : senders | std::views::drop(std::size(admin::kTestAccountSecrets))) {
     const auto receipt = send_and_wait(client, rich, {.chain_id = terms.chain_id, .nonce = (*nonce)++, .to = sender.account.address,
                                                       .value = each, .gas_limit = kTransferGas, .fee = terms.fee});
     if (!receipt) return pass(receipt);

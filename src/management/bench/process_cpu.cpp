@@ -34,9 +34,9 @@ std::vector<int> with_services(const std::vector<int>& pids) {
     for (const auto& entry : std::filesystem::directory_iterator(fmt::format("/proc/{}/fd", pid), ignored)) {
       const std::filesystem::path file = std::filesystem::read_symlink(entry.path(), ignored);
       const std::string folder = file.parent_path().string();
-      if (file.filename() != "node.pid" || role_of_folder(folder) != Role::node) continue;
-      for (const LocalProcess& service : processes_of_site(site_of(folder)))
-        if (service.pid != 0 && service.role != Role::node) all.insert(service.pid);
+      if (file.filename() != "node.pid" || admin::role_of_folder(folder) != admin::Role::node) continue;
+      for (const admin::LocalProcess& service : admin::processes_of_site(admin::site_of(folder)))
+        if (service.pid != 0 && service.role != admin::Role::node) all.insert(service.pid);
     }
   return {all.begin(), all.end()};
 }

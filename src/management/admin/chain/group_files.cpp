@@ -157,19 +157,19 @@ Result<void> await_node(LocalNode& node, const std::string& id, const std::strin
   return fail(Code::bad_config, "group {} stays stopped on {}: {}", id, node.name, report.groups[id]);
 }
 
-void await_services(const LocalNode& node, const std::string& id) {
+void await_services(const LocalNode& node, const std::string& id, const Notify& notify) {
   for (const site::ServiceConfig& service : services_of(node.config, Role::rpc)) {
     const auto pid = running_process(service.folder);
     if (!pid || std::ranges::count(std::views::keys(service.groups), id) == 0) continue;
     ::kill(*pid, SIGHUP);
     const auto url = service.rpc.native_port ? native_url({.rpc = service.rpc}) : std::nullopt;
     if (node.pid != 0 && url && !comes_true(kServiceFollowsWithin, [&] { return answers(*url, id); }))
-      fmt::print(stderr, "{} does not serve group {} yet; a service of an older release needs a restart for it\n",
-                 service.folder, id);
+      notify(fmt::format("{} does not serve group {} yet; a service of an older release needs a restart for it",
+                 service.folder, id));
   }
 }
 
-Result<void> follow_folders(std::vector<LocalNode>& nodes, const std::string& id) {
+Result<void> follow_folders(std::vector<LocalNode>& nodes, const std::string& id, const Notify& notify) {
   std::vector<Result<std::string>> tokens;
   tokens.reserve(nodes.size());
   for (const LocalNode& one : nodes) tokens.push_back(node::request_groups(one.folder));
@@ -178,7 +178,7 @@ Result<void> follow_folders(std::vector<LocalNode>& nodes, const std::string& id
     Result<void> followed;
     if (nodes[i].pid != 0 && !nodes[i].config.failover.port)
       followed = tokens[i] ? await_node(nodes[i], id, *tokens[i]) : pass(tokens[i]);
-    if (followed && runs_group(nodes[i].config, id)) await_services(nodes[i], id);
+    if (followed && runs_group(nodes[i].config, id)) await_services(nodes[i], id, notify);
     if (all) all = std::move(followed);
   }
   return all;
@@ -302,7 +302,7 @@ Result<void> check_pairs_stopped(const std::vector<LocalNode>& nodes) {
 }
 
 Result<void> apply_group_change(std::vector<LocalNode>& nodes, const std::string& id, const std::string& command,
-                                const std::function<Result<void>(std::size_t index)>& write_files) {
+                                const std::function<Result<void>(std::size_t index)>& write_files, const Notify& notify) {
   for (const LocalNode& node : nodes)
     if (auto begun = write_site_journal(site_of(node.folder), {.command = command}); !begun) return begun;
   for (std::size_t i = 0; i < nodes.size(); ++i) {
@@ -310,9 +310,9 @@ Result<void> apply_group_change(std::vector<LocalNode>& nodes, const std::string
     if (auto written = write_files(i); !written) return written;
     CertificateReport report;
     sync_standby(nodes[i].folder, report);
-    for (const std::string& step : report.next) fmt::print(stderr, "next: {}\n", step);
+    for (const std::string& step : report.next) notify(fmt::format("next: {}", step));
   }
-  auto followed = follow_folders(nodes, id);
+  auto followed = follow_folders(nodes, id, notify);
   for (const LocalNode& node : nodes)
     if (auto removed = remove_site_journal(site_of(node.folder)); !removed) return removed;
   return followed;

@@ -196,7 +196,7 @@ std::string advice_to_outsiders(const std::vector<LocalNode>& nodes, const Group
 }
 
 // A pair votes for a group while it runs, and joins the group while it is stopped.
-Result<void> join_nodes(const FoundingRequest& request, std::vector<LocalNode>& nodes, const Genesis& genesis) {
+Result<void> join_nodes(const FoundingRequest& request, std::vector<LocalNode>& nodes, const Genesis& genesis, const Notify& notify) {
   const std::string& id = genesis.config.group_id;
   for (const LocalNode& node : nodes) {
     if (runs_group(node.config, id) && !request.web3) continue;
@@ -211,11 +211,11 @@ Result<void> join_nodes(const FoundingRequest& request, std::vector<LocalNode>& 
     if (auto current = check_pair_may_start_group(node, folder); !current) return current;
   }
   return apply_group_change(nodes, id, request.command(),
-                            [&](std::size_t i) { return write_joined(nodes[i], genesis, request.web3); });
+                            [&](std::size_t i) { return write_joined(nodes[i], genesis, request.web3); }, notify);
 }
 
 Result<FoundedGroup> agree_and_join(const FoundingRequest& request, std::vector<LocalNode>& nodes, const Genesis& genesis,
-                              const FoundingCommittee* asked, bool proposes) {
+                              const FoundingCommittee* asked, bool proposes, const Notify& notify) {
   const std::string& id = genesis.config.group_id;
   const auto agreed = asked ? agree_on(request, *asked, genesis, proposes) : std::optional<NumberedProposal>();
   if (!agreed) return pass(agreed);
@@ -231,7 +231,7 @@ Result<FoundedGroup> agree_and_join(const FoundingRequest& request, std::vector<
     if (status != ProposalStatus::passed)
       return fail(Code::refused, "group {} was not agreed on: {}", id, founded.state);
   }
-  TRY(join_nodes(request, nodes, genesis));
+  TRY(join_nodes(request, nodes, genesis, notify));
   founded.nodes = list_groups(nodes, id);
   founded.next_steps = advice_to_outsiders(nodes, genesis.config);
   return founded;
@@ -279,7 +279,7 @@ Result<FoundedGroup> group_new(const FoundingRequest& given, const Notify& notif
     if (const auto free = find_founding(*one->group.client, one->committee, *genesis); !free) return pass(free);
   if (const auto written = write_small_file(request.file, genesis->to_text(), kPublicMode); !written)
     return pass(written);
-  return agree_and_join(request, nodes, *genesis, asked->get(), true);
+  return agree_and_join(request, nodes, *genesis, asked->get(), true, notify);
 }
 
 // Without --node only the founders among the folder's nodes join, if it has any.
@@ -295,7 +295,7 @@ Result<FoundedGroup> group_join(const FoundingRequest& request, const Notify& no
   if (const auto taken = check_nodes_take(request, nodes, *genesis); !taken) return pass(taken);
   const auto asked = founding_committee(request, nodes.front());
   if (!asked) return pass(asked);
-  return agree_and_join(request, nodes, *genesis, asked->get(), false);
+  return agree_and_join(request, nodes, *genesis, asked->get(), false, notify);
 }
 
 // After `new` or `join` gave `first`. The folder is not locked meanwhile: votes may take days, in which the node that

@@ -42,7 +42,7 @@ Result<std::set<NodeId>> node_ids_in(const std::vector<GroupFolder>& folders) {
   return ids;
 }
 
-Result<void> check_keeps_quorum(const GroupTarget& target, const GroupMembers& members) {
+Result<void> check_remaining_quorum(const GroupTarget& target, const GroupMembers& members) {
   const auto why = target.force ? std::nullopt : standstill(members.sealers, members.answering, members.voting);
   if (!why) return {};
   return fail(Code::refused, "group {} would stand still: {}. Nothing was changed; --force does it nevertheless",
@@ -57,12 +57,12 @@ Result<void> check_may_stop(const GroupTarget& target, const std::vector<GroupFo
   const auto runs_it = [&](const LocalNode& node) { return node.pid != 0 && runs_group(node.config, target.id); };
   if (!group && !target.force && std::ranges::any_of(target_nodes(target).value_or(std::vector<LocalNode>()), runs_it))
     return fail(Code::refused, "the quorum cannot be checked: {}. --force goes on without that", group.error().text);
-  if (!group || target.force || !check_keeps_quorum(target, group->members)) return {};
+  if (!group || target.force || !check_remaining_quorum(target, group->members)) return {};
   const auto own = node_ids_in(folders);
   if (!own) return pass(own);
   std::erase_if(group->members.answering,
                 [&](const NodeId& id) { return own->contains(id) || !group->has_sealer(id); });
-  return group->members.answering.empty() ? Result<void>() : check_keeps_quorum(target, group->members);
+  return group->members.answering.empty() ? Result<void>() : check_remaining_quorum(target, group->members);
 }
 
 // By the nodes' own judgement: a member with another genesis answers, and still is not heard.
@@ -163,7 +163,7 @@ Result<GroupChange> change_group_status(const GroupTarget& target, GroupVerb ver
   }
   auto done = verb == GroupVerb::stop || verb == GroupVerb::remove ? check_may_stop(target, *folders) : Result<void>();
   const auto write_status = [&](std::size_t i) { return set_group_status(nodes[i], (*folders)[i], wanted[i]); };
-  if (done) done = apply_group_change(nodes, target.id, target.command(), write_status);
+  if (done) done = apply_group_change(nodes, target.id, target.command(), write_status, notify);
   if (!done) return pass(done);
   return GroupChange{list_groups(nodes, target.id), verb == GroupVerb::leave ? steps_after_departure(target, nodes) : ""};
 }
@@ -203,7 +203,7 @@ Result<std::vector<NodeId>> plan_departures(const GroupTarget& target, GroupMemb
       return fail(Code::refused,
                   "group {} would have no sealer left: --node names who leaves, and `hanse group remove` ends it",
                   target.id);
-    if (const auto kept = sealed ? check_keeps_quorum(target, members) : Result<void>(); !kept) return pass(kept);
+    if (const auto kept = sealed ? check_remaining_quorum(target, members) : Result<void>(); !kept) return pass(kept);
   }
   return order;
 }

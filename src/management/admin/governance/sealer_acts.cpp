@@ -170,10 +170,10 @@ Result<ActReport> committee_send(const ActRequest& request) {
   return group ? send_act(request, *group, *act, "more operators sign with `hanse committee sign`") : pass(group);
 }
 
-Result<std::vector<GovernorAccount>> committee_account(const ActRequest& request) {
+Result<std::vector<NodeGovernor>> committee_account(const ActRequest& request) {
   const auto nodes = load_nodes(request.folder);
   if (!nodes) return pass(nodes);
-  std::vector<GovernorAccount> accounts;
+  std::vector<NodeGovernor> accounts;
   for (const LocalNode& node : *nodes)
     for (const node::GroupFolder& group : node.config.groups) {
       if (!request.group.empty() && group.id != request.group) continue;

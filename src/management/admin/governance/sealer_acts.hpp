@@ -28,7 +28,7 @@ struct ActReport {
   BlockNumber block = 0;  // that executed the act; 0 if it was only saved
 };
 
-struct GovernorAccount {
+struct NodeGovernor {
   std::string group;
   Address address;
   std::string key_file;
@@ -51,7 +51,7 @@ Result<ActReport> committee_sign(const ActRequest& request, const std::function<
 // Merges `files` and sends the act. Errors: refused (too few signatures, or the group would lose its quorum).
 Result<ActReport> committee_send(const ActRequest& request);
 // Returns each node's governor accounts, and creates missing keys.
-Result<std::vector<GovernorAccount>> committee_account(const ActRequest& request);
+Result<std::vector<NodeGovernor>> committee_account(const ActRequest& request);
 // Returns the governors, the suspended sealers and the latest acts.
 Result<CommitteeState> query_committee_state(const ActRequest& request);
 // Returns the governors and their weights as " 0x…:1 0x…:2".

@@ -5,12 +5,11 @@
 #include <filesystem>
 
 #include "base/hex.hpp"
-#include "base/text_encoding.hpp"
 #include "management/admin/site/node_pair.hpp"
-#include "node/proof/proof_words.hpp"
 #include "node/archive/files.hpp"
 #include "node/archive/prove.hpp"
 #include "node/folder/pending_operation.hpp"
+#include "node/proof/proof_words.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

@@ -75,7 +75,7 @@ Result<node::BackedUp> back_up(const std::string& node_folder, const std::string
   return back_up_process(current->node.folder, to, notify);
 }
 
-Result<RestoredBackup> restore_backup(const std::string& from, const std::string& node_folder, const node::RestoreOptions& options, const Notify& notify) {
+Result<RestoreReport> restore_backup(const std::string& from, const std::string& node_folder, const node::RestoreOptions& options, const Notify& notify) {
   const auto config = restore_target(node_folder);
   if (!config) return pass(config);
   if (const auto local = node::check_ledger_is_local(*config); !local) return pass(local);
@@ -90,7 +90,7 @@ Result<RestoredBackup> restore_backup(const std::string& from, const std::string
     notify(fmt::format("warning: group {} has no database and is not in this backup: restore another backup, or see "
                "docs/OPERATIONS.md, \"A disk was lost\"",
                id));
-  return RestoredBackup{*restored, step_after_restore(*config, restored->groups)};
+  return RestoreReport{*restored, step_after_restore(*config, restored->groups)};
 }
 
 }  // namespace hanse::admin

@@ -8,7 +8,7 @@
 
 namespace hanse::admin {
 
-struct RestoredBackup {
+struct RestoreReport {
   node::BackedUp contents;
   std::string next_step;  // empty unless the node has a standby
 };
@@ -16,6 +16,6 @@ struct RestoredBackup {
 // Copies the databases of a running or stopped node to the directory `to`, and verifies the copy.
 Result<node::BackedUp> back_up(const std::string& node_folder, const std::string& to, const Notify& notify);
 // Restores the databases that a stopped node has lost.
-Result<RestoredBackup> restore_backup(const std::string& from, const std::string& node_folder, const node::RestoreOptions& options, const Notify& notify);
+Result<RestoreReport> restore_backup(const std::string& from, const std::string& node_folder, const node::RestoreOptions& options, const Notify& notify);
 
 }  // namespace hanse::admin

@@ -11,7 +11,6 @@
 #include <thread>
 
 #include "base/text_encoding.hpp"
-#include "codec/json_writer.hpp"
 #include "keys/encryption/encrypted_pem.hpp"
 #include "keys/encryption/file_stream.hpp"
 #include "management/admin/chain/local_node.hpp"
@@ -196,20 +195,14 @@ bool is_healthy(const NodeEncryption& status) {
   });
 }
 
-Result<Answer> encryption_status(const std::string& folder) {
-  const auto nodes = load_nodes(folder);
-  if (!nodes) return pass(nodes);
-  Answer answer;
-  JsonWriter json;
-  json.begin_object().key("nodes").begin_array();
-  for (const LocalNode& home : *nodes) {
-    const auto both = with_standby(home);
-    if (!both) return pass(both);
-    for (const LocalNode& one : *both)
-      if (!report_node(one, answer, json)) answer.exit_code = kFailed;
+Result<std::vector<NodeEncryption>> encryption_status(const std::string& folder) {
+  const auto nodes = TRY(load_nodes(folder));
+  std::vector<NodeEncryption> all;
+  for (const LocalNode& home : nodes) {
+    const auto both = TRY(with_standby(home));
+    for (const LocalNode& one : both) all.push_back(inspect_encryption(one));
   }
-  answer.json = json.end_array().end_object().take();
-  return answer;
+  return all;
 }
 
 Result<std::vector<NodeEncryption>> encryption_on(const EncryptionRequest& request, const Notify& notify) {

@@ -28,7 +28,7 @@ struct NodeEncryption {
 // Returns false if the keys are unavailable, or if a part of an encrypted node is plain or failing.
 bool is_healthy(const NodeEncryption& status);
 // Inspects each node and standby in the directory without changing anything.
-Result<Answer> encryption_status(const std::string& folder);
+Result<std::vector<NodeEncryption>> encryption_status(const std::string& folder);
 // Encrypts the nodes and returns their status. Errors: in_use if one of them is running.
 Result<std::vector<NodeEncryption>> encryption_on(const EncryptionRequest& request, const Notify& notify);
 // Re-encrypts the nodes under new keys and, unless `no_wait` is set, waits until running nodes have finished.

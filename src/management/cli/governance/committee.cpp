@@ -24,7 +24,7 @@ Answer render_act(const ActReport& report) {
   return {description, json.end_object().take()};
 }
 
-Answer render_governor_accounts(const std::vector<GovernorAccount>& accounts) {
+Answer render_governor_accounts(const std::vector<NodeGovernor>& accounts) {
   std::string text;
   JsonWriter json;
   json.begin_object().key("accounts").begin_array();

@@ -51,7 +51,7 @@ Result<Answer> run_backup(const std::string& node_folder, const std::string& to)
 }
 
 Result<Answer> run_restore(const std::string& from, const std::string& node_folder, const node::RestoreOptions& options) {
-  const RestoredBackup restored = TRY(restore_backup(from, node_folder, options, print_notice));
+  const RestoreReport restored = TRY(restore_backup(from, node_folder, options, print_notice));
   Answer answer = render_backup(restored.contents, node_folder, "restored");
   answer.text += restored.next_step;
   return answer;

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "management/bench/bench_run.hpp"
+
+namespace hanse::bench {
+namespace {
+
+// ws:// says how transactions go there; all else is asked for by HTTP, on the same ports.
+Way take_way(std::vector<std::string>& urls, Way of_sockets) {
+  const auto is_socket = [](const std::string& url) { return url.starts_with("ws://"); };
+  const bool all = std::ranges::all_of(urls, is_socket);
+  for (std::string& url : urls)
+    if (all) url.replace(0, 2, "http");
+  return all ? of_sockets : Way::http;
+}
+
+Result<LoadReport> run_with_services(LoadPlan plan) {
+  plan.pids = with_services(plan.pids);
+  return run_load(plan);
+}
+
+}  // namespace
+
+Result<LoadReport> bench_web3(Workload workload, LoadRequest options) {
+  const Way way = take_way(options.urls, Way::web_socket);
+  // At a given rate the receipt itself is waited for: asking for blocks every few milliseconds would load the nodes and be
+  // measured with them.
+  const bool is_flood = workload == Workload::flood, waits = options.rate > 0 && !is_flood && options.batch == 1;
+  std::optional<Address> token;
+  if (!options.token.empty()) {
+    const auto address = fixed_from_hex<Address::kSize>(options.token);
+    if (!address) return fail(Code::bad_request, "--token: {}", address.error().text);
+    token = *address;
+  }
+  auto transactions = prepare_load(workload, options.receivers, token, options.urls, options.count,
+                                   waits ? "eth_sendRawTransactionSync" : "eth_sendRawTransaction");
+  if (!transactions) return pass(transactions);
+  return run_with_services({options.urls, std::move(*transactions), options.rate, options.pids, is_flood, waits, way, options.batch});
+}
+
+Result<LoadReport> bench_native(LoadRequest options) {
+  const Way way = take_way(options.urls, Way::wire_messages);
+  auto transactions = prepare_native_load(options.group, options.urls, options.count);
+  if (!transactions) return pass(transactions);
+  return run_with_services({.urls = options.urls,
+              .transactions = std::move(*transactions),
+              .rate = options.rate,
+              .pids = options.pids,
+              .answers_are_receipts = true,
+              .way = way});
+}
+
+}  // namespace hanse::bench

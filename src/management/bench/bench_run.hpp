@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+// The entry points of the load generator: each prepares transactions, sends them and measures the result.
+#pragma once
+
+#include "management/bench/bench_setup.hpp"
+
+namespace hanse::bench {
+
+struct LoadRequest {
+  std::vector<std::string> urls{"http://127.0.0.1:8545"};
+  std::size_t count = 10'000;
+  double rate = 0;
+  std::vector<int> pids;
+  Receivers receivers;
+  std::string token;
+  std::string group = "group0";
+  std::size_t batch = 1;
+};
+
+// Runs a workload through Ethereum JSON-RPC. Errors: those of prepare_load() and run_load().
+Result<LoadReport> bench_web3(Workload workload, LoadRequest options);
+// Runs DagTransfer calls through the FISCO BCOS port.
+Result<LoadReport> bench_native(LoadRequest options);
+
+}  // namespace hanse::bench
