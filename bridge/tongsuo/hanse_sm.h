@@ -59,6 +59,8 @@ uint16_t hanse_sm_suite(const struct hanse_sm_session* session);  // its number 
 // 32 bytes that both sides of an established session share, and no other session. 1: done.
 int hanse_sm_export_key(struct hanse_sm_session* session, struct hanse_sm_bytes label, uint8_t* key);
 
+// Returns the SSL_R_ code of this thread's last failure, or 0 if it has none. Taking the reason clears the code.
+int hanse_sm_reason_code(void);
 // Why this thread's last call failed; the text lives as long as the program.
 const char* hanse_sm_take_reason(void);
 

@@ -241,6 +241,11 @@ int hanse_sm_export_key(struct hanse_sm_session* session, struct hanse_sm_bytes 
   return SSL_export_keying_material(session->ssl, key, kKeyBytes, (const char*)label.data, label.size, NULL, 0, 0) == 1;
 }
 
+int hanse_sm_reason_code(void) {
+  const unsigned long error = ERR_peek_last_error();
+  return ERR_GET_LIB(error) == ERR_LIB_SSL ? ERR_GET_REASON(error) : 0;
+}
+
 const char* hanse_sm_take_reason(void) {
   const char* reason = ERR_reason_error_string(ERR_peek_last_error());
   ERR_clear_error();

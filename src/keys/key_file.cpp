@@ -9,6 +9,7 @@
 #include "crypto/openssl_key.hpp"
 #include "keys/pem_file.hpp"
 #include "keys/device/pkcs11_pin.hpp"
+#include "os/files.hpp"
 
 namespace hanse {
 namespace {
@@ -51,7 +52,7 @@ Result<KeyPair> load_key_file(const std::string& path) {
   const auto pem = read_open_key_file(path);
   if (!pem) return pass(pem);
   auto key = key_from_pem(*pem);
-  if (!key) return fail(key.error().code, "{}: {}", path, key.error().text);
+  if (!key) return fail(key.error(), "{}: {}", path, key.error().text);
   return key;
 }
 

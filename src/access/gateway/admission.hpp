@@ -31,11 +31,6 @@ enum class Refusal : std::uint8_t {
   revoked,        // TLS: its authority took the certificate back
 };
 inline constexpr std::size_t kRefusalCount = 14;
-// Stands in what a process is told whose node key is used elsewhere.
-inline constexpr std::string_view kOneKeyInTwoPlaces = "one node key runs in two places";
-// What a process is told whose session is a duplicate, or leads to itself: nothing is wrong then.
-inline constexpr std::string_view kAnotherIsKept = "another session with this process is kept";
-inline constexpr std::string_view kLeadsToItself = "that address leads to this very process";
 std::string_view name_of(Refusal refusal);   // as in metrics: "certificate", "no_common_group"
 Refusal refusal_of(const Error& of_tls);     // what TLS found wrong with a peer
 

@@ -6,6 +6,7 @@
 
 #include "access/net/address.hpp"
 #include "base/cores.hpp"
+#include "protocol/ports/released_messages.hpp"
 
 namespace hanse::gateway {
 namespace {
@@ -235,10 +236,10 @@ void Roster::offer(std::shared_ptr<Session> session) {
       const Session& other = *present->second.session;
       if (session->target()) targets_[*session->target()].certificate = present->first;  // it need not be dialled again
       if (other.is_dialed() || is_preferred(other))
-        return session->refuse({Refusal::duplicate, std::string(kAnotherIsKept)});
+        return session->refuse({Refusal::duplicate, released::kAnotherIsKept});
     }
     if (is_held_elsewhere_(session->certificate()))
-      return session->refuse({Refusal::duplicate, std::string(kAnotherIsKept)});
+      return session->refuse({Refusal::duplicate, released::kAnotherIsKept});
     session->proceed();
   });
 }
@@ -253,7 +254,7 @@ bool Roster::may_take_over(Session& arrived) {
                          kTwoProcessesFor);
     if (came_later) {
       arrived.refuse(
-          {Refusal::two_processes, fmt::format("{}: the other is {}", kOneKeyInTwoPlaces, other.session->describe())});
+          {Refusal::two_processes, fmt::format("{}: the other is {}", released::kOneKeyInTwoPlaces, other.session->describe())});
       return false;
     }
     if (replaced_.size() >= kReplacedMax) replaced_.clear();
@@ -298,12 +299,12 @@ void Roster::end_later(std::shared_ptr<Session> session) {
 void Roster::admit(std::shared_ptr<Session> session) {
   home().post([this, session = std::move(session)] {
     if (session->certificate() == released_.first && Clock::now() < released_.second)
-      return session->refuse({Refusal::duplicate, std::string(kAnotherIsKept)});
+      return session->refuse({Refusal::duplicate, released::kAnotherIsKept});
     if (!session->prove_groups() || !may_take_over(*session)) return;
     make_way_for_nodes_of(*session);
     const auto present = standing_for(*session);
     const Place place = present == admitted_.end() ? Place::stands : place_of(*session, present->second.session);
-    if (place == Place::none) return session->refuse({Refusal::duplicate, std::string(kAnotherIsKept)});
+    if (place == Place::none) return session->refuse({Refusal::duplicate, released::kAnotherIsKept});
     session->outcome = Session::Outcome::agreed;
     if (place == Place::in_use_by_peer) {
       session->open();
@@ -343,7 +344,7 @@ void Roster::gone(std::shared_ptr<Session> session, const Error& why) {
 
 void Roster::note_ended_early(const Session& session, const Error& why) {
   if (session.outcome != Session::Outcome::open_question) return;  // told already, or another session stands
-  if (why.text.contains(kAnotherIsKept) || why.text.contains(kLeadsToItself)) return;
+  if (why.cause == Cause::redundant_session) return;
   heed(session, why);
   if (session.target()) targets_[*session.target()].last_problem = why.text;
   std::lock_guard lock(refusals_mutex_);
@@ -353,14 +354,13 @@ void Roster::note_ended_early(const Session& session, const Error& why) {
 
 // What a peer says of our node key.
 void Roster::heed(const Session& session, const Error& why) {
-  if (why.code == Code::refused && why.text.find(kOneKeyInTwoPlaces) != why.text.npos)
-    note_twin(session.describe() + " has a session with it");
+  if (why.cause == Cause::duplicate_node_key) note_twin(session.describe() + " has a session with it");
 }
 
 // The process restarted and is not there to hear it, or there are two.
 void Roster::remove(const Hash& certificate, const Session& successor) {
   const auto at = admitted_.find(certificate);
-  at->second.session->dismiss(fmt::format("{}: the other is {}", kOneKeyInTwoPlaces, successor.describe()));
+  at->second.session->dismiss(fmt::format("{}: the other is {}", released::kOneKeyInTwoPlaces, successor.describe()));
   admitted_.erase(at);
   refresh();
 }

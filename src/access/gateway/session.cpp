@@ -3,6 +3,7 @@
 #include "access/gateway/session.hpp"
 
 #include "access/gateway/roster.hpp"
+#include "protocol/ports/released_messages.hpp"
 
 namespace hanse::gateway {
 namespace {
@@ -87,7 +88,8 @@ void Session::on_frame(net::Frame frame) {
   }
   if (kind == kBye) {
     const BytesView text = BytesView(frame.body).first(std::min(frame.body.size(), kByeBytesMax));
-    return link_->close({Code::refused, fmt::format("the peer says: {}", as_text(text))});
+    const Cause cause = released::cause_of_bye(as_text(text));
+    return link_->close({Code::refused, fmt::format("the peer says: {}", as_text(text)), cause});
   }
   refuse({Refusal::broken, fmt::format("a frame of kind {} has no place here", kind)});
 }
@@ -117,10 +119,10 @@ void Session::on_hello(BytesView body) {
 void Session::on_own_certificate(const Instance& instance) {
   if (instance == local_.node.instance) {
     if (target_) roster_.note_itself(*target_);
-    return refuse({Refusal::itself, std::string(kLeadsToItself)});
+    return refuse({Refusal::itself, released::kLeadsToItself});
   }
   roster_.note_twin(describe());
-  Refused refused{Refusal::own_node_key, fmt::format("it has our own certificate: {}", kOneKeyInTwoPlaces)};
+  Refused refused{Refusal::own_node_key, fmt::format("it has our own certificate: {}", released::kOneKeyInTwoPlaces)};
   link_->pause();
   if (is_dialed()) say_hello(std::move(refused));
   else refuse(std::move(refused));
@@ -155,7 +157,7 @@ void Session::refuse(Refused refused) {
 void Session::dismiss(const std::string& why) {
   const std::string text = why.substr(0, kByeBytesMax);
   link_->send(head_of(kBye), body_of(to_bytes(text)));
-  link_->close({Code::refused, text});
+  link_->close({Code::refused, text, released::cause_of_bye(text)});
 }
 
 void Session::close(std::string why) { link_->close({Code::unreachable, std::move(why)}); }

@@ -33,6 +33,14 @@ class Answers {
 
 std::string result(const std::string& json) { return R"({"jsonrpc":"2.0","id":1,"result":)" + json + "}"; }
 
+TEST(JsonRpcText, AnErrorKeepsItsRpcCode) {
+  const Error error = result_of(R"({"error":{"code":-32601,"message":"Method not found"}})").error();
+  EXPECT_EQ(error.code, Code::refused);
+  EXPECT_EQ(error.rpc_code, -32601);
+  EXPECT_EQ(error.cause, Cause::unknown_method);
+  EXPECT_EQ(result_of(R"({"error":{"code":4294967299,"message":"out of range"}})").error().rpc_code, 0);
+}
+
 TEST(JsonRpcText, ReadsResultsAndErrors) {
   EXPECT_EQ(result_of(result(R"({"a": [1, null]})")).value(), R"({"a":[1,null]})");
   const auto refused = result_of(R"({"jsonrpc":"2.0","id":1,"error":{"code":10001,"message":"BlockLimitCheckFail","data":"it has passed"}})");

@@ -7,6 +7,7 @@
 #include "base/hex.hpp"
 #include "codec/abi.hpp"
 #include "codec/json_writer.hpp"
+#include "protocol/ports/released_messages.hpp"
 
 namespace hanse::sdk {
 namespace {
@@ -22,15 +23,19 @@ Error error_of(const simdjson::dom::object& object) {
   // A node may put the reason into data, and into the message too.
   if (code != kReverted && object["data"].get(data) == simdjson::SUCCESS && !text.ends_with(data))
     text += fmt::format(": {}", data);
-  // The message of a revert has only the errors that every contract knows.
+  // The message of a revert has only the errors that every contract knows. geth's convention forces the text
+  // match: only the bare message shows that the node did not decode the data.
   if (code == kReverted && text == "execution reverted" && object["data"].get(data) == simdjson::SUCCESS) {
     const auto output = from_hex(data);
     const auto custom = output ? abi::custom_error_text(*output) : std::nullopt;
     if (custom) text += ": " + *custom;
   }
+  Error error =
+      released::error_from_rpc(std::in_range<std::int32_t>(code) ? static_cast<std::int32_t>(code) : 0, std::move(text));
+  if (code == kReverted) error.code = Code::execution_reverted;
   for (const Code kept : {Code::block_limit_failed, Code::insufficient_funds})
-    if (code == static_cast<std::int64_t>(kept)) return {kept, std::move(text)};
-  return {code == kReverted ? Code::execution_reverted : Code::refused, std::move(text)};
+    if (code == static_cast<std::int64_t>(kept)) error.code = kept;
+  return error;
 }
 
 }  // namespace

@@ -53,6 +53,7 @@ void NodeDialer::dial() {
   net::Link::dial(io_->at(0), to.host, to.port, config_, [this, to](const Result<std::shared_ptr<net::Link>>& link) {
     if (link) return on_dialed(*link);
     Error why = link.error();
+    // Formatting only: the log line and the problem name the address themselves.
     if (const std::string start = net::to_text(to) + ": "; why.text.starts_with(start)) why.text.erase(0, start.size());
     post([this, why] { on_ended(why); });
   });
@@ -106,6 +107,7 @@ void NodeDialer::set_ready() {
 std::optional<std::string> NodeDialer::trouble() const {
   const std::lock_guard lock(mutex_);
   if (!trouble_) return std::nullopt;
+  // released::is_about_link_to() relies on the colon after the address.
   return fmt::format("no link to the node at {}: {}", address_, *trouble_);
 }
 

@@ -10,7 +10,8 @@
 namespace hanse::tracing {
 namespace {
 
-// How failures begin, and what Parity's nodes call them.
+// How failures begin, and what Parity's nodes call them. geth's trace format forces the text matches in this file:
+// these names are its identifiers for failures (names.cpp), and revm reports some of the failures only by name.
 constexpr std::pair<std::string_view, std::string_view> kParityErrors[] = {
     {"contract creation code storage out of gas", "Out of gas"},
     {"out of gas", "Out of gas"},

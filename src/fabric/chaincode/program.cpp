@@ -150,7 +150,7 @@ Result<void> build(const ChaincodeProgram& program, const std::stop_token& stop)
     const std::string tool = *named == "sh" ? named[1] : *named;
     argv.insert(argv.begin(), {"env", "--chdir", program.source});
     const auto ended = run_program({.argv = std::move(argv), .timeout = kBuildTimeMax}, stop);
-    if (!ended) return fail(ended.error().code, "{}: {}", tool, ended.error().text);
+    if (!ended) return fail(ended.error(), "{}: {}", tool, ended.error().text);
     if (!ended->succeeded)
       return fail(Code::execution_failed, "{} failed:\n{}", tool,
                   excerpt_of(ended->output + ended->errors, program.source));

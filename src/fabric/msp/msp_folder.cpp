@@ -137,7 +137,7 @@ Result<Signer> read_signer(const std::string& msp_id, const std::string& folder)
     signer = key ? Signer::from(msp_id, certificates.front(), *key) : pass(key);
     if (signer) return signer;
   }
-  return fail(signer.error().code, "{}/keystore: {}", folder, signer.error().text);
+  return fail(signer.error(), "{}/keystore: {}", folder, signer.error().text);
 }
 
 }  // namespace hanse::fabric

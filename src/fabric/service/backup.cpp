@@ -95,7 +95,7 @@ Result<BackedUpChannel> back_up(const node::NodeConfig& config, const ChannelSto
   if (copied && is_there(files.mark_of(store))) copied = copy_to(files.mark_of(store), backup.mark_of(store));
   if (!copied) return pass(copied);
   if (const auto whole = kv::verify_rocksdb(to); !whole)
-    return fail(whole.error().code, "no backup was made, as the copy of {} is not whole: {}", files.folder_of(store),
+    return fail(whole.error(), "no backup was made, as the copy of {} is not whole: {}", files.folder_of(store),
                 whole.error().text);
   return last_block_of(store, to);
 }

@@ -72,7 +72,7 @@ bool is_canonical_envelope(std::string_view bytes) {
 }
 
 std::unexpected<Error> within(std::string_view context, const Error& error) {
-  return fail(error.code, "{}: {}", context, error.text);
+  return fail(error, "{}: {}", context, error.text);
 }
 
 Result<OpenedPayload> open_payload(std::string_view payload) {

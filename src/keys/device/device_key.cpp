@@ -20,7 +20,7 @@ using Clock = std::chrono::steady_clock;
 using Lock = std::unique_lock<std::mutex>;
 using std::chrono::milliseconds;
 
-constexpr milliseconds kLookEvery{100}, kProbeWhenSuspect{2'000}, kProbeInTrouble{500};
+constexpr milliseconds kWatchdogInterval{100}, kProbeWhenSuspect{2'000}, kProbeInOutage{500};
 constexpr std::size_t kStuckMax = 32;  // threads beyond the sessions; with the pauses between them they last 18 hours
 
 // When any key of this process last failed. A vendor's library is initialised again only once all keys have closed
@@ -44,13 +44,13 @@ struct Worker {
   bool has_ended = false;
 };
 
-// Collected under the lock, and given without it.
-class Answers {
+// Callbacks that are collected under the lock and run without it.
+class Completions {
  public:
   void add(DeviceKey::Done& done, Result<Bytes> result) {
     if (done) all_.emplace_back(std::exchange(done, nullptr), std::move(result));
   }
-  void give(Lock& lock) {
+  void run(Lock& lock) {
     if (all_.empty()) return;
     lock.unlock();
     for (auto& [done, result] : all_) done(std::move(result));
@@ -69,23 +69,23 @@ struct DeviceKey::Impl : std::enable_shared_from_this<Impl> {
       : reference(std::move(given)), refusal(std::move(refused)), status{refusal} {}
 
   // Without the lock.
-  Result<Bytes> sign_in(SigningSession& session, const Hash& digest) const;
+  Result<Bytes> sign_with(SigningSession& session, const Hash& digest) const;
   void work(Worker& self);
-  void watch_over();
+  void run_watchdog();
 
-  // With it.
+  // With the lock held.
   void start();
   void enqueue(Request request, Urgency urgency);
   void serve(Worker& self, SigningSession& session, Lock& lock);
-  void look(Answers& answers);
-  void begin_trouble(const Error& error, Answers& answers);
-  Error described(const Error& error) const;
+  void supervise(Completions& completions);
+  void begin_outage(const Error& error, Completions& completions);
+  Error with_key_name(const Error& error) const;
   std::size_t waiting() const { return queues[0].size() + queues[1].size(); }
   std::size_t count(bool (*which)(const Worker&)) const { return std::ranges::count_if(workers, which); }
   std::size_t stuck() const {
     return count([](const Worker& one) { return one.is_stuck; });
   }
-  std::size_t able() const {
+  std::size_t usable() const {
     return count([](const Worker& one) { return !one.is_stuck && !one.has_ended; });
   }
   std::size_t idle() const {
@@ -101,12 +101,12 @@ struct DeviceKey::Impl : std::enable_shared_from_this<Impl> {
   std::thread watchdog;
   Status status;
   std::uint64_t generation = 0;  // sessions of an earlier one are closed, so that the library can begin anew
-  Clock::time_point probe_at, trouble_at, signed_at;
+  Clock::time_point probe_at, outage_at, signed_at;
   bool is_stopping = false;
   std::map<std::thread::id, Error> untaken_failures;
 };
 
-Result<Bytes> DeviceKey::Impl::sign_in(SigningSession& session, const Hash& digest) const {
+Result<Bytes> DeviceKey::Impl::sign_with(SigningSession& session, const Hash& digest) const {
   if (refusal) return std::unexpected(*refusal);
   if (!session) {
     auto opened = reference.suite == Suite::sm ? sdf_signing_session(reference.uri, reference.public_key)
@@ -120,31 +120,32 @@ Result<Bytes> DeviceKey::Impl::sign_in(SigningSession& session, const Hash& dige
   return signature;
 }
 
-Error DeviceKey::Impl::described(const Error& error) const {
+Error DeviceKey::Impl::with_key_name(const Error& error) const {
   const std::string uri = reference.uri_text();
-  return {error.code, fmt::format("the key {} cannot sign: {}", uri.substr(0, uri.find('?')), error.text)};
+  return error.with_text(fmt::format("the key {} cannot sign: {}", uri.substr(0, uri.find('?')), error.text));
 }
 
 void DeviceKey::Impl::start() {
-  if (!watchdog.joinable()) watchdog = start_device_thread([self = shared_from_this()] { self->watch_over(); });
+  if (!watchdog.joinable()) watchdog = start_device_thread([self = shared_from_this()] { self->run_watchdog(); });
 }
 
 void DeviceKey::Impl::enqueue(Request request, Urgency urgency) {
   queues[static_cast<std::size_t>(urgency)].push_back(std::move(request));
   const std::size_t sessions = reference.uri.sessions;
-  if (waiting() > idle() && able() < sessions && able() + stuck() < sessions + kStuckMax) {
+  if (waiting() > idle() && usable() < sessions && usable() + stuck() < sessions + kStuckMax) {
     Worker& worker = workers.emplace_back();
     worker.thread = start_device_thread([self = shared_from_this(), &worker] { self->work(worker); });
   }
   has_work.notify_one();
 }
 
-void DeviceKey::Impl::begin_trouble(const Error& error, Answers& answers) {
-  status.trouble = error, trouble_at = Clock::now();
+void DeviceKey::Impl::begin_outage(const Error& error, Completions& completions) {
+  status.trouble = error;
+  outage_at = Clock::now();
   for (auto& queue : queues)
-    for (Request& request : std::exchange(queue, {})) answers.add(request.done, std::unexpected(error));
+    for (Request& request : std::exchange(queue, {})) completions.add(request.done, std::unexpected(error));
   const std::size_t replaced = stuck() - std::min(stuck(), reference.uri.sessions);
-  probe_at = Clock::now() + kProbeInTrouble * (1 << (replaced / 2));
+  probe_at = Clock::now() + kProbeInOutage * (1 << (replaced / 2));
 }
 
 void DeviceKey::Impl::work(Worker& self) {
@@ -152,7 +153,7 @@ void DeviceKey::Impl::work(Worker& self) {
   std::uint64_t opened_in = 0;
   Lock lock(mutex);
   for (;;) {
-    const auto ends = [&] { return is_stopping || able() > reference.uri.sessions; };
+    const auto ends = [&] { return is_stopping || usable() > reference.uri.sessions; };
     const auto is_outdated = [&] { return session && opened_in != generation; };
     has_work.wait(lock, [&] { return ends() || is_outdated() || waiting() > 0; });
     if (session && (ends() || is_outdated())) {
@@ -160,7 +161,8 @@ void DeviceKey::Impl::work(Worker& self) {
       lock.unlock();
       session = nullptr;
       lock.lock();
-      self.deadline.reset(), self.is_stuck = false;
+      self.deadline.reset();
+      self.is_stuck = false;
     } else if (ends()) {
       break;
     } else {
@@ -177,25 +179,26 @@ void DeviceKey::Impl::serve(Worker& self, SigningSession& session, Lock& lock) {
   auto& queue = queues[queues[0].empty() ? 1 : 0];
   const Hash digest = queue.front().digest;
   const Clock::time_point began = Clock::now();
-  self.done = std::move(queue.front().done), self.deadline = began + reference.uri.timeout;
+  self.done = std::move(queue.front().done);
+  self.deadline = began + reference.uri.timeout;
   queue.pop_front();
   lock.unlock();
   const bool was_open = static_cast<bool>(session);
-  Result<Bytes> result = sign_in(session, digest);
+  Result<Bytes> result = sign_with(session, digest);
   const bool tries_again = !result && was_open;  // a device that was restarted knows no earlier session
-  if (tries_again) result = sign_in(session, digest);
+  if (tries_again) result = sign_with(session, digest);
   lock.lock();
   self.deadline.reset();
   if (std::exchange(self.is_stuck, false)) {  // its caller was told; whether the device is back, a probe finds out
     probe_at = std::min(probe_at, Clock::now());
     return;
   }
-  Answers answers;
+  Completions completions;
   status.failures += (tries_again ? 1 : 0) + (result ? 0 : 1);
   if (result) {
     ++status.signatures;
     status.busy_us += std::chrono::duration_cast<std::chrono::microseconds>(Clock::now() - began).count();
-    if (began > trouble_at) {
+    if (began > outage_at) {
       status.trouble.reset();
       signed_at = Clock::now();
       probe_at = signed_at + reference.uri.probe_interval;
@@ -205,44 +208,45 @@ void DeviceKey::Impl::serve(Worker& self, SigningSession& session, Lock& lock) {
     if (stuck() > 0)
       result.error().text +=
           ". A call is stuck in the vendor's library: if `hanse key check` succeeds, restart this process";
-    result = std::unexpected(described(result.error()));
-    begin_trouble(result.error(), answers);
+    result = std::unexpected(with_key_name(result.error()));
+    begin_outage(result.error(), completions);
     ++generation;
     has_work.notify_all();
   }
-  answers.add(self.done, std::move(result));
-  answers.give(lock);
+  completions.add(self.done, std::move(result));
+  completions.run(lock);
 }
 
-void DeviceKey::Impl::look(Answers& answers) {
+void DeviceKey::Impl::supervise(Completions& completions) {
   const Clock::time_point now = Clock::now();
   const auto timeout_ms = reference.uri.timeout.count();
   for (Worker& worker : workers) {
     if (worker.is_stuck || !worker.deadline || now < *worker.deadline) continue;
-    const Error error = described({Code::timeout, fmt::format("the device has not answered for {} ms", timeout_ms)});
-    worker.is_stuck = true, ++status.failures;
-    answers.add(worker.done, std::unexpected(error));
-    begin_trouble(error, answers);
+    const Error error = with_key_name({Code::timeout, fmt::format("the device has not answered for {} ms", timeout_ms)});
+    worker.is_stuck = true;
+    ++status.failures;
+    completions.add(worker.done, std::unexpected(error));
+    begin_outage(error, completions);
   }
   for (auto& queue : queues)
     for (; !queue.empty() && queue.front().deadline <= now; queue.pop_front(), ++status.failures)
-      answers.add(
+      completions.add(
           queue.front().done,
-          std::unexpected(described({Code::rate_limited, fmt::format("no session was free for {} ms", timeout_ms)})));
+          std::unexpected(with_key_name({Code::rate_limited, fmt::format("no session was free for {} ms", timeout_ms)})));
   for (Worker& worker : workers)
     if (worker.has_ended) worker.thread.join();
   workers.remove_if([](const Worker& worker) { return worker.has_ended; });
   if (!status.trouble && last_failure_at.load() > signed_at)
     probe_at = std::min(probe_at, signed_at + kProbeWhenSuspect);
-  if (now >= probe_at && waiting() == 0 && idle() == able())
+  if (now >= probe_at && waiting() == 0 && idle() == usable())
     enqueue({probe_digest(), nullptr, now + reference.uri.timeout}, Urgency::later);
 }
 
-void DeviceKey::Impl::watch_over() {
-  for (Lock lock(mutex); !is_stopping; changed.wait_for(lock, kLookEvery, [this] { return is_stopping; })) {
-    Answers answers;
-    look(answers);
-    answers.give(lock);
+void DeviceKey::Impl::run_watchdog() {
+  for (Lock lock(mutex); !is_stopping; changed.wait_for(lock, kWatchdogInterval, [this] { return is_stopping; })) {
+    Completions completions;
+    supervise(completions);
+    completions.run(lock);
   }
 }
 
@@ -257,13 +261,14 @@ DeviceKey::~DeviceKey() {
   };
   Lock lock(impl.mutex);
   impl.is_stopping = true;
-  Answers answers;
-  const Error error = impl.described({Code::unreachable, "it is being closed"});
-  impl.begin_trouble(error, answers);
-  for (Worker& worker : impl.workers) answers.add(worker.done, std::unexpected(error));
-  impl.has_work.notify_all(), impl.changed.notify_all();
-  answers.give(lock);
-  impl.changed.wait_for(lock, impl.reference.uri.timeout, [&] { return impl.able() == 0; });
+  Completions completions;
+  const Error error = impl.with_key_name({Code::unreachable, "it is being closed"});
+  impl.begin_outage(error, completions);
+  for (Worker& worker : impl.workers) completions.add(worker.done, std::unexpected(error));
+  impl.has_work.notify_all();
+  impl.changed.notify_all();
+  completions.run(lock);
+  impl.changed.wait_for(lock, impl.reference.uri.timeout, [&] { return impl.usable() == 0; });
   for (Worker& worker : impl.workers) leave(worker.thread, worker.has_ended);
   lock.unlock();
   leave(impl.watchdog, true);
@@ -286,7 +291,7 @@ void DeviceKey::request(const Hash& digest, Urgency urgency, Done done) {
   impl_->start();
   std::optional<Error> error = impl_->status.trouble;
   if (!error && impl_->queues[static_cast<std::size_t>(urgency)].size() >= kWaitingMax)
-    error = impl_->described({Code::rate_limited, fmt::format("{} signatures wait for the device", kWaitingMax)});
+    error = impl_->with_key_name({Code::rate_limited, fmt::format("{} signatures wait for the device", kWaitingMax)});
   if (!error) return impl_->enqueue({digest, std::move(done), Clock::now() + impl_->reference.uri.timeout}, urgency);
   lock.unlock();
   done(std::unexpected(std::move(*error)));
@@ -322,6 +327,7 @@ std::optional<Error> DeviceKey::take_failure() {
 KeyPair key_in_device(DeviceReference reference, std::optional<Error> refusal) {
   KeyPair key{reference.suite, {}, reference.public_key};
   key.device = std::make_shared<DeviceKey>(std::move(reference), std::move(refusal));
+  key.sign_in_device = [](DeviceKey& device, const Hash& digest) { return device.sign_or_zeros(digest); };
   return key;
 }
 

@@ -16,9 +16,9 @@
 #include <thread>
 
 #include "base/text_encoding.hpp"
-#include "keys/pem_file.hpp"
 #include "keys/device/pin_rejections.hpp"
 #include "crypto/suite.hpp"
+#include "os/files.hpp"
 
 namespace hanse {
 namespace {
@@ -89,7 +89,7 @@ Result<void> present_pin(const std::string& device, const std::string& pin_file,
                          const std::function<Result<void>(std::string_view pin)>& log_in) {
   const PinRejections rejections(device, pin_file, record_directories());
   auto text = read_text_file(pin_file);
-  if (!text) return fail(text.error().code, "the file of the PIN: {}", text.error().text);
+  if (!text) return fail(text.error(), "the file of the PIN: {}", text.error().text);
   const std::string_view lines = trimmed(*text), pin = trimmed(lines.substr(0, lines.find('\n')));
   if (pin.empty()) return fail(Code::bad_config, "{} holds no PIN", pin_file);
   const Hash mark = Hasher(Suite::standard)

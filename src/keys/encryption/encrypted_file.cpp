@@ -52,7 +52,8 @@ Result<void> open_chunks(Gcm& gcm, std::uint64_t offset, std::span<std::uint8_t>
       return fail(Code::corrupt, "the chunk at byte {} was changed or cut off: its authentication tag does not hold",
                   offset);
     take(chunk.first(chunk.size() - kTagSize));
-    offset += chunk.size(), stored = stored.subspan(chunk.size());
+    offset += chunk.size();
+    stored = stored.subspan(chunk.size());
   }
   return {};
 }
@@ -78,7 +79,7 @@ Result<FileKey> key_of_file(BytesView first_bytes, const KeyRing& ring) {
 }
 
 Error about_file(std::string_view path, const Error& error) {
-  return {error.code, fmt::format("{} {}{}", path, error.code == Code::corrupt ? "is damaged: " : "", error.text)};
+  return error.with_text(fmt::format("{} {}{}", path, error.code == Code::corrupt ? "is damaged: " : "", error.text));
 }
 
 Encryptor::Encryptor(const Key& key, Layout layout)
@@ -89,7 +90,8 @@ void Encryptor::seal(BytesView plain, Bytes& out) {
   const std::size_t before = out.size();
   if (layout_ == Layout::frames) {
     const auto length = static_cast<std::uint32_t>(plain.size());
-    append_be(out, length), append_be(out, ~length);
+    append_be(out, length);
+    append_be(out, ~length);
   }
   gcm_.seal(nonce_at(offset_), plain, out);
   if (layout_ == Layout::frames) out.push_back(kFrameEnd);
@@ -106,7 +108,10 @@ void Encryptor::add(BytesView plain, Bytes& out) {
       continue;
     }
     append(kept_, piece);
-    if (kept_.size() == most) seal(kept_, out), kept_.clear();
+    if (kept_.size() == most) {
+      seal(kept_, out);
+      kept_.clear();
+    }
   }
 }
 
@@ -151,7 +156,8 @@ Result<BytesView> Decryptor::next_chunks() {
     size += content.size();
   });
   if (!opened) return pass(opened);
-  offset_ += *got, has_ended_ = *got < buffer_.size();
+  offset_ += *got;
+  has_ended_ = *got < buffer_.size();
   return BytesView(buffer_).first(size);
 }
 

@@ -8,8 +8,8 @@
 
 #include "base/config_file.hpp"
 #include "base/hex.hpp"
-#include "keys/pem_file.hpp"
 #include "keys/device/pkcs11_pin.hpp"
+#include "os/files.hpp"
 
 namespace hanse::encryption {
 namespace {
@@ -109,8 +109,10 @@ Result<WrappedKeys> parse_wrapped_keys(std::string_view saved, const std::string
   if (!id || !wrapped || !earlier) return pass(!id ? id : !wrapped ? wrapped : earlier);
   if (id->size() != KeyId::kSize || wrapped->empty())
     return std::unexpected(file->error_at("key", wrapped->empty() ? "wrapped" : "id", "is missing or cut off"));
-  keys.cipher = *cipher, keys.id = KeyId::of(*id);
-  keys.wrapped = std::move(*wrapped), keys.earlier = std::move(*earlier);
+  keys.cipher = *cipher;
+  keys.id = KeyId::of(*id);
+  keys.wrapped = std::move(*wrapped);
+  keys.earlier = std::move(*earlier);
   return keys;
 }
 
@@ -127,14 +129,14 @@ Result<WrappedKeys> wrap_keys(const KeyService& service, const KeyRing& ring) {
   if (ring.size() > kKeyCountMax) return fail(Code::too_large, "a node has at most {} keys in its life", kKeyCountMax);
   const Key& key = ring.front();
   auto wrapped = wrap(service, key.cipher, key.secret);
-  if (!wrapped) return fail(wrapped.error().code, "{} wraps no key: {}", describe(service), wrapped.error().text);
+  if (!wrapped) return fail(wrapped.error(), "{} wraps no key: {}", describe(service), wrapped.error().text);
   WrappedKeys keys{service, key.cipher, key.id(), std::move(*wrapped),
                    ring.size() > 1 ? encrypt(key, encode_keys(std::span(ring).subspan(1))) : Bytes()};
   if (parse_wrapped_keys(to_text(keys), "/") != keys)
     return fail(Code::bad_config, "{} cannot stand in {}: a name has line ends, or blanks around it", describe(service),
                 kKeysFileName);
   if (const auto back = unwrap_keys(keys); !back)
-    return fail(back.error().code, "{} wraps a key and does not unwrap it: {}", describe(service), back.error().text);
+    return fail(back.error(), "{} wraps a key and does not unwrap it: {}", describe(service), back.error().text);
   return keys;
 }
 
@@ -167,7 +169,7 @@ Result<NodeKeys> load_node_keys(const std::string& keys_file) {
   if (!keys->service.pkcs11.empty()) add_pin_record_directory_of(keys_file);
   auto ring = unwrap_keys(*keys);
   if (!ring)
-    return fail(ring.error().code, "{}: {} does not unwrap the node's key {}: {}", keys_file, describe(keys->service),
+    return fail(ring.error(), "{}: {} does not unwrap the node's key {}: {}", keys_file, describe(keys->service),
                 to_hex(keys->id), ring.error().text);
   return NodeKeys{keys_file, std::move(*ring)};
 }

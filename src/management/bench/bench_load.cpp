@@ -182,7 +182,7 @@ void send(Run& run, net::IoLoop& loop, Line& line, Places places) {
       const auto result = sdk::result_of(answers[i]);
       if (result) {
         if (run.plan().answers_are_receipts) run.received(places[i], *result);
-      } else if (run.plan().may_refuse || !result.error().text.starts_with("txpool is full")) {
+      } else if (run.plan().may_refuse || result.error().cause != Cause::web3_pool_full) {
         run.refused(result.error());
       } else {
         loop.after(kBusyPause, [&run, &loop, &line, place = places[i]] {

@@ -44,7 +44,7 @@ Result<bool> has_registered(LocalNetwork& network, const ChannelPeers& peers, co
   for (const LocalNode* peer : peers.members) {
     const auto answer = network.query_peer(*peer, {plan.channel_id, plan.name, {"Init"}, true});
     if (!answer && answer.error().code == Code::unreachable) return pass(answer);
-    if (!answer && !answer.error().text.contains("called as init")) return false;
+    if (!answer && answer.error().cause != Cause::init_rejected) return false;
   }
   return true;
 }

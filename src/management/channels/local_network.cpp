@@ -34,6 +34,12 @@ std::chrono::milliseconds default_timeout(const std::string& path, const Setting
   return kAnswerWithin + std::chrono::milliseconds(2 * settings.chaincode_timeout_ms);
 }
 
+// Fabric's protocol forces this text match: a peer reports these errors with the same status as any chaincode failure.
+Cause chaincode_cause(std::string_view message) {
+  if (message.contains("must call as init first")) return Cause::init_required;
+  return message.contains("called as init") ? Cause::init_rejected : Cause::unspecified;
+}
+
 Code error_code_of(const GrpcStatus& status) {
   if (status.code == GrpcCode::unimplemented) return Code::not_supported;
   const bool has_no_response = status.code == GrpcCode::unavailable || status.code == GrpcCode::deadline_exceeded;
@@ -197,9 +203,10 @@ Result<std::string> LocalNetwork::call(const LocalNode& from, const Target& to, 
       if (answer) return answered.set_value(std::move(*answer));
       const Code code = error_code_of(answer.error());
       const std::string why = describe(answer.error());
+      // Formatting only: the message names the address once.
+      const bool lacks_address = code == Code::unreachable && !why.starts_with(target.address);
       answered.set_value(
-          fail(code, "{}{}", code == Code::unreachable && !why.starts_with(target.address) ? target.address + ": " : "",
-               why));
+          std::unexpected(Error{code, lacks_address ? target.address + ": " + why : why, chaincode_cause(why)}));
     });
   });
   auto future = answered.get_future();
@@ -222,7 +229,8 @@ Result<std::string> LocalNetwork::query_address(const LocalNode& from, const std
   if (!response) return pass(response);
   const auto& [status, message, payload] = response->response;
   if (status < kErrorThreshold) return payload;
-  return fail(status == 404 ? Code::not_found : Code::refused, "{}: {}",
+  const Error error{.code = status == 404 ? Code::not_found : Code::refused, .cause = chaincode_cause(message)};
+  return fail(error, "{}: {}",
               address.empty() ? from.settings.peer->msp_id : address, printable_lines(message));
 }
 

@@ -6,8 +6,8 @@
 #include "codec/json_writer.hpp"
 #include "codec/tars.hpp"
 #include "management/light/upstream_answer.hpp"
-#include "management/proof/proof_file.hpp"
-#include "management/proof/proof_words.hpp"
+#include "node/proof/proof_file.hpp"
+#include "node/proof/proof_words.hpp"
 #include "protocol/ethereum_header.hpp"
 #include "storage/ledger/genesis_block.hpp"
 
@@ -112,9 +112,9 @@ Result<proof::Proof> ProvenChain::ask_proof(Upstream& upstream, std::string_view
     const Epoch known = present_epoch();
     const auto text = upstream.ask(proof_request(subject, block, known));
     if (text) return parse(*text);
-    const auto page_end = block_to_ask_first(text.error());
-    if (!page_end) return pass(text);
-    const auto page_text = upstream.ask(proof_request(kBlockSubject, number_param(*page_end), known));
+    if (text.error().cause != Cause::too_many_epochs) return pass(text);
+    const BlockNumber page_end = text.error().block_number;
+    const auto page_text = upstream.ask(proof_request(kBlockSubject, number_param(page_end), known));
     const auto page = page_text ? parse(*page_text) : pass(page_text);
     if (const auto certified = page ? certify(*page) : pass(page); !certified) return pass(certified);
     if (present_epoch() == known) return fail(Code::bad_encoding, "its page of epochs holds none");
@@ -154,8 +154,8 @@ Result<BlockPtr> ProvenChain::latest() {
       return proof ? certify(*proof) : pass(proof);
     }
     const Error error = error_of(outcome.error());
-    if (says_chain_is_at_genesis(error)) return genesis_block_;
-    if (block_to_ask_first(error)) return ask_block(upstream, kLatest);
+    if (error.cause == Cause::chain_at_genesis) return genesis_block_;
+    if (error.cause == Cause::too_many_epochs) return ask_block(upstream, kLatest);
     return std::unexpected(error);
   };
   const auto asked = upstreams_.ask_all(

@@ -4,9 +4,8 @@
 
 #include <simdjson.h>
 
-#include <charconv>
-
 #include "base/hex.hpp"
+#include "protocol/ports/released_messages.hpp"
 #include "protocol/status.hpp"
 
 namespace hanse::light {
@@ -79,22 +78,9 @@ Result<rpc::Outcome> read_outcome(std::string_view body) {
 }
 
 Error error_of(const rpc::RpcError& refusal) {
-  const std::string& text = refusal.message;
-  const bool is_unknown = text.starts_with("no decided transaction has this hash") || text == "no block has this hash";
-  return {is_unknown ? Code::not_found : Code::refused, text};
-}
-
-bool says_chain_is_at_genesis(const Error& error) {
-  return error.code == Code::refused && error.text.starts_with("block 0 is the genesis");
-}
-
-std::optional<BlockNumber> block_to_ask_first(const Error& error) {
-  constexpr std::string_view kWords = "too many for one answer: ask for block ";
-  const std::size_t at = error.text.find(kWords);
-  if (error.code != Code::refused || at == std::string::npos) return std::nullopt;
-  BlockNumber number = 0;
-  std::from_chars(error.text.data() + at + kWords.size(), error.text.data() + error.text.size(), number);
-  return number > 0 ? std::optional(number) : std::nullopt;
+  Error error = released::error_from_rpc(refusal.code, refusal.message);
+  if (released::is_unknown_hash(refusal.message)) error.code = Code::not_found;
+  return error;
 }
 
 Result<Bytes> read_hex(std::string_view result) {

@@ -11,11 +11,9 @@ namespace hanse::light {
 // The JSON text of the result, or the node's error with a message that is cut short and without its data.
 Result<rpc::Outcome> read_outcome(std::string_view body);
 
-// The node's error as one of ours: not_found where it knows no such transaction or block, else refused. The node tells
-// such cases apart by its words alone, and so do the next two functions.
+// Converts a node's error and sets its cause. The code is not_found if the node knows no such transaction or block, and
+// refused otherwise.
 Error error_of(const rpc::RpcError& refusal);
-bool says_chain_is_at_genesis(const Error& error);
-std::optional<BlockNumber> block_to_ask_first(const Error& error);  // where the epochs are too many for one answer
 
 Result<Bytes> read_hex(std::string_view result);
 Result<std::vector<Hash>> read_transaction_hashes(std::string_view block);

@@ -11,7 +11,9 @@ FUZZ_TARGET(light_answer, .per_byte = 256, .fixed = 1u << 20) {
   const auto outcome = read_outcome(as_text(input));
   if (!outcome) return;
   if (!*outcome) {
-    CHECK(outcome->error().message.size() <= 400 && block_to_ask_first(error_of(outcome->error())).value_or(1) > 0);
+    CHECK(outcome->error().message.size() <= 400);
+    const Error error = error_of(outcome->error());
+    CHECK(error.cause != Cause::too_many_epochs || error.block_number > 0);
     return;
   }
   const std::string& result = **outcome;

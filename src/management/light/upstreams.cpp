@@ -182,7 +182,7 @@ std::vector<Upstream*> Upstreams::in_line() const {
 
 Error Upstreams::reported(Upstream& upstream, const Error& error) {
   upstream.report(error);
-  return {error.code, fmt::format("{}: {}", upstream.name(), printable(error.text))};
+  return error.with_text(fmt::format("{}: {}", upstream.name(), printable(error.text)));
 }
 
 Error Upstreams::summary_of(std::span<const Error> errors) {

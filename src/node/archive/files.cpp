@@ -9,7 +9,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "crypto/encryption/file_stream.hpp"
+#include "keys/encryption/file_stream.hpp"
 
 namespace hanse::node::archive {
 namespace {
@@ -62,7 +62,7 @@ Result<void> read_records(const std::string& path, std::istream& input, std::uin
   for (RecordReader reader(input, size);;) {
     auto record = reader.next();
     const Result<bool> more = record ? visit(*record) : pass(record);
-    if (!more) return fail(more.error().code, "{}: {}", path, more.error().text);
+    if (!more) return fail(more.error(), "{}: {}", path, more.error().text);
     if (!*more || std::holds_alternative<FileEnd>(*record)) return {};
   }
 }

@@ -116,7 +116,7 @@ Result<Moved> restore_archive(ledger::Ledger& ledger, const Origin& origin, cons
   auto last_hash = hash_before_first_whole(*ledger.view());
   if (!last_hash) return pass(last_hash);
   const auto stopped_by = [&](const Error& error) {
-    return fail(error.code, "{}; the node has the blocks from {} on", error.text, moved.first_whole);
+    return fail(error, "{}; the node has the blocks from {} on", error.text, moved.first_whole);
   };
   for (auto file = files->rbegin(); file != files->rend(); ++file) {
     const BlockNumber last = moved.first_whole - 1;

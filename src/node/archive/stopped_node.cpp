@@ -10,6 +10,7 @@
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/open_store.hpp"
+#include "os/files.hpp"
 #include "storage/kv/access_check.hpp"
 
 namespace hanse::node::archive {
@@ -48,7 +49,7 @@ Result<void> remove_index(const GroupFolder& group) {
   fs::remove_all(removed, error);
   if (!error && fs::exists(index, error)) {
     fs::rename(index, removed, error);
-    if (auto synced = sync_folder(parent.string()); !synced) return synced;
+    if (auto synced = sync_path(parent.string()); !synced) return synced;
     if (!error) fs::remove_all(removed, error);
   }
   if (error) return fail(Code::io, "{} cannot be removed: {}", index.string(), error.message());
@@ -89,7 +90,7 @@ Result<Outcome> archive_group(const NodeConfig& config, const std::string& group
       });
   if (!outcome) return outcome;
   if (const auto erased = erase_archived(folder->data_folder, outcome->moved.first_whole); !erased)
-    return fail(erased.error().code,
+    return fail(erased.error(),
                 "the blocks below {} are archived, and their space is not free yet: {}; then run "
                 "this command again",
                 outcome->moved.first_whole, erased.error().text);

@@ -3,6 +3,7 @@
 #include "node/failover/election.hpp"
 
 #include "base/plant.hpp"
+#include "protocol/ports/released_messages.hpp"
 
 namespace hanse::failover {
 namespace {
@@ -38,8 +39,8 @@ Decision decide(const Candidate& candidate, const std::optional<PairRow>& row) {
           fmt::format("{} leads with stores that do not descend from this one of {}", row->primary, group));
   if (!row || row->term < term)
     return wait_because(fmt::format(
-        "etcd has lost its data, was restored, or is asked for another key: it knows term {}, this process term {}",
-        row ? row->term : 0, term));
+        "{}, was restored, or is asked for another key: it knows term {}, this process term {}",
+        released::kEtcdLostData, row ? row->term : 0, term));
   if (candidate.lost_copy != 0 && row->standby == candidate.lost_copy) return claim(candidate, *row, term);
   if (PLANTED(standby_counts_after_restart) && row->standby != 0) return claim(candidate, *row, term);
 

@@ -3,12 +3,12 @@
 #include <ranges>
 
 #include "node/failover/pair_private.hpp"
+#include "protocol/ports/released_messages.hpp"
 
 namespace hanse::failover {
 namespace {
 
 constexpr std::size_t kInboxMax = 100'000;  // a primary gives its standby up long before
-constexpr char kEtcdWentBack[] = "etcd has lost its data or was restored";
 
 class PairEnd final : public site::Endpoint {
  public:
@@ -106,8 +106,10 @@ void Pair::Impl::ask_etcd(std::optional<PairRow> put) {
 
 void Pair::Impl::take(Result<Revision>& answer) {
   is_asking = false;
-  const bool went_back = answer && role == Role::primary && answer->number < known.number;
-  const std::string why = !answer ? "etcd does not answer: " + answer.error().text : went_back ? kEtcdWentBack : "";
+  etcd_went_back = answer && role == Role::primary && answer->number < known.number;
+  std::string why;
+  if (!answer) why = "etcd does not answer: " + answer.error().text;
+  if (etcd_went_back) why = fmt::format("{} or was restored", released::kEtcdLostData);
   if (why != etcd_trouble) why.empty() ? log.info("etcd answers again") : log.warn("{}", why);
   etcd_trouble = why;
   if (freshness == Freshness::asked) freshness = why.empty() ? Freshness::fresh : Freshness::stale;
@@ -139,7 +141,7 @@ void Pair::Impl::publish() {
   if (!etcd_trouble.empty())
     found.push_back(
         {port::ProblemKind::failover, Severity::error, etcd_trouble,
-         etcd_trouble == kEtcdWentBack
+         etcd_went_back
              ? "nobody can take over: stop both processes, and `hanse site promote --votes` this one"
              : "bring etcd back: without it nobody can take over, and a primary that loses its standby stops"});
   if (!is_in_step) {

@@ -79,6 +79,7 @@ struct Pair::Impl {
   Revision known;                        // the newest row that was read
   std::optional<std::int64_t> doubtful;  // the revision at which a put was tried: while it stands, that may still land
   std::string etcd_trouble, trouble;
+  bool etcd_went_back = false;  // etcd's last response had a lower revision than this primary knew.
 
   struct Following {
     std::uint64_t copy = 0, sequence = 0, acknowledged = 0;

@@ -55,7 +55,7 @@ Result<void> Failover::Impl::open_stores(const MemoryShare& memory) {
     auto store = open_store(place, log);
     if (!store && store.error().code != Code::in_use &&
         (is_given_up(place.folder) || store.error().code == Code::corrupt))
-      return fail(store.error().code,
+      return fail(store.error(),
                   "{0}. But if the other process leads, only move {1} and {1}.* away: this one copies them",
                   store.error().text, place.folder);
     if (!store) return pass(store);

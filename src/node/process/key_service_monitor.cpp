@@ -15,7 +15,7 @@ Result<void> check_key_service(const std::string& keys_file) {
   if (!keys) return pass(keys);
   const auto secret = encryption::unwrap(keys->service, keys->cipher, keys->wrapped);
   if (secret) return {};
-  return fail(secret.error().code, "{} does not unwrap its key: {}", encryption::describe(keys->service),
+  return fail(secret.error(), "{} does not unwrap its key: {}", encryption::describe(keys->service),
               secret.error().text);
 }
 

@@ -5,6 +5,7 @@
 #include "codec/tars.hpp"
 #include "node/queries/node_service.hpp"
 #include "node/queries/state_point.hpp"
+#include "protocol/ports/released_messages.hpp"
 #include "storage/ledger/trie_rows.hpp"
 
 namespace hanse::node {
@@ -15,11 +16,9 @@ Result<BlockNumber> prove_transaction(const ledger::LedgerView& view, const Hash
   const auto place = view.place_of(hash);
   if (!place) return pass(place);
   if (!*place && view.first_whole() > 1)
-    return fail(Code::not_found,
-                "no decided transaction has this hash; if this node joined by snapshot, it knows only "
-                "those from block {} on",
-                view.first_whole());
-  if (!*place) return fail(Code::not_found, "no decided transaction has this hash");
+    return fail(Code::not_found, "{}; if this node joined by snapshot, it knows only those from block {} on",
+                released::kUnknownTransaction, view.first_whole());
+  if (!*place) return fail(Code::not_found, "{}", released::kUnknownTransaction);
   const BlockNumber number = (*place)->number;
   const auto header = view.header(number);
   if (!header) return pass(header);
@@ -35,7 +34,7 @@ Result<BlockNumber> prove_transaction(const ledger::LedgerView& view, const Hash
   claim.index = (*place)->index;
   if (claim.index < transactions->size() &&
       (*transactions)[claim.index].hash != hash)  // its first bytes found the place
-    return fail(Code::not_found, "no decided transaction has this hash");
+    return fail(Code::not_found, "{}", released::kUnknownTransaction);
   if (auto proved = ledger::prove_transaction(view.config().suite, *transactions, *receipts, claim); !proved)
     return pass(proved);
   return number;

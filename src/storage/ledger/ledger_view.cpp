@@ -4,6 +4,7 @@
 
 #include "codec/tars.hpp"
 #include "protocol/ethereum_header.hpp"
+#include "protocol/ports/released_messages.hpp"
 #include "storage/ledger/trie_rows.hpp"
 
 namespace hanse::ledger {
@@ -67,7 +68,7 @@ Result<Hash> LedgerView::web3_hash(BlockNumber number) const {
 Result<BlockNumber> LedgerView::number_of(const Hash& header_hash) const {
   const auto value = snapshot_->get(key_of(Tag::block_number, header_hash));
   if (!value) return pass(value);
-  if (!*value || (*value)->size() != 8) return fail(Code::not_found, "no block has this hash");
+  if (!*value || (*value)->size() != 8) return fail(Code::not_found, "{}", released::kUnknownBlock);
   return read_be<BlockNumber>((*value)->data());
 }
 

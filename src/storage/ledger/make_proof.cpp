@@ -4,6 +4,7 @@
 
 #include "codec/tars.hpp"
 #include "protocol/bloom.hpp"
+#include "protocol/ports/released_messages.hpp"
 #include "storage/commitment/list_trie.hpp"
 #include "storage/ledger/state_history.hpp"
 #include "storage/ledger/trie_rows.hpp"
@@ -43,7 +44,8 @@ Result<void> prove(const commitment::Trie& tries, const state::StateReader& stat
 
 Result<proof::SignedHeader> signed_header(const LedgerView& view, BlockNumber number) {
   if (number == 0)
-    return fail(Code::not_supported, "block 0 is the genesis, which nobody signs: there are proofs from block 1 on");
+    return fail(Code::not_supported, "{}, which nobody signs: there are proofs from block 1 on",
+                released::kChainAtGenesis);
   const auto header = view.header(number);
   if (!header) return pass(header);
   auto certificate = view.certificate(number);
@@ -65,9 +67,8 @@ Result<std::vector<proof::EpochEnd>> epoch_ends(const LedgerView& view, Epoch fi
     bytes += row.size() + header->header.size() + header->signatures.size() * 150;
     if (bytes > kEpochBytesMax)
       return fail(Code::too_large,
-                  "the changes of members are too many for one answer: ask for block {} first, which "
-                  "is of epoch {}, and then from that epoch on",
-                  last, reached);
+                  "the changes of members are {}{} first, which is of epoch {}, and then from that epoch on",
+                  released::kTooManyEpochs, last, reached);
     ends.push_back({std::move(*header), to_bytes(row)});
     reached = config->epoch;
     return {};

@@ -328,7 +328,7 @@ void Link::close_now(const Error& cause) {
   }
   ErrorCode ignored;
   socket_->tcp.close(ignored);   // pending operations return with an error and let go of this
-  if (auto callback = std::exchange(callback_, nullptr)) callback(fail(why.code, "{}: {}", remote_, why.text));
+  if (auto callback = std::exchange(callback_, nullptr)) callback(fail(why, "{}: {}", remote_, why.text));
   if (const auto on_closed = std::exchange(handler_, {}).on_closed) on_closed(why);
 }
 

@@ -2,12 +2,14 @@
 // Copyright the Hanse authors
 #include "access/net/tls/tls.hpp"
 
+#include <openssl/sslerr.h>
+
 #include <algorithm>
 #include <filesystem>
 
 #include "access/net/tls/tls_session.hpp"
 #include "base/check.hpp"
-#include "crypto/pem_file.hpp"
+#include "keys/pem_file.hpp"
 
 namespace hanse::net {
 namespace {
@@ -21,17 +23,26 @@ Hash hash_of_certificate(const X509* certificate) {
   return hash;
 }
 
-Error describe(const std::string& reason) {
-  if (reason.find("did not return a certificate") != std::string::npos)
-    return {Code::bad_certificate, "the peer shows no certificate"};
-  if (reason.find("no certificates returned") != std::string::npos)
-    return {Code::bad_certificate, "the peer does not show the two certificates of TLCP"};
-  if (reason.find("alert protocol version") != std::string::npos)
-    return {Code::bad_certificate, "the peer does not take our protocol: compare `protocols` and the certificates"};
-  if (reason.find("alert") != std::string::npos &&
-      (reason.find("certificate") != std::string::npos || reason.find("unknown ca") != std::string::npos))
-    return {Code::bad_certificate, fmt::format("the peer refuses our certificate: {}", reason)};
-  return {Code::bad_frame, fmt::format("TLS: {}", reason)};
+Error describe(int reason_code, const std::string& reason) {
+  switch (reason_code) {
+    case SSL_R_PEER_DID_NOT_RETURN_A_CERTIFICATE:
+      return {Code::bad_certificate, "the peer shows no certificate"};
+    case SSL_R_NO_CERTIFICATES_RETURNED:
+      return {Code::bad_certificate, "the peer does not show the two certificates of TLCP"};
+    case SSL_R_TLSV1_ALERT_PROTOCOL_VERSION:
+      return {Code::bad_certificate, "the peer does not take our protocol: compare `protocols` and the certificates"};
+    case SSL_R_SSLV3_ALERT_NO_CERTIFICATE:
+    case SSL_R_SSLV3_ALERT_BAD_CERTIFICATE:
+    case SSL_R_SSLV3_ALERT_UNSUPPORTED_CERTIFICATE:
+    case SSL_R_SSLV3_ALERT_CERTIFICATE_REVOKED:
+    case SSL_R_SSLV3_ALERT_CERTIFICATE_EXPIRED:
+    case SSL_R_SSLV3_ALERT_CERTIFICATE_UNKNOWN:
+    case SSL_R_TLSV1_ALERT_UNKNOWN_CA:
+    case SSL_R_TLSV13_ALERT_CERTIFICATE_REQUIRED:
+      return {Code::bad_certificate, fmt::format("the peer refuses our certificate: {}", reason)};
+    default:
+      return {Code::bad_frame, fmt::format("TLS: {}", reason)};
+  }
 }
 
 // Of what we show in that protocol.
@@ -215,8 +226,9 @@ Result<void> TlsEngine::begin_by_hello() {
 Error TlsEngine::failure(bool is_closed) {
   if (is_closed) return {Code::unreachable, "the peer closed the session"};
   broken_ = true;
+  const int reason_code = session_->reason_code();
   const std::string reason = session_->take_reason();
-  return pipe_.certificate_problem ? *pipe_.certificate_problem : describe(reason);
+  return pipe_.certificate_problem ? *pipe_.certificate_problem : describe(reason_code, reason);
 }
 
 Result<bool> TlsEngine::handshake() {

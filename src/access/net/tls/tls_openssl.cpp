@@ -72,6 +72,10 @@ class OpensslSession final : public TlsSession {
     ERR_clear_error();
     return status_of(SSL_read_ex(ssl_.get(), plaintext.data(), plaintext.size(), &count));
   }
+  int reason_code() const override {
+    const unsigned long error = ERR_peek_last_error();
+    return ERR_GET_LIB(error) == ERR_LIB_SSL ? ERR_GET_REASON(error) : 0;
+  }
   std::string take_reason() override { return take_openssl_reason(); }
   bool write(BytesView plaintext) override {
     std::size_t count = 0;

@@ -17,6 +17,8 @@ class TlsSession {
   virtual ~TlsSession() = default;
   virtual Status handshake() = 0;
   virtual Status read(std::span<std::uint8_t> plaintext, std::size_t& count) = 0;
+  // Returns the SSL_R_ code of the last failure, or 0. Both libraries use OpenSSL's numbers. take_reason() clears it.
+  virtual int reason_code() const = 0;
   virtual std::string take_reason() = 0;        // of the failure just before
   virtual bool write(BytesView plaintext) = 0;  // false: the session is lost
   virtual bool renew_key() = 0;                 // false: the protocol cannot

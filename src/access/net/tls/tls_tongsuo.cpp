@@ -39,6 +39,7 @@ class TongsuoSession final : public TlsSession {
   Status read(std::span<std::uint8_t> plaintext, std::size_t& count) override {
     return static_cast<Status>(hanse_sm_read(session_.get(), plaintext.data(), plaintext.size(), &count));
   }
+  int reason_code() const override { return hanse_sm_reason_code(); }
   std::string take_reason() override { return hanse_sm_take_reason(); }
   bool write(BytesView plaintext) override {
     return hanse_sm_write(session_.get(), plaintext.data(), plaintext.size()) == 1;

@@ -5,6 +5,7 @@
 #include "access/rpc/fisco/errors.hpp"
 #include "access/rpc/fisco/handlers.hpp"
 #include "access/rpc/web3/handlers.hpp"
+#include "protocol/ports/released_messages.hpp"
 
 namespace hanse::rpc::fisco {
 namespace {
@@ -15,7 +16,7 @@ const Group* named_group(const Groups& groups, Params& params, Reply& reply) {
   if (!params.ok()) return reply(params.refusal()), nullptr;
   const Group* group = groups.find(group_id);
   if (group) reply = counted(group->traffic, params.bytes(), std::move(reply));
-  else reply(refuse(kGroupNotExist, fmt::format("group {} does not exist on this node", group_id.substr(0, 100))));
+  else reply(refuse(kGroupNotExist, fmt::format("group {} {}", group_id.substr(0, 100), released::kUnknownGroup)));
   return group;
 }
 

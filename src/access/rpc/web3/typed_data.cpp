@@ -4,11 +4,11 @@
 
 #include <simdjson.h>
 
-#include <charconv>
 #include <map>
 #include <set>
 
 #include "base/hex.hpp"
+#include "base/parse_int.hpp"
 #include "base/uint256.hpp"
 #include "crypto/suite.hpp"
 
@@ -28,9 +28,7 @@ std::string_view without_arrays(std::string_view type) { return type.substr(0, t
 
 std::optional<unsigned> number_after(std::string_view prefix, std::string_view type) {
   if (!type.starts_with(prefix)) return std::nullopt;
-  unsigned number = 0;
-  const auto [end, error] = std::from_chars(type.data() + prefix.size(), type.data() + type.size(), number);
-  return error == std::errc() && end == type.data() + type.size() ? std::optional(number) : std::nullopt;
+  return parse_int<unsigned>(type.substr(prefix.size()));
 }
 
 U256 negative(U256 value) {
@@ -76,7 +74,7 @@ class Types {
       if (absent && !members_.contains(member.type))
         return fail(Code::bad_request, "{}.{} is missing", type.substr(0, 40), member.name.substr(0, 40));
       const auto word = absent ? Result<Hash>() : word_of(member.type, field, depth + 1);
-      if (!word) return fail(word.error().code, "{}: {}", member.name.substr(0, 40), word.error().text);
+      if (!word) return fail(word.error(), "{}: {}", member.name.substr(0, 40), word.error().text);
       append(words, *word);
     }
     return keccak256(words);
@@ -165,7 +163,7 @@ class Types {
     if (value.get(text) != simdjson::SUCCESS) digits = simdjson::minify(value), text = digits;
     const bool is_negative = text.starts_with('-');
     if (is_negative) text.remove_prefix(1);
-    const auto size = text.starts_with("0x") ? U256::from_quantity(text) : U256::from_decimal(text);
+    const auto size = U256::from_text(text);
     if (!size) return fail(Code::bad_request, "{}", size.error().text);
     U256 above;  // the first number that does not fit
     if (const unsigned top = bits - is_signed; top < 256) above.limbs[top / 64] = 1ull << top % 64;

@@ -33,7 +33,7 @@ Result<void> make_each(Changes changes, Changed kind, const Make& make) {
     const Result<void> made = make(changes[i]);
     if (made) continue;
     if (changes.size() == 1) return made;
-    return fail(made.error().code, "change {}: {}", i + 1, made.error().text);
+    return fail(made.error(), "change {}: {}", i + 1, made.error().text);
   }
   return {};
 }

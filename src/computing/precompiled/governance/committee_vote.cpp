@@ -93,7 +93,7 @@ Result<void> count(Call& call, std::uint64_t id, CommitteeProposal& proposal, co
   if (const auto stored = store(call, id, proposal); !stored) return stored;
   if (*status != ProposalStatus::passed) return {};
   const auto code = make_changes(call, proposal.changes());
-  if (!code) return fail(code.error().code, "it would pass, but cannot be carried out: {}", code.error().text);
+  if (!code) return fail(code.error(), "it would pass, but cannot be carried out: {}", code.error().text);
   return call.log(kCommitteeManager, "execResult(int256)", abi::encode({abi::signed_number(*code)}));
 }
 

@@ -14,7 +14,7 @@
 #include "management/admin/process/node_process.hpp"
 #include "management/admin/site/site_journal.hpp"
 #include "management/admin/site/site_standby.hpp"
-#include "protocol/released_messages.hpp"
+#include "protocol/ports/released_messages.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -10,7 +10,7 @@
 #include "management/admin/site/site_journal.hpp"
 #include "management/admin/site/site_standby.hpp"
 #include "node/folder/promotion.hpp"
-#include "protocol/released_messages.hpp"
+#include "protocol/ports/released_messages.hpp"
 
 namespace hanse::admin {
 namespace {

@@ -15,13 +15,13 @@
 
 #include "base/config_file.hpp"
 #include "base/hex.hpp"
-#include "crypto/pem_file.hpp"
 #include "node/folder/closed_group.hpp"
 #include "node/folder/recovery/copy_request.hpp"
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/open_store.hpp"
 #include "node/folder/pending_operation.hpp"
 #include "node/folder/store_directory.hpp"
+#include "os/files.hpp"
 #include "storage/kv/verify_store.hpp"
 
 namespace hanse::node {
@@ -105,7 +105,7 @@ Result<BackedUpGroup> back_up(const NodeConfig& config, const GroupFolder& group
     if (const auto copied = copy_keys_file(keys_file_in(config.folder), to.parent_path().parent_path()); !copied)
       return pass(copied);
   if (const auto whole = kv::verify_rocksdb((to / "data").string()); !whole)
-    return fail(whole.error().code, "no backup was made, as the copy of {} is not whole: {}", group.data_folder,
+    return fail(whole.error(), "no backup was made, as the copy of {} is not whole: {}", group.data_folder,
                 whole.error().text);
   const auto own = identity_of(group, (to / "genesis").string());
   if (!own) return pass(own);

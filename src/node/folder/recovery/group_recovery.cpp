@@ -21,7 +21,7 @@ struct InspectedMember {
 using InspectedMembers = std::vector<InspectedMember>;
 
 std::unexpected<Error> error_at(const NodeConfig& node, const Error& error) {
-  return fail(error.code, "{}: {}", node.name, error.text);
+  return fail(error, "{}: {}", node.name, error.text);
 }
 
 // All statements must name the same view, so a second round asks for the highest.

@@ -5,6 +5,8 @@
 namespace hanse::kv {
 namespace {
 
+// RocksDB forces the text matches in this file: its Status has no code or subcode for these cases.
+
 // What RocksDB says of a lock that this process or another one holds; the path may hold any words.
 bool is_held_lock(const std::string& text) {
   const auto says = [&](std::string_view words) { return text.starts_with(fmt::format("IO error: {}", words)); };

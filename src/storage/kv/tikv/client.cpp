@@ -101,7 +101,7 @@ Result<Client> Client::make(const TikvCluster& cluster, std::string prefix, std:
 }
 
 std::unexpected<Error> Client::named(const Error& error) const {
-  return fail(error.code, "TiKV at {}: {}", endpoints_, error.text);
+  return std::unexpected(Error{error.code, fmt::format("TiKV at {}: {}", endpoints_, error.text), Cause::tikv_failure});
 }
 
 Result<void> Client::put(std::span<const RawRow> rows) const {

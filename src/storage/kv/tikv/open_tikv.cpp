@@ -19,7 +19,7 @@ struct Recovered {
 };
 
 std::unexpected<Error> of_journal(const Error& error) {
-  return fail(error.code, "the journal of the store on TiKV: {}", error.text);
+  return fail(error, "the journal of the store on TiKV: {}", error.text);
 }
 
 Result<Recovered> begin_store(const Snapshot& journal) {

@@ -53,7 +53,8 @@ Result<void> TikvStore::append(const WriteBatch& batch) {
     else if (key.size() <= kKeyBytesMax) append_change(encoded, {key, value});
   });
   if (key_size_max > kKeyBytesMax)
-    return fail(Code::too_large, "a key of {} bytes: a store on TiKV takes {} at most", key_size_max, kKeyBytesMax);
+    return fail(Error{.code = Code::too_large, .cause = Cause::tikv_failure},
+                "a key of {} bytes: a store on TiKV takes {} at most", key_size_max, kKeyBytesMax);
 
   const std::lock_guard lock(write_mutex_);
   if (encoded.empty()) return journal_->write(local, false);
@@ -81,7 +82,8 @@ Result<void> TikvStore::check_room() const {
   if (bytes == 0 || bytes < overlay_bytes_max_) return {};
   const std::lock_guard lock(shared_->mutex);
   return fail(
-      Code::io, "{} KiB of writes wait for TiKV, and no more are taken until it has some: {}", bytes >> 10,
+      Error{.code = Code::io, .cause = Cause::tikv_failure},
+      "{} KiB of writes wait for TiKV, and no more are taken until it has some: {}", bytes >> 10,
       shared_->failure ? shared_->failure->text : "it is slower than they come, or the standby does not answer");
 }
 
@@ -101,7 +103,7 @@ std::optional<Error> TikvStore::broken() const {
 
 std::unexpected<Error> TikvStore::break_with(const Error& error) const {
   const std::lock_guard lock(shared_->mutex);
-  if (!shared_->broken) shared_->broken = error;
+  if (!shared_->broken) shared_->broken = Error{error.code, error.text, Cause::tikv_failure};
   shared_->changed.notify_all();
   return std::unexpected(*shared_->broken);
 }
