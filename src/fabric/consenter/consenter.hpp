@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// One orderer's part in one channel: a GroupCore, with envelopes in the place of transactions. It holds the bodies,
-// signs and checks votes, cuts blocks and writes them. It has no thread, clock or socket, so the simulator runs it as
-// it is. Routes never call back before they return.
+// One orderer's part in one channel: a GroupCore that orders envelopes instead of transactions. The consenter keeps the
+// envelopes, signs and verifies votes, cuts blocks and writes them.
+//
+// It has no thread, clock or socket, so the simulator runs it unchanged. The owner makes all calls from one thread, and
+// a route must not call back into the consenter before it returns.
 #pragma once
 #include <deque>
 #include <unordered_map>
@@ -10,14 +12,14 @@
 #include "base/log.hpp"
 #include "fabric/consenter/ordered_blocks.hpp"
 #include "fabric/consenter/votes.hpp"
-#include "node/group/held_sends.hpp"
+#include "node/group/core_host.hpp"
 #include "scheduling/group/group_core.hpp"
 
 namespace hanse::fabric {
 
 struct OrdererKeys {
-  Signer identity;  // signs blocks, and votes under PBFT
-  Signer tls;       // signs votes under Raft, whose configuration names no other key
+  Signer identity;  // Signs blocks, and votes under PBFT.
+  Signer tls;  // Signs votes under Raft, whose configuration names no other key.
   const Signer& voter(const ChannelConfig& config) const {
     return config.consensus == ConsensusKind::raft ? tls : identity;
   }
@@ -26,36 +28,44 @@ struct OrdererKeys {
   }
 };
 
-// How far the store had been written when a sync was asked for.
+// The last write and the last block that a requested sync must make durable.
 struct SyncPoint {
   std::uint64_t ticket = 0;
   BlockNumber number = 0;
 };
 
 struct ConsenterRoutes {
-  std::function<void(const std::optional<NodeId>& to, BytesView message)> send;  // none: to all; it may be lost
-  std::function<void(SyncPoint)> sync;                                           // then on_synced()
-  std::function<void()> decided;                                                 // there is one more block
+  // Sends the message to one consenter, or to all if `to` is unset. It may lose the message.
+  std::function<void(const std::optional<NodeId>& to, BytesView message)> send;
+  // Starts a sync of the store. The owner calls on_synced() with the same point when the sync has finished.
+  std::function<void(SyncPoint)> sync;
+  // Reports that one more block has been decided.
+  std::function<void()> decided;
 };
 
-class Consenter {
+class Consenter final : private node::CoreHost {
  public:
   using Reply = std::move_only_function<void(Result<void>)>;
   struct Submission {
     std::string envelope;
-    Reply reply;  // it waits in the pool, or was ordered not long ago. Errors: pool_full, unreachable
+    // Succeeds if the envelope is in the pool or was ordered recently. Errors: pool_full, unreachable.
+    Reply reply;
   };
 
-  // The store has begun (OrderedBlocks), and outlives the consenter, as do the keys and the cache.
+  // Restores a consenter from a store that OrderedBlocks::begin() has initialised. The store, the keys and the cache
+  // must outlive it. Errors: io, corrupt, bad_key.
   static Result<std::unique_ptr<Consenter>> open(kv::KvStore& store, const OrdererKeys& keys, SignatureCache& cache,
                                                  group::GroupLimits limits, ConsenterRoutes routes, Log log);
 
   void start();
-  void stop();  // in good order; the store is synced afterwards
+  // Lets the core write its last records. The owner must sync the store afterwards.
+  void stop();
   void on_tick(TimeMs now_ms, TimeMs overshoot_ms = 0);
   void on_peer(const NodeId& peer, bool is_connected);
-  void on_message(const NodeId& from, BytesView bytes);  // the link has proved the sender
+  // Handles a message, or drops it if it is malformed. The caller must have authenticated `from`.
+  void on_message(const NodeId& from, BytesView bytes);
   void on_synced(const SyncPoint& point);
+  // Offers the envelopes to the pool, and calls each reply exactly once before it returns.
   void submit(std::vector<Submission> submissions);
 
   const ConfigPtr& config() const { return config_; }
@@ -66,64 +76,59 @@ class Consenter {
     return blocks_.opened_block(number, [this](const Proposal& proposal) { return envelopes_of(proposal); });
   }
   group::GroupStatus status() const { return core_->status(); }
-  // Once the store has refused a write nothing more happens: a new consenter must begin from what is durable.
+  // Returns the error of a failed write. The consenter does nothing after one, and the owner must open a new one.
   const std::optional<Error>& failure() const { return failure_; }
 
  private:
   struct Cut : CutBlock {
     EnvelopeList envelopes;
-    ConfigPtr config;  // that it was cut under
-  };
-  struct Outgoing {
-    std::optional<NodeId> to;
-    Bytes bytes;
-    std::optional<group::VoteReceived> own;
+    ConfigPtr config;  // The configuration under which the block was cut.
   };
 
   Consenter(kv::KvStore& store, const OrdererKeys& keys, SignatureCache& cache, ConsenterRoutes routes, Log log)
-      : blocks_(store), keys_(keys), cache_(cache), routes_(std::move(routes)), log_(std::move(log)) {}
+      : CoreHost(log), blocks_(store), keys_(keys), cache_(cache), routes_(std::move(routes)), log_(std::move(log)) {}
 
   // consenter.cpp: what comes in
-  Result<void> restore();  // makes the core from the store
+  Result<void> restore();  // Creates the core from the store.
   void step(group::Event event);
   void run();
-  void take(const NodeId& from, SignedVote vote);
-  void take(const NodeId& from, const group::Bodies& bodies);
-  void take(const NodeId& from, group::BlockReply reply);
-  void take(const NodeId& from, const group::BodyRequest& request);
+  void handle(const NodeId& from, SignedVote vote);
+  void handle(const NodeId& from, const group::Bodies& bodies);
+  void handle(const NodeId& from, group::BlockReply reply);
+  void handle(const NodeId& from, const group::BodyRequest& request);
+  void handle_peer_message(const NodeId& from, group::PeerMessage peer);
   void admit(group::TransactionsAdmitted event, std::vector<std::string> envelopes);
   std::uint32_t id_of(const NodeId& consenter) const;
 
   // introductions.cpp: whether a new store may vote
-  void introduce(const NodeId& to, bool is_question);
-  void take(const NodeId& from, const Introduction& introduction);
-  void note_in_new_store(const Certificate& certificate);
+  void introduce(const NodeId& to, bool is_request);
+  void handle(const NodeId& from, const Introduction& introduction);
+  void update_store_rank(const Certificate& certificate);
   void vote_if_confirmed(const group::Tick& tick);
   void save_stores();
 
-  // carry_out.cpp: what the core asks for
-  void carry_out(group::Effects& effects);
-  void on(group::SendVote& effect);
-  void on(group::SendPeer& effect);
-  void on(const group::Gossip& effect) { send_bodies(std::nullopt, effect.hashes, false); }
-  void on(const group::ServeBlocks& effect);
-  void on(const group::Persist& effect);
-  void on(const group::Verify& effect);
-  void on(const group::Execute& effect);
-  void on(const group::Discard& effect);
-  void on(group::Append& effect);
-  void on(const group::DropBodies& effect);
-  void on(const group::Verdict& effect);
-  void on(const group::Accepted& effect);
-  void on(const group::Decided&) { routes_.decided(); }
-  void on(const group::Halt& effect) { log_.error("halted, a person is needed: {}", effect.reason); }
-  void on(const group::Note& effect) { log_.info("{}", effect.text); }
-  void send(Outgoing outgoing, std::uint64_t after_ticket);
-  void leave(Outgoing outgoing);
-  void send_bodies(const std::optional<NodeId>& to, std::span<const Hash> hashes, bool were_asked_for);
+  // carry_out.cpp: the effects of the core (node/group/core_host.hpp).
+  void sign_and_send(group::SendVote& vote, Ticket after) override;
+  Bytes serialize_vote(const ordering::Message& message, const Bytes& signature) const override;
+  void transmit(Outgoing outgoing) override { routes_.send(outgoing.to, *outgoing.bytes); }
+  void queue_own_vote(group::VoteReceived vote) override { events_.emplace_back(std::move(vote)); }
+  void write_record(group::Persist& effect, Ticket ticket) override;
+  void write_block(group::Append& effect, Ticket ticket) override;
+  void on(group::SendPeer& effect) override;
+  void on(group::Verify& effect) override;
+  void on(const group::Gossip& effect) override { send_bodies(std::nullopt, effect.hashes, false); }
+  void on(const group::ServeBlocks& effect) override;
+  void on(const group::Execute& effect) override;
+  void on(const group::Discard& effect) override;
+  void on(const group::DropBodies& effect) override;
+  void on(const group::Verdict& effect) override;
+  void on(const group::Accepted& effect) override;
+  void on(const group::Decided&) override { routes_.decided(); }
+  bool has_failed() const override { return failure_.has_value(); }
+  void send_bodies(const std::optional<NodeId>& to, std::span<const Hash> hashes, bool is_response);
   std::optional<EnvelopeList> envelopes_of(const Proposal& proposal) const;
   Hash hash_of(const Proposal& proposal) const;
-  void ask_for_sync();
+  void request_sync();
 
   OrderedBlocks blocks_;
   const OrdererKeys& keys_;
@@ -139,24 +144,22 @@ class Consenter {
   BlockSeal head_;
   std::deque<group::Event> events_;
 
-  std::unordered_map<Hash, EnvelopeBytes> bodies_;  // of the pool, and of the last few blocks
+  std::unordered_map<Hash, EnvelopeBytes> bodies_;  // The envelopes of the pool and of the last few blocks.
   std::deque<Bytes> last_payloads_;
-  std::map<ProposalKey, EnvelopeList> listed_;  // of restored proposals and fetched blocks
-  std::map<NodeId, unsigned> asked_for_blocks_;
-  std::map<Hash, Proposal> lacking_bodies_;
+  std::map<ProposalKey, EnvelopeList> proposal_envelopes_;  // Kept for restored proposals and fetched blocks.
+  std::map<NodeId, unsigned> open_block_requests_;
+  std::map<Hash, Proposal> waiting_for_bodies_;
   std::map<Hash, Cut> cuts_;
-  std::map<Hash, BlockSeal> seals_;  // by their hash
-  std::set<Hash> newcomers_;         // bodies that the pool has not accepted yet
+  std::map<Hash, BlockSeal> seals_;  // The key is the seal's hash.
+  std::set<Hash> unaccepted_;  // The envelopes that the pool has not accepted yet.
   std::multimap<Hash, Reply> replies_;
 
   StoreId store_id_ = 0;
   KnownStores stores_;
-  std::optional<Witnesses> witnesses_;  // while the store is unconfirmed and has no record
+  std::optional<Witnesses> witnesses_;  // Set while the store is unconfirmed and has no record.
   TimeMs now_ms_ = 0, introduced_ms_ = 0;
 
-  node::HeldSends<Outgoing> held_;
-  std::uint64_t promise_ticket_ = 0;
-  SyncPoint asked_;
+  SyncPoint requested_sync_;
   std::optional<Error> failure_;
 };
 

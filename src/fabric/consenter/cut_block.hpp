@@ -1,29 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// How a channel's envelopes pass through the core that orders a group's transactions, and what block comes of a
-// proposal. The core knows an envelope by its hash and a weight, its share of a block's preferred bytes; a
-// configuration weighs a whole block, and so stands alone.
+// Adapts a channel to the core that orders a group's transactions, and derives a block from a proposal. The core knows
+// an envelope by its hash and a weight, which is its share of a block's preferred size. A configuration envelope has
+// the weight of a whole block, so it is proposed alone.
 #pragma once
 #include "fabric/config/channel_config.hpp"
 #include "protocol/scheduling.hpp"
 
 namespace hanse::fabric {
 
-inline constexpr std::size_t kEnvelopeBytesMax = 16u << 20;  // whatever the channel allows
+inline constexpr std::size_t kEnvelopeBytesMax = 16u << 20;  // Applies even if the channel allows more.
 
 using EnvelopeBytes = std::shared_ptr<const std::string>;  // shared by the pool's bodies and the proposals that list it
 
 GroupConfig group_config_of(const ChannelConfig& config, const Hash& genesis);
 TxSummary summary_of(std::string_view envelope, const ChannelConfig& config);
 
-// What the consenters agree on, and sign.
+// The fields of a block that the consenters agree on and sign.
 struct BlockSeal {
   std::uint64_t number = 0;
   Hash previous_hash, data_hash;
   std::uint64_t last_config = 0;
 
-  BlockHeader header() const;  // block 0 has no previous hash
-  Hash hash() const;           // the core's hash of a header
+  BlockHeader header() const;  // Returns Fabric's header. That of block 0 has no previous hash.
+  Hash hash() const;  // Returns the hash by which the core knows the header.
   static void fields(auto& self, auto&& field) {
     field(1, self.number), field(2, self.previous_hash), field(3, self.data_hash), field(4, self.last_config);
   }
@@ -31,18 +31,19 @@ struct BlockSeal {
 
 struct CutBlock {
   BlockSeal seal;
-  std::vector<std::uint32_t> left_out;  // places in the proposal
-  std::vector<std::uint32_t> deferred;  // those of them that wait for another block
-  ConfigPtr next_config;                // null: it stays
+  std::vector<std::uint32_t> left_out;  // The indexes of the proposal's envelopes that are not in the block.
+  std::vector<std::uint32_t> deferred;  // The subset of `left_out` that waits for a later block.
+  ConfigPtr next_config;  // Null unless the block changes the configuration.
 };
 
-// An envelope is left out if its writer may not write, or if it is a configuration that does not follow from the
-// present one: both may have changed while it waited. Under Raft the signature that one consenter checked is believed.
-// One above the absolute size is left out too. What a leader proposes beyond the preferred bytes, and a configuration
-// that it does not propose alone, is deferred: it cannot make a large block, nor get rid of an envelope that way.
+// Returns the block for a proposal. An envelope is left out if it exceeds the absolute size limit, if its creator may
+// not write, or if it is a configuration that does not follow from the current one; the configuration may have changed
+// while it waited. Under Raft, signatures are not verified again. Envelopes beyond the preferred size, and a
+// configuration that is not proposed alone, are deferred, so a leader can neither oversize a block nor discard them.
 CutBlock cut_block(const ChannelConfig& config, const BlockSeal& parent, std::span<const EnvelopeBytes> envelopes,
                    SignatureCache& cache);
 
-const char* writers_of(const ChannelConfig& config);  // the policy
+// Returns the name of the policy that an envelope's creator must satisfy.
+const char* writers_of(const ChannelConfig& config);
 
 }  // namespace hanse::fabric

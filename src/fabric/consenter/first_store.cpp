@@ -25,34 +25,34 @@ bool is_dispensable(const ChannelConfig& config, const NodeId& consenter) {
   return is_consenter(config, consenter) && quorum_weight(config.consensus, count) < count;
 }
 
-bool Witnesses::answered(const NodeId& from, const Introduction& answer, TimeMs now_ms) {
-  if (answer.your_first_store == 0) return false;
-  Answer& kept = answers_.try_emplace(from, Answer{true, answer.height, now_ms}).first->second;
-  kept.height = std::min(kept.height, answer.height);
-  return answer.your_first_store != store_ && std::exchange(kept.confirms, false);
+bool Witnesses::record_response(const NodeId& from, const Introduction& response, TimeMs now_ms) {
+  if (response.your_first_store == 0) return false;
+  Response& kept = responses_.try_emplace(from, Response{true, response.height, now_ms}).first->second;
+  kept.height = std::min(kept.height, response.height);
+  return response.your_first_store != store_ && std::exchange(kept.confirms, false);
 }
 
 // A crash may take the last blocks from a consenter that has named them.
 bool Witnesses::is_awaited(const NodeId& consenter, std::uint64_t height) const {
-  const auto found = answers_.find(consenter);
-  return consenter != self_ && (found == answers_.end() || found->second.height > height);
+  const auto found = responses_.find(consenter);
+  return consenter != self_ && (found == responses_.end() || found->second.height > height);
 }
 
-bool Witnesses::let_it_vote(const ChannelConfig& config, std::uint64_t height, bool was_dispensable,
+bool Witnesses::may_vote(const ChannelConfig& config, std::uint64_t height, bool was_dispensable,
                             TimeMs now_ms) const {
   if (!is_consenter(config, self_)) return false;
-  std::size_t level = 0, confirming = 0, objecting = 0;
+  std::size_t caught_up = 0, confirming = 0, objecting = 0;
   TimeMs last_ms = 0;
-  for (const auto& [consenter, answer] : answers_) {
+  for (const auto& [consenter, response] : responses_) {
     if (!is_consenter(config, consenter)) continue;
-    level += answer.height <= height;
-    confirming += answer.height <= height && answer.confirms;
-    objecting += !answer.confirms;
-    last_ms = std::max(last_ms, answer.at_ms);
+    caught_up += response.height <= height;
+    confirming += response.height <= height && response.confirms;
+    objecting += !response.confirms;
+    last_ms = std::max(last_ms, response.at_ms);
   }
   const std::size_t count = config.consenters.size(), quorum = quorum_weight(config.consensus, count);
   // As in a group: where every quorum has always needed a member, its silence would be the end.
-  if (quorum == count && !was_dispensable) return level + 1 == count;
+  if (quorum == count && !was_dispensable) return caught_up + 1 == count;
   if (confirming + 1 < quorum) return false;
   if (config.consensus != ConsensusKind::raft) return true;
   if (objecting > 0) return false;

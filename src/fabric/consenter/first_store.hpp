@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Whether a new store is the first one of its consenter. The store cannot tell a late join from a lost disk, and
-// neither can clocks. The other consenters can: each keeps the id of the first store that it met of each other one.
+// Decides whether a new store is its consenter's first. Neither the store nor a clock can tell a late join from a lost
+// disk. The other consenters can, because each keeps the id of the first store that it saw of every other consenter.
 //
-// A consenter with a new store is silent like a sealer that lost its log (docs/CONSENSUS.md, "A lost disk"). It votes
-// as soon as others that make a quorum with it name this store as its first, and it has their blocks. Two such sets
-// share 2Q - n - 1 >= f consenters under PBFT, and a lost disk is one of the f faults, so an honest one would name the
-// earlier store. A consenter that is not confirmed takes the core's way back from a lost log.
+// A consenter with a new store does not vote, like a sealer that lost its log (docs/CONSENSUS.md, "A lost disk"). It
+// starts to vote when consenters that form a quorum with it name this store as its first, and it has their blocks. Two
+// such sets share 2Q - n - 1 >= f consenters under PBFT, and a lost disk is one of the f faults, so an honest consenter
+// would name the earlier store. A consenter that is not confirmed uses the core's recovery from a lost log.
 #pragma once
 #include <map>
 
@@ -15,59 +15,64 @@
 
 namespace hanse::fabric {
 
-using StoreId = TimeMs;  // when the store began
+using StoreId = TimeMs;  // The time at which the store was created.
 
-// Sent when a link comes up, as a question by a consenter that is not confirmed, and as the answer to that.
+// Sent when a link comes up, as a request by an unconfirmed consenter, and as the response to that request.
 struct Introduction {
   StoreId own_store = 0;
-  StoreId your_first_store = 0;  // durable at the sender; 0: it has met none
+  StoreId your_first_store = 0;  // Durable at the sender, or 0 if it has seen no store of the receiver.
   std::uint64_t height = 0;
-  bool is_question = false;
+  bool is_request = false;
   static void fields(auto& self, auto&& field) {
-    field(1, self.own_store), field(2, self.your_first_store), field(3, self.height), field(4, self.is_question);
+    field(1, self.own_store), field(2, self.your_first_store), field(3, self.height), field(4, self.is_request);
   }
 };
 
 enum class StoreRank : std::uint8_t {
-  unwitnessed,  // it began without other consenters, so the core compares its date with the blocks'
+  unwitnessed,  // Created without other consenters, so the core compares its age with that of the blocks.
   unconfirmed,
   first,
-  later,  // it has a block that an earlier store signed
+  later,  // Contains a block that the consenter signed with an earlier store.
 };
 
-// What a store keeps of itself and of the others.
+// What a store records about itself and about the stores of the other consenters.
 struct KnownStores {
   StoreRank own_rank = StoreRank::unwitnessed;
-  bool was_dispensable = false;  // while unconfirmed: for one of its blocks the others were a quorum without it
+  // Set while the store is unconfirmed, if is_dispensable() was true for one of its blocks.
+  bool was_dispensable = false;
   std::vector<std::pair<NodeId, StoreId>> first_stores;
 
-  StoreId first_of(const NodeId& consenter) const;  // 0: it has met none
+  // Returns the first store that was seen of the consenter, or 0.
+  StoreId first_of(const NodeId& consenter) const;
   static void fields(auto& self, auto&& field) {
     field(1, self.own_rank), field(2, self.was_dispensable), field(3, self.first_stores);
   }
 };
 
+// Returns true if this is a consenter without which the others still form a quorum.
 bool is_dispensable(const ChannelConfig& config, const NodeId& consenter);
 
-// The answers that an unconfirmed consenter has got since it started.
+// The responses that an unconfirmed consenter has received since it started.
 class Witnesses {
  public:
   Witnesses(const NodeId& self, StoreId store) : self_(self), store_(store) {}
 
-  // Returns true when this is the first time that the sender names another store.
-  bool answered(const NodeId& from, const Introduction& answer, TimeMs now_ms);
+  // Records the response. Returns true the first time that its sender names another store.
+  bool record_response(const NodeId& from, const Introduction& response, TimeMs now_ms);
+  // Returns true if that other consenter has not responded, or has reported more blocks than `height`.
   bool is_awaited(const NodeId& consenter, std::uint64_t height) const;
-  bool let_it_vote(const ChannelConfig& config, std::uint64_t height, bool was_dispensable, TimeMs now_ms) const;
+  // Returns true if the responses so far allow this consenter to vote.
+  bool may_vote(const ChannelConfig& config, std::uint64_t height, bool was_dispensable, TimeMs now_ms) const;
 
  private:
-  struct Answer {
+  struct Response {
     bool confirms = true;
     std::uint64_t height = 0;  // the lowest that it has named
     TimeMs at_ms = 0;
   };
   NodeId self_;
   StoreId store_;
-  std::map<NodeId, Answer> answers_;
+  std::map<NodeId, Response> responses_;
 };
 
 }  // namespace hanse::fabric

@@ -19,8 +19,8 @@ std::vector<unsigned> sufficient_sets(unsigned count, unsigned self) {
     if ((set >> self & 1) != 0) continue;
     Witnesses witnesses(config.consenters[self].vote_key, kStore);
     for (unsigned i = 0; i < count; ++i)
-      if ((set >> i & 1) != 0) witnesses.answered(config.consenters[i].vote_key, {1, kStore, 1}, 0);
-    if (witnesses.let_it_vote(config, 1, false, 60'000)) sets.push_back(set);
+      if ((set >> i & 1) != 0) witnesses.record_response(config.consenters[i].vote_key, {1, kStore, 1}, 0);
+    if (witnesses.may_vote(config, 1, false, 60'000)) sets.push_back(set);
   }
   return sets;
 }

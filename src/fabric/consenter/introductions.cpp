@@ -10,43 +10,46 @@ constexpr TimeMs kIntroduceAgainMs = 100;
 
 }  // namespace
 
-void Consenter::introduce(const NodeId& to, bool is_question) {
-  send({to, encode_message(Introduction{store_id_, stores_.first_of(to), height(), is_question})}, held_.last_ticket());
+void Consenter::introduce(const NodeId& to, bool is_request) {
+  send(to, encode_message(Introduction{store_id_, stores_.first_of(to), height(), is_request}));
 }
 
-// The ticket holds back all that is sent from here on.
 void Consenter::save_stores() {
   if (const auto written = blocks_.save(stores_); !written) failure_ = written.error();
-  promise_ticket_ = held_.next_ticket();
+  add_write_barrier();
 }
 
-void Consenter::take(const NodeId& from, const Introduction& introduction) {
+void Consenter::handle(const NodeId& from, const Introduction& introduction) {
   if (failure_ || introduction.own_store == 0) return;
   if (stores_.first_of(from) == 0) {
     stores_.first_stores.emplace_back(from, introduction.own_store);
     save_stores();
   }
-  if (introduction.is_question) introduce(from, false);
-  if (witnesses_ && witnesses_->answered(from, introduction, now_ms_))
+  if (introduction.is_request) introduce(from, false);
+  const bool is_new_objection = witnesses_ && witnesses_->record_response(from, introduction, now_ms_);
+  if (is_new_objection)
     log_.warn("consenter {} knew an earlier store of this orderer, whose votes are lost", id_of(from));
   run();
 }
 
 // Before the block is written, so that no restart finds the one without the other.
-void Consenter::note_in_new_store(const Certificate& certificate) {
+void Consenter::update_store_rank(const Certificate& certificate) {
   if (!witnesses_) return;
   const auto is_own = [this](const IndexedSignature& one) { return config_->consenters[one.node].vote_key == self_; };
   const bool has_signed = std::ranges::any_of(certificate.signatures, is_own);
   if (!is_dispensable(*config_, self_) || (stores_.was_dispensable && !has_signed)) return;
   stores_.was_dispensable = true;
-  if (has_signed) stores_.own_rank = StoreRank::later, witnesses_.reset();
+  if (has_signed) {
+    stores_.own_rank = StoreRank::later;
+    witnesses_.reset();
+  }
   save_stores();
 }
 
 // The silent core has recorded nothing. Another one takes its place, with its peers and its envelopes.
 void Consenter::vote_if_confirmed(const group::Tick& tick) {
   if (!witnesses_ || failure_) return;
-  if (!witnesses_->let_it_vote(*config_, height(), stores_.was_dispensable, now_ms_)) {
+  if (!witnesses_->may_vote(*config_, height(), stores_.was_dispensable, now_ms_)) {
     if (now_ms_ - introduced_ms_ < kIntroduceAgainMs) return;
     introduced_ms_ = now_ms_;
     for (const ConsenterEntry& one : config_->consenters)
@@ -61,7 +64,10 @@ void Consenter::vote_if_confirmed(const group::Tick& tick) {
   stores_.own_rank = StoreRank::first;
   save_stores();
   if (failure_) return;
-  if (const auto restored = restore(); !restored) return void(failure_ = restored.error());
+  if (const auto restored = restore(); !restored) {
+    failure_ = restored.error();
+    return;
+  }
   log_.info("votes from block {} on", height());
   start();
   step(tick);

@@ -182,14 +182,14 @@ Result<std::string> OrderedBlocks::block(std::uint64_t number) const {
 }
 
 Result<Block> OrderedBlocks::opened_block(
-    std::uint64_t number, const std::function<std::optional<EnvelopeList>(const Proposal&)>& at_hand) const {
+    std::uint64_t number, const std::function<std::optional<EnvelopeList>(const Proposal&)>& find_cached) const {
   if (number == 0) {
     const auto genesis = block(0);
     return genesis ? decode<Block>(*genesis) : pass(genesis);
   }
   auto stored = ordered(static_cast<BlockNumber>(number));
   if (!stored) return pass(stored);
-  const auto known = at_hand ? at_hand(stored->proposal) : std::nullopt;
+  const auto known = find_cached ? find_cached(stored->proposal) : std::nullopt;
   auto listed = known ? std::vector<std::string>() : envelopes(key_of(stored->proposal));
   if (!listed) return pass(listed);
   if (known)

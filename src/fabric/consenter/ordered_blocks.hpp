@@ -2,7 +2,8 @@
 // Copyright the Hanse authors
 // An orderer's store for one channel: decided blocks, and the records of its core (docs/FABRIC.md, "On the disk"). The
 // envelopes of a proposal are written once, when it is first voted for, and become the block's if it is decided.
-// One thread; any other may sync the store. Errors: io, corrupt.
+//
+// One thread makes all calls, and any other may sync the store. Errors: io, corrupt.
 #pragma once
 #include <functional>
 #include <set>
@@ -22,21 +23,22 @@ struct OrderedBlock {
   std::string signatures;
   std::vector<std::uint32_t> deferred;
 
-  std::vector<Hash> settled() const;  // the envelopes of its proposal that are not deferred
+  // Returns the hashes of the proposal's envelopes that were not deferred.
+  std::vector<Hash> settled() const;
   static void fields(auto& self, auto&& field) {
     field(1, self.proposal), field(2, self.certificate), field(3, self.seal), field(4, self.left_out),
         field(5, self.signatures), field(6, self.deferred);
   }
 };
 
-using ProposalKey = std::pair<BlockNumber, Hash>;  // with the hash of its payload
+using ProposalKey = std::pair<BlockNumber, Hash>;  // A proposal's number and payload hash.
 using EnvelopeList = std::vector<EnvelopeBytes>;
 
 inline ProposalKey key_of(const Proposal& proposal) { return {proposal.head.number, proposal.head.payload_hash}; }
 
 class OrderedBlocks {
  public:
-  // What a consenter begins with.
+  // The state from which a consenter starts.
   struct Loaded {
     group::Restored restored;
     ConfigPtr config;
@@ -48,20 +50,25 @@ class OrderedBlocks {
     KnownStores stores;
   };
 
+  // Initialises an empty store with the genesis block. has_begun() tells whether that has been done.
   static Result<void> begin(kv::KvStore& store, const Block& genesis, TimeMs now_ms);
   static Result<bool> has_begun(const kv::KvStore& store);
 
   explicit OrderedBlocks(kv::KvStore& store) : store_(store) {}
-  Result<Loaded> load();  // first
+  // Reads the store. Call it before the functions below.
+  Result<Loaded> load();
 
+  // These three write without a sync.
   Result<void> save(const KnownStores& stores);
   Result<void> add_record(const group::Persist& persist, const BlockSeal& seal, const EnvelopeList& envelopes);
   Result<void> add_block(const OrderedBlock& block, const EnvelopeList& envelopes);
 
-  Result<std::string> block(std::uint64_t number) const;  // a Block
-  // `at_hand`, if given, may know the envelopes of its proposal, which then are not read.
+  // Returns the block as an encoded Fabric Block.
+  Result<std::string> block(std::uint64_t number) const;
+  // Returns the decoded block. The envelopes are read from the store unless `find_cached` returns them.
   Result<Block> opened_block(std::uint64_t number,
-                             const std::function<std::optional<EnvelopeList>(const Proposal&)>& at_hand = {}) const;
+                             const std::function<std::optional<EnvelopeList>(const Proposal&)>& find_cached = {}) const;
+  // Returns the block in the form that a consenter fetches to catch up.
   Result<CertifiedBlock> certified(BlockNumber number) const;
 
  private:
@@ -72,7 +79,7 @@ class OrderedBlocks {
 
   kv::KvStore& store_;
   ledger::ConsensusLog log_;
-  std::set<ProposalKey> undecided_;  // whose envelopes are written
+  std::set<ProposalKey> undecided_;  // The undecided proposals whose envelopes have been written.
 };
 
 }  // namespace hanse::fabric

@@ -27,12 +27,13 @@ Result<ConsenterMessage> decode_message(BytesView bytes);  // Errors: bad_encodi
 
 Bytes sign_vote(const Signer& signer, const Hash& digest);
 Bytes sign_commit(const Signer& signer, std::uint32_t consenter_id, const Hash& digest, const BlockSeal& seal);
+// Returns the check that verifies a signature of either of the two functions above.
 SignatureCheck vote_check(const NodeId& signer, std::uint32_t consenter_id, const Hash& digest, BytesView signature);
 
-// Under PBFT: whether each Commit in the message, also in its certificates, is signed with the seal that it votes for.
-bool has_its_seals(const ConsenterMessage& message);
+// Returns true if each Commit in a PBFT message, certificates included, carries the seal that it votes for.
+bool has_commit_seals(const ConsenterMessage& message);
 
-// The first slot of a block's metadata.
+// Both return the first entry of a block's metadata: a quorum's signatures under PBFT, one orderer's under Raft.
 std::string signatures_by_quorum(const BlockSeal& seal, const Hash& commit_digest, const Certificate& certificate,
                                  const ChannelConfig& config);
 std::string signature_by(const Signer& orderer, const BlockSeal& seal);

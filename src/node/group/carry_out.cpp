@@ -25,46 +25,42 @@ std::shared_ptr<const GroupConfig> config_after(const ExecutedProposal& parent) 
 
 }  // namespace
 
-void GroupHost::Impl::carry_out() {
+void GroupHost::Impl::flush_effects() {
   group::Effects asked;
   asked.swap(effects);
-  for (group::Effect& effect : asked) std::visit([this](auto& one) { on(one); }, effect);
+  carry_out(asked);
   asked.clear();
   if (effects.empty()) effects.swap(asked);            // keeps its memory
 }
 
-void GroupHost::Impl::on(group::SendVote& effect) {
-  const std::uint64_t ticket = effect.needs_promise_alone ? promise_ticket : held.last_ticket();
+void GroupHost::Impl::sign_and_send(group::SendVote& vote, Ticket after) {
   std::optional<Hash> digest;
-  if (ordering::is_signed(effect.message)) digest = ordering::digest_of(name, effect.message);
-  if (!device_votes) return send_vote(std::move(effect), digest ? sign(config.key, *digest) : Bytes(), ticket);
-  device_votes->add({std::move(effect), ticket, {}}, digest);
+  if (ordering::is_signed(vote.message)) digest = ordering::digest_of(name, vote.message);
+  if (!device_votes) return send_vote(self, std::move(vote), digest ? sign(config.key, *digest) : Bytes(), after);
+  device_votes->add({std::move(vote), after, {}}, digest);
   send_signed_votes();
 }
 
 void GroupHost::Impl::take(VoteSigned& answer) {
-  device_votes->take(std::move(answer));
+  device_votes->add_signature(std::move(answer));
   send_signed_votes();
 }
 
 void GroupHost::Impl::send_signed_votes() {
-  while (auto vote = device_votes->next())
-    send_vote(std::move(vote->effect), std::move(vote->signature), vote->after_ticket);
+  while (auto vote = device_votes->pop_ready())
+    send_vote(self, std::move(vote->effect), std::move(vote->signature), vote->after_ticket);
 }
 
-void GroupHost::Impl::send_vote(group::SendVote effect, Bytes signature, std::uint64_t after_ticket) {
-  auto bytes = std::make_shared<const Bytes>(encode_vote(effect.message, signature));
-  Outgoing outgoing{effect.to, std::move(bytes), {}, true};
-  if (!effect.to) outgoing.own = group::VoteReceived{self, std::move(effect.message), std::move(signature)};
-  send(std::move(outgoing), after_ticket);
+Bytes GroupHost::Impl::serialize_vote(const ordering::Message& message, const Bytes& signature) const {
+  return encode_vote(message, signature);
 }
 
 void GroupHost::Impl::on(group::SendPeer& effect) {
   if (auto* request = std::get_if<group::BodyRequest>(&effect.message); request && effect.to)
     return ask_for_missing(*effect.to, std::move(*request));
   if (auto* status = std::get_if<group::SyncStatus>(&effect.message); status && device_votes)
-    status->silent |= device_votes->is_in_trouble();
-  send({effect.to, std::make_shared<const Bytes>(encode_peer(effect.message)), {}, false});
+    status->silent |= device_votes->is_device_failing();
+  send(effect.to, encode_peer(effect.message));
 }
 
 // Under load most bodies that a proposal waits for are here and wait to be checked: a second copy would only add to that.
@@ -81,30 +77,28 @@ void GroupHost::Impl::ask_for_still_missing() {
   for (auto& [from, request] : std::exchange(to_ask, {})) {
     request.hashes = core->still_missing(request.hashes);
     std::erase_if(request.hashes, [&](const Hash& hash) { return !asked.insert(hash).second; });
-    if (!request.hashes.empty()) send({from, std::make_shared<const Bytes>(encode_peer(std::move(request))), {}, false});
+    if (!request.hashes.empty()) send(from, encode_peer(std::move(request)));
   }
 }
 
-void GroupHost::Impl::send(Outgoing outgoing) { send(std::move(outgoing), held.last_ticket()); }
-void GroupHost::Impl::send(Outgoing outgoing, std::uint64_t after_ticket) {
-  if (!held.send(std::move(outgoing), after_ticket, [this](Outgoing one) { leave(std::move(one)); })) metrics.dropped_messages.add();
+void GroupHost::Impl::queue_own_vote(group::VoteReceived vote) {
+  own_votes.push_back(std::move(vote));
+  metrics.votes_sent.add();
 }
 
-void GroupHost::Impl::leave(Outgoing outgoing) {
-  if (outgoing.own) own_votes.push_back(std::move(*outgoing.own)), metrics.votes_sent.add();
+void GroupHost::Impl::transmit(Outgoing outgoing) {
   if (outgoing.to) peers.send(*outgoing.to, std::move(outgoing.bytes));
-  else if (outgoing.to_sealers) peers.send_to_sealers(std::move(outgoing.bytes));
+  else if (outgoing.is_vote) peers.send_to_sealers(std::move(outgoing.bytes));
   else peers.broadcast(std::move(outgoing.bytes));
 }
 
 // Bodies need not wait for the disk: they promise nothing.
-void GroupHost::Impl::on(group::Gossip& effect) { peers.gossip(effect); }
-void GroupHost::Impl::on(group::ServeBlocks& effect) { peers.serve_blocks(effect); }
+void GroupHost::Impl::on(const group::Gossip& effect) { peers.gossip(effect); }
+void GroupHost::Impl::on(const group::ServeBlocks& effect) { peers.serve_blocks(effect); }
 
 // The payload is written apart from the record, once for all records and the block that may come of it.
-void GroupHost::Impl::on(group::Persist& effect) {
-  WriteRecord job{.ticket = held.next_ticket()};
-  if (ordering::is_promise(effect.record)) promise_ticket = job.ticket;
+void GroupHost::Impl::write_record(group::Persist& effect, Ticket ticket) {
+  WriteRecord job{.ticket = ticket};
   if (Proposal* proposal = ordering::proposal_in(effect.record)) {
     job.proposal = Proposal{proposal->head, std::exchange(proposal->payload, {})};
     const auto ran = executed.find(proposal_hash(name.suite, name.chain_id, name.group_id, proposal->head));
@@ -129,7 +123,7 @@ void GroupHost::Impl::on(group::Verify& effect) {
   });
 }
 
-void GroupHost::Impl::on(group::Execute& effect) { execute(effect.proposal); }
+void GroupHost::Impl::on(const group::Execute& effect) { execute(effect.proposal); }
 
 void GroupHost::Impl::execute(const Proposal& proposal) {
   const Hash hash = proposal_hash(name.suite, name.chain_id, name.group_id, proposal.head);
@@ -190,7 +184,7 @@ void GroupHost::Impl::ask_for_block(BlockNumber number, std::span<const Hash> tr
   }
   const NodeId& asked =
       have_it.empty() ? heads[asked_for.count % heads.size()].node : have_it[asked_for.count % have_it.size()];
-  send({asked, std::make_shared<const Bytes>(encode_peer(std::move(question))), {}, false});
+  send(asked, encode_peer(std::move(question)));
 }
 
 void GroupHost::Impl::execute_those_that_waited() {
@@ -199,7 +193,7 @@ void GroupHost::Impl::execute_those_that_waited() {
   for (const Proposal& proposal : waited) execute(proposal);
 }
 
-void GroupHost::Impl::on(group::Discard& effect) {
+void GroupHost::Impl::on(const group::Discard& effect) {
   if (const auto at = executing.find(effect.proposal); at != executing.end()) {
     *at->second = true;
     executing.erase(at);
@@ -210,17 +204,16 @@ void GroupHost::Impl::on(group::Discard& effect) {
   });
 }
 
-void GroupHost::Impl::on(group::Append& effect) {
+void GroupHost::Impl::write_block(group::Append& effect, Ticket ticket) {
   const auto found = executed.find(effect.certificate.proposal);
   CHECK(found != executed.end() && found->second->block.header_hash == effect.certificate.header);
   appending[effect.certificate.number] = found->second;
-  const std::uint64_t ticket = effect.barrier ? held.next_ticket() : 0;
   writer->write(WriteBlock{ticket, found->second, std::move(effect.certificate)});
 }
 
-void GroupHost::Impl::on(group::DropBodies& effect) { bodies.drop(effect.hashes); }
+void GroupHost::Impl::on(const group::DropBodies& effect) { bodies.drop(effect.hashes); }
 
-void GroupHost::Impl::on(group::Verdict& effect) {
+void GroupHost::Impl::on(const group::Verdict& effect) {
   metrics.refused_transactions.add();
   const Error error{effect.code, std::string(refusal_sentence(effect.code))};
   waiters.refused(effect.hash, error);
@@ -230,17 +223,14 @@ void GroupHost::Impl::on(group::Verdict& effect) {
   if (const Body body = bodies.find(effect.hash); body && body->hash != effect.hash) waiters.refused(body->hash, error);
 }
 
-void GroupHost::Impl::on(group::Accepted& effect) {
+void GroupHost::Impl::on(const group::Accepted& effect) {
   if (effect.from_client) waiters.accepted(effect.hashes);
-  if (subscribers.pool_is_followed()) give(subscribers.took(bodies.find_all(effect.hashes)));
+  if (subscribers.pool_is_followed()) post_replies(subscribers.took(bodies.find_all(effect.hashes)));
 }
 
-void GroupHost::Impl::on(group::Decided& effect) {
+void GroupHost::Impl::on(const group::Decided& effect) {
   log.debug("decided block {} with {} transactions, header {}", effect.number, effect.hashes.size(),
             to_hex(effect.header).substr(0, 16));
 }
-
-void GroupHost::Impl::on(group::Halt& effect) { log.error("halted, a person is needed: {}", effect.reason); }
-void GroupHost::Impl::on(group::Note& effect) { log.info("{}", effect.text); }
 
 }  // namespace hanse::node

@@ -16,7 +16,10 @@ DeviceVotes::DeviceVotes(const KeyPair& key, DeviceRequests& requests, Registry&
       dropped_(registry.counter("hanse_key_device_dropped_votes_total", "Votes that did not leave for it.", labels)) {}
 
 void DeviceVotes::add(Vote vote, const std::optional<Hash>& digest) {
-  if (waiting_.size() >= kWaitingMax || is_in_trouble()) return dropped_.add();
+  if (waiting_.size() >= kWaitingMax || is_device_failing()) {
+    dropped_.add();
+    return;
+  }
   const std::uint64_t serial = first_serial_ + waiting_.size();
   waiting_.push_back({std::move(vote), digest ? Stage::signing : Stage::ready});
   if (!digest) return;
@@ -25,17 +28,18 @@ void DeviceVotes::add(Vote vote, const std::optional<Hash>& digest) {
   });
 }
 
-void DeviceVotes::take(VoteSigned answer) {
+void DeviceVotes::add_signature(VoteSigned answer) {
   Waiting& one = waiting_.at(answer.serial - first_serial_);
   one.stage = answer.signature ? Stage::ready : Stage::dropped;
   if (answer.signature) one.vote.signature = std::move(*answer.signature);
 }
 
-std::optional<DeviceVotes::Vote> DeviceVotes::next() {
+std::optional<DeviceVotes::Vote> DeviceVotes::pop_ready() {
   while (!waiting_.empty() && waiting_.front().stage != Stage::signing) {
     Waiting first = std::move(waiting_.front());
-    waiting_.pop_front(), ++first_serial_;
-    if (first.stage == Stage::ready && !is_in_trouble()) return std::move(first.vote);
+    waiting_.pop_front();
+    ++first_serial_;
+    if (first.stage == Stage::ready && !is_device_failing()) return std::move(first.vote);
     dropped_.add();
   }
   return std::nullopt;

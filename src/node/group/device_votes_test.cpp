@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "crypto/test_device.hpp"
+#include "keys/device/test_device.hpp"
 
 namespace hanse::node {
 namespace {
@@ -17,7 +17,7 @@ struct VotesAtADevice {
   }
   std::string released() {
     std::string text;
-    while (const auto vote = votes.next()) text += fmt::format("{}{} ", vote->after_ticket, as_text(vote->signature));
+    while (const auto vote = votes.pop_ready()) text += fmt::format("{}{} ", vote->after_ticket, as_text(vote->signature));
     return text;
   }
 
@@ -32,12 +32,15 @@ TEST(DeviceVotes, LeaveInTheirOrderWithTheirTicketsAndNeverUnsigned) {
   VotesAtADevice at;
   at.add(1, false);
   EXPECT_EQ(at.released(), "1 ");
-  at.add(2, true), at.add(3, false), at.add(4, true), at.add(5, true);
-  at.votes.take({4, to_bytes("e")});
+  at.add(2, true);
+  at.add(3, false);
+  at.add(4, true);
+  at.add(5, true);
+  at.votes.add_signature({4, to_bytes("e")});
   EXPECT_EQ(at.released(), "");
-  at.votes.take({1, to_bytes("b")});
+  at.votes.add_signature({1, to_bytes("b")});
   EXPECT_EQ(at.released(), "2b 3 ");
-  at.votes.take({3, std::nullopt});
+  at.votes.add_signature({3, std::nullopt});
   EXPECT_EQ(at.released(), "5e ");
 }
 
@@ -45,7 +48,8 @@ TEST(DeviceVotes, AreAllDroppedWhileTheDeviceIsInTrouble) {
   VotesAtADevice at;
   at.device.set_mode("gone");
   ASSERT_FALSE(at.key.device->probe());
-  at.add(1, false), at.add(2, true);
+  at.add(1, false);
+  at.add(2, true);
   EXPECT_EQ(at.released(), "");
   at.votes.publish_metrics();
   EXPECT_TRUE(at.registry.render().contains("hanse_key_device_dropped_votes_total 2"));

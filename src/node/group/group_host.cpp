@@ -38,7 +38,8 @@ bool confirms_rest(const group::PeerMessage& message, const group::GroupStatus& 
 
 GroupHost::Impl::Impl(GroupHostConfig given, std::unique_ptr<ledger::Ledger> opened, Runtime& runtime,
                       Registry& registry, const Log& log)
-    : config(std::move(given)),
+    : CoreHost(log.with("group", given.genesis.config.group_id)),
+      config(std::move(given)),
       name{config.genesis.config.suite, config.genesis.config.chain_id, config.genesis.config.group_id},
       self(config.key.public_key),
       runtime(runtime),
@@ -75,7 +76,7 @@ void GroupHost::Impl::start(Network given) {
       WriterCallbacks{
           [this](std::span<const ExecutedPtr> blocks) { published(blocks); },
           [this](std::uint64_t ticket, BlockNumber appended) { inbox.push_answer(Durable{ticket, appended}); },
-          [this](const std::string& reason) { monitor.set_write_error(reason); }},
+          [this](const std::optional<Error>& error) { monitor.set_write_error(error); }},
       log);
   execution = std::make_unique<Execution>(
       runtime, [this](ExecutedPtr one) { inbox.push_answer(std::move(one)); }, log, config.executors);
@@ -117,7 +118,7 @@ void GroupHost::Impl::stop() {
   inbox.stop();
   if (writer) {  // the first time, if it ever ran
     core->stop(effects);
-    carry_out();
+    flush_effects();
   }
   admission.reset();
   execution.reset();
@@ -132,7 +133,7 @@ milliseconds GroupHost::Impl::turn() {
   bool stepped = tick_if_due();
   if (!std::exchange(core_started, true)) {
     core->start(effects);
-    carry_out();
+    flush_effects();
     stepped = true;
   }
   peer_bytes = 0;  // before: what comes in between counts once more
@@ -166,7 +167,7 @@ bool GroupHost::Impl::tick_if_due() {
     monitor.tick(now, core_status);
     if (device_votes) device_votes->publish_metrics();
     waiters.expire(runtime.steady_ms());
-    give(subscribers.expire(runtime.steady_ms()));
+    post_replies(subscribers.expire(runtime.steady_ms()));
     execute_those_that_waited();
     headers.exchange();
     index_logs();
@@ -176,7 +177,7 @@ bool GroupHost::Impl::tick_if_due() {
 
 void GroupHost::Impl::step(const group::Event& event) {
   core->step(event, effects);
-  carry_out();
+  flush_effects();
 }
 
 void GroupHost::Impl::take(group::Event& event) {
@@ -187,13 +188,12 @@ void GroupHost::Impl::take(group::Event& event) {
 }
 
 void GroupHost::Impl::take(Durable& durable) {
-  if (durable.ticket != 0)
-    held.durable_up_to(durable.ticket, [this](Outgoing outgoing) { leave(std::move(outgoing)); });
+  if (durable.ticket != 0) on_durable(durable.ticket);
   while (!appending.empty() && appending.begin()->first <= durable.appended) {
     const ExecutedPtr block = std::move(appending.begin()->second);
     const BlockNumber number = appending.begin()->first;
     appending.erase(appending.begin());
-    let_go_of_bodies(*block);
+    release_bodies(*block);
     std::erase_if(executed, [number](const auto& one) { return one.second->proposal.head.number <= number; });
     step(group::Appended{number});
     // Also when a step behind the others; far behind, nobody waits for it.
@@ -374,23 +374,23 @@ Result<void> GroupHost::append(const ExecutedPtr& block) {
   batch.put(ledger::key_of(ledger::Tag::header_signatures, number), tars::encode(own));
   if (const auto written = impl_->ledger->write(batch, true); !written) return written;
   impl_->ledger->publish();
-  impl_->let_go_of_bodies(*block);
+  impl_->release_bodies(*block);
   impl_->metrics.block_number.set(static_cast<double>(number));
   impl_->published({&block, 1});
   return {};
 }
 
 void GroupHost::tell_subscribers(std::span<const Body> taken_by_the_pool) {
-  if (impl_->subscribers.pool_is_followed()) impl_->give(impl_->subscribers.took(taken_by_the_pool));
+  if (impl_->subscribers.pool_is_followed()) impl_->post_replies(impl_->subscribers.took(taken_by_the_pool));
 }
 
 TimeMs GroupHost::expire_subscribers() {
-  impl_->give(impl_->subscribers.expire(impl_->runtime.steady_ms()));
+  impl_->post_replies(impl_->subscribers.expire(impl_->runtime.steady_ms()));
   return impl_->subscribers.next_expiry_ms();
 }
 
 GroupHost::Status GroupHost::status() const {
-  std::string disk_trouble = impl_->monitor.disk_trouble();
+  std::string disk_trouble = impl_->monitor.store_error().value_or(Error()).text;
   const std::lock_guard lock(impl_->status_mutex);
   return {impl_->core_status, std::move(disk_trouble)};
 }

@@ -10,12 +10,12 @@
 #include <mutex>
 #include <unordered_map>
 
+#include "node/group/core_host.hpp"
 #include "node/group/device_votes.hpp"
 #include "node/group/group_host.hpp"
 #include "node/group/health/group_metrics.hpp"
 #include "node/group/header_exchange.hpp"
 #include "node/group/health/health_monitor.hpp"
-#include "node/group/held_sends.hpp"
 #include "node/group/peers/incoming.hpp"
 #include "node/group/seat_claims.hpp"
 #include "node/group/subscribers.hpp"
@@ -36,15 +36,7 @@ struct LogsIndexed {
 using Input = std::variant<group::Event, Durable, ExecutedPtr, PoolQuestion, HeadersReceived, CheckedHeaders,
                            LogsIndexed, VoteSigned>;
 
-// A message that leaves once everything before it is durable.
-struct Outgoing {
-  std::optional<NodeId> to;
-  SharedBytes bytes;
-  std::optional<group::VoteReceived> own;   // a vote for all comes back to this core once it has left
-  bool to_sealers = false;                  // without `to`: to the sealers, else to every connected member
-};
-
-struct GroupHost::Impl {
+struct GroupHost::Impl final : CoreHost {
   Impl(GroupHostConfig config, std::unique_ptr<ledger::Ledger> ledger, Runtime& runtime, Registry& registry,
        const Log& log);
 
@@ -73,28 +65,26 @@ struct GroupHost::Impl {
   void claim_seat();
   bool hears_everybody() const { return is_behind || !hanse::is_member(ledger->view()->config(), self); }
 
-  // ---- carry_out.cpp: one for each effect, in the order of the list
-  void carry_out();
-  void on(group::SendVote& effect);
-  void on(group::SendPeer& effect);
-  void on(group::Gossip& effect);
-  void on(group::ServeBlocks& effect);
-  void on(group::Persist& effect);
-  void on(group::Verify& effect);
-  void on(group::Execute& effect);
-  void on(group::Discard& effect);
-  void on(group::Append& effect);
-  void on(group::DropBodies& effect);
-  void on(group::Verdict& effect);
-  void on(group::Accepted& effect);
-  void on(group::Decided& effect);
-  void on(group::Halt& effect);
-  void on(group::Note& effect);
-  void send_vote(group::SendVote effect, Bytes signature, std::uint64_t after_ticket);
+  // ---- carry_out.cpp: the effects of the core (core_host.hpp)
+  void flush_effects();
+  void sign_and_send(group::SendVote& vote, Ticket after) override;
+  Bytes serialize_vote(const ordering::Message& message, const Bytes& signature) const override;
+  void transmit(Outgoing outgoing) override;
+  void queue_own_vote(group::VoteReceived vote) override;
+  void write_record(group::Persist& effect, Ticket ticket) override;
+  void write_block(group::Append& effect, Ticket ticket) override;
+  void on(group::SendPeer& effect) override;
+  void on(group::Verify& effect) override;
+  void on(const group::Gossip& effect) override;
+  void on(const group::ServeBlocks& effect) override;
+  void on(const group::Execute& effect) override;
+  void on(const group::Discard& effect) override;
+  void on(const group::DropBodies& effect) override;
+  void on(const group::Verdict& effect) override;
+  void on(const group::Accepted& effect) override;
+  void on(const group::Decided& effect) override;
+  void on_send_dropped() override { metrics.dropped_messages.add(); }
   void send_signed_votes();
-  void send(Outgoing outgoing);                           // after all that was written before it
-  void send(Outgoing outgoing, std::uint64_t after_ticket);
-  void leave(Outgoing outgoing);
   void execute(const Proposal& proposal);
   void execute_those_that_waited();
   void ask_for_block(BlockNumber number, std::span<const Hash> transactions);
@@ -106,8 +96,8 @@ struct GroupHost::Impl {
 
   // ---- publish_blocks.cpp
   void published(std::span<const ExecutedPtr> blocks);                    // on the writer thread
-  void let_go_of_bodies(const ExecutedProposal& stored);
-  void give(Subscribers::Answers answers);
+  void release_bodies(const ExecutedProposal& stored);
+  void post_replies(Subscribers::Answers answers);
   void index_logs();
 
   // ---- constant after start()
@@ -130,7 +120,6 @@ struct GroupHost::Impl {
   ledger::LogIndexer log_indexer;           // of one job at a time
   std::atomic<bool> pool_is_full{false};    // as the group thread saw it last: nothing of clients is even looked at
   std::atomic<bool> is_behind{false};       // its configuration may be an old one
-  std::vector<std::pair<NodeId, group::BodyRequest>> to_ask;   // once admission has passed what came before
   mutable std::mutex status_mutex;
   group::GroupStatus core_status;
 
@@ -139,13 +128,12 @@ struct GroupHost::Impl {
   bool core_started = false;
   std::vector<Input> inputs;                                              // of a turn
   group::Effects effects;
-  HeldSends<Outgoing> held;
   std::optional<DeviceVotes> device_votes;                                // set: a device has the key
-  std::uint64_t promise_ticket = 0;                                       // of the last promise
   std::deque<group::VoteReceived> own_votes;                              // have left, not yet seen by the core
   std::unordered_map<Hash, ExecutedPtr> executed;                         // until appended or discarded
   std::unordered_map<Hash, std::shared_ptr<std::atomic<bool>>> executing; // set: given up
   std::vector<Proposal> waiting_for_bodies;
+  std::vector<std::pair<NodeId, group::BodyRequest>> to_ask;  // once admission has passed what came before
   struct { BlockNumber number = 0; TimeMs at_ms = 0; std::size_t count = 0; } asked_for;   // the last one, and how many were
   std::map<BlockNumber, ExecutedPtr> appending;
   SeatClaims seat_claims;

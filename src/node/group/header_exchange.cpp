@@ -54,7 +54,7 @@ void HeaderExchange::exchange() {
   jobs_.post([this, own = std::move(own), kept = std::move(kept)]() mutable {
     SignedHeaders message;
     for (const auto& [number, header_hash] : own) message.signatures.push_back({number, sign(key_, header_hash)});
-    spread(message, std::move(kept));
+    publish(message, std::move(kept));
   });
 }
 
@@ -71,11 +71,11 @@ void HeaderExchange::sign_by_device(const std::map<BlockNumber, Hash>& own) {
                        if (!made) return;
                        for (std::size_t i = 0; i < made->size(); ++i)
                          message.signatures[i].signature = std::move((*made)[i]);
-                       jobs_.post([this, message = std::move(message)] { spread(message, {}); });
+                       jobs_.post([this, message = std::move(message)] { publish(message, {}); });
                      });
 }
 
-void HeaderExchange::spread(const SignedHeaders& own, HeaderSignatures::Kept kept) {
+void HeaderExchange::publish(const SignedHeaders& own, HeaderSignatures::Kept kept) {
   for (const HeaderSignature& one : own.signatures) kept[one.number][self_] = one.signature;
   if (!own.signatures.empty()) {
     const auto bytes = std::make_shared<const Bytes>(encode_signed_headers(own));
@@ -121,11 +121,11 @@ void HeaderExchange::check(const HeaderSignatures::Kept& kept) {
       passed_on.signatures.push_back({others[i].number, others[i].signature.signature, signed_by[i].signer});
     good.push_back(std::move(others[i]));
   }
-  pass_on(passed_on);
+  forward(passed_on);
   if (!good.empty()) on_checked_(std::move(good));
 }
 
-void HeaderExchange::pass_on(const SignedHeaders& headers) {
+void HeaderExchange::forward(const SignedHeaders& headers) {
   for (auto rest = std::span(headers.signatures); !rest.empty();
        rest = rest.subspan(std::min(rest.size(), kSignedHeadersCountMax))) {
     const auto some = rest.first(std::min(rest.size(), kSignedHeadersCountMax));

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// How a node comes by the signatures that FISCO BCOS's clients are shown with a block (header_signatures.hpp): it signs
-// the headers that it has appended, sends these signatures to the others, and checks theirs in jobs. Its functions are
-// called on the group's strand.
+// Collects the header signatures that FISCO BCOS clients get with a block (header_signatures.hpp). The node signs the
+// headers that it has appended, sends the signatures to the other members, and verifies theirs in jobs. The public
+// functions are called on the group's strand.
 #pragma once
 
 #include "base/metrics.hpp"
-#include "crypto/device_requests.hpp"
+#include "keys/device/device_requests.hpp"
 #include "node/group/peers/envelope.hpp"
 #include "node/group/header_signatures.hpp"
 #include "node/group/peers/peers.hpp"
@@ -19,8 +19,8 @@ class HeaderExchange {
  public:
   using Lists = std::map<BlockNumber, std::vector<IndexedSignature>>;
 
-  // A job calls `on_checked` with what is to come back to add(). The references outlive it, and its jobs end before it
-  // does.
+  // A job calls `on_checked`, whose argument must then be passed to add(). The referenced objects must outlive the
+  // exchange, and its jobs must end before it is destroyed.
   HeaderExchange(const KeyPair& key, DeviceRequests& requests, const ledger::Ledger& ledger, const Peers& peers,
                  Jobs& jobs, Counter& dropped, std::function<void(CheckedHeaders)> on_checked)
       : key_(key),
@@ -34,14 +34,16 @@ class HeaderExchange {
 
   void sign_later(BlockNumber number, const Hash& header) { to_sign_[number] = header; }
   void receive(const NodeId& from, SignedHeaders headers);
-  void exchange();                           // several times a second
-  Lists add(const CheckedHeaders& checked);  // returns the lists that are to be stored
+  // Starts to sign and verify the headers that are waiting. Call it several times a second.
+  void exchange();
+  // Adds verified signatures, and returns the lists that the caller must store.
+  Lists add(const CheckedHeaders& checked);
 
  private:
   void sign_by_device(const std::map<BlockNumber, Hash>& own);
-  void spread(const SignedHeaders& own, HeaderSignatures::Kept kept);  // in a job
+  void publish(const SignedHeaders& own, HeaderSignatures::Kept kept);  // in a job
   void check(const HeaderSignatures::Kept& kept);                      // in a job
-  void pass_on(const SignedHeaders& headers);
+  void forward(const SignedHeaders& headers);
 
   const KeyPair& key_;
   DeviceRequests& requests_;

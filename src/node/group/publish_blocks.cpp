@@ -33,18 +33,18 @@ void GroupHost::Impl::published(std::span<const ExecutedPtr> blocks) {
     metrics.block_seconds.observe(static_cast<double>(now - block.header.timestamp_ms) / 1000);
     waiters.published(*executed_block);
   }
-  give(subscribers.written(blocks));
+  post_replies(subscribers.written(blocks));
 }
 
 // What the block's gas left out waits again: the pool counts on it.
-void GroupHost::Impl::let_go_of_bodies(const ExecutedProposal& stored) {
+void GroupHost::Impl::release_bodies(const ExecutedProposal& stored) {
   std::vector<Body> ran;
   ran.reserve(stored.block.run.size());
   for (const std::uint32_t place : stored.block.run) ran.push_back(stored.bodies[place]);
   bodies.stored(ran);
 }
 
-void GroupHost::Impl::give(Subscribers::Answers answers) {
+void GroupHost::Impl::post_replies(Subscribers::Answers answers) {
   for (auto& answer : answers) news_jobs->post(std::move(answer));
 }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Where the store is on other machines, each small block would wait for it several times, and a node that is behind
-// would hardly gain on the others. So the rows that fetched blocks are likely to read are asked for together, which
-// leaves them in the store's cache. No result depends on it, and a failure shows when the blocks are run.
+// Prefetches the keys that fetched blocks are likely to read into the store's cache. With a remote store, each small
+// block would otherwise need several round trips, and a node that is behind would hardly catch up. No result depends on
+// the prefetch, and a read error shows when the blocks are executed.
 #pragma once
 
 #include "node/group/body_store.hpp"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The ledger's rows of a block that ran, made by whoever comes first: a thread that has time while others still vote
-// for the block, or the writer.
+// Builds the database entries of an executed block once: on an idle thread while the sealers still vote, or otherwise
+// in the writer.
 #pragma once
 
 #include <mutex>
@@ -15,8 +15,10 @@ struct ExecutedProposal;
 
 class RowsInAdvance {
  public:
-  void make(const ExecutedProposal& executed);             // any thread
-  ledger::RunRows take(const ExecutedProposal& executed);  // the writer's, once: afterwards they are its own
+  // Builds the entries unless they have been built or taken. Any thread may call it.
+  void make(const ExecutedProposal& executed);
+  // Moves the entries out, and builds them first if necessary. The writer calls it once.
+  ledger::RunRows take(const ExecutedProposal& executed);
 
  private:
   std::mutex mutex_;

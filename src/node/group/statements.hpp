@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The statements of quorum recovery (scheduling/ordering/quorum_recovery.hpp), as the ledger of a node that does
-// not run makes them and takes them. Errors name the node whose statement does not fit, and what to do.
+// Creates and applies the statements of quorum recovery (scheduling/ordering/quorum_recovery.hpp) on the ledger of a
+// stopped node. An error names the node whose statement does not fit, and the fix.
 #pragma once
 
 #include <span>
@@ -17,7 +17,7 @@ namespace hanse::node {
 
 struct SignedStatement {
   ordering::Statement statement;
-  Bytes signature;  // of the node, over statement_digest()
+  Bytes signature;  // The node's signature of statement_digest().
   static void fields(auto& self, auto&& field) { field(1, self.statement), field(2, self.signature); }
 };
 
@@ -28,16 +28,17 @@ class StoppedGroup {
 
   const GroupConfig& config() const { return restored_.config; }
   ledger::Ledger& ledger() { return *ledger_; }
-  // Set: the node does not know what it voted for.
+  // Returns a value if the node does not know what it voted for.
   std::optional<ordering::LostLog> lost_log() const;
-  // Nobody has voted in this store, and it is younger than the group, or has no block to tell its age by.
+  // Returns true if the store has no votes, and either is younger than the group or has no block to compare with.
   Result<bool> is_new_to_its_group() const;
 
-  // The node votes in no view below that of its statement, whatever becomes of the answer. Errors: not_found (it is no
-  // sealer).
+  // Signs a statement. From then on the node votes in no view below the statement's, even if the statement is never
+  // used. Errors: not_found if the node is not a sealer.
   Result<SignedStatement> make_statement(std::string name, std::vector<ordering::LostLog> lost,
                                          std::optional<View> view, View step = ordering::kViewStep);
-  // With it the next start of this node fetches what it lacks, and votes. Nothing has changed on an error.
+  // Applies the statements, so that the node fetches what it lacks and votes after its next start. An error leaves the
+  // store unchanged.
   Result<ordering::RecoveryPoint> take_statements(std::span<const SignedStatement> statements);
 
  private:
@@ -55,7 +56,7 @@ class StoppedGroup {
 constexpr std::size_t kStatementBytesMax = 1u << 30;  // a window of the largest blocks takes a fifth
 Result<SignedStatement> parse_statement(BytesView encoded);
 
-// Sixteen digits, the same for the same statements in any order: for people who compare them.
+// Returns sixteen digits for operators to compare. They do not depend on the order of the statements.
 std::string short_digest(std::span<const SignedStatement> statements);
 
 }  // namespace hanse::node

@@ -144,7 +144,7 @@ bool Writer::write_rows(const kv::WriteBatch& rows, bool sync) {
   if (written && failing_) log_.warn("the disk takes writes again");
   if (!written && !failing_)
     log_.error("the disk refuses a write, trying again until it succeeds: {}", written.error().text);
-  if (written.has_value() == failing_) callbacks_.failing(written ? std::string() : written.error().text);
+  if (written.has_value() == failing_) callbacks_.failing(written ? std::nullopt : std::optional(written.error()));
   failing_ = !written;
   if (PLANTED(refused_write_forgotten) && !rows.empty()) return true;
   if (PLANTED(failed_sync_forgotten) && rows.empty()) return true;

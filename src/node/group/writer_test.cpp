@@ -87,8 +87,8 @@ struct Fixture {
                           events.add(fmt::format("durable {} appended {}", ticket, appended));
                           if (ticket == last_ticket && appended == last_block) done.set_value();
                         },
-                        [this](const std::string& reason) {
-                          if (!reason.empty()) failed.set_value(reason);
+                        [this](const std::optional<Error>& error) {
+                          if (error) failed.set_value(error->text);
                         }},
         Log());
   }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Who has probably signed what a node's clients send. An application often signs all its transactions with one key, and
-// to check a signature against a key takes a quarter of the time that finding the key does. A wrong guess costs that
-// quarter and decides nothing (docs/LANES.md).
+// Guesses the signer of the next client transaction. An application often signs everything with one key, and verifying
+// a signature against a known key takes a quarter of the time of recovering the key. A wrong guess wastes that quarter
+// and changes no result (docs/LANES.md).
 #pragma once
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Whether checking transactions is what holds a node back: for some tens of milliseconds admission has spent more than
-// half of its time on large batches, and these form only where transactions queue. Times are of the steady clock.
+// Detects that checking transactions is the node's bottleneck: for some tens of milliseconds, admission has spent more
+// than half of its time on large batches, which form only when transactions queue. Times come from the steady clock.
 #pragma once
 
 #include <algorithm>
@@ -24,7 +24,7 @@ class Saturation {
   static constexpr std::size_t kLargeCount = 16;
   static constexpr TimeMs kSaturatedMs = 20;
 
-  TimeMs surplus_ms_ = 0;  // of the time spent on large batches over all other time
+  TimeMs surplus_ms_ = 0;  // The time spent on large batches minus all other time.
   TimeMs noted_ms_ = 0;
 };
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Which certificate, authority or revocation list ends soon, and who renews it.
+// Warns about certificates, CAs and revocation lists that expire soon.
 #pragma once
 
 #include <optional>
@@ -10,11 +10,12 @@
 
 namespace hanse::node {
 
-// Why it is not valid, or will not be within 30 days, and what to do. None: it is.
+// Describes the problem and how to fix it.
 struct ExpiryProblem {
-  bool is_over = false;  // sessions fail for it
+  bool is_over = false;  // True if sessions already fail because of it.
   std::string text, fix;
 };
+// Returns a problem if the certificate is not valid now or expires within 30 days.
 std::optional<ExpiryProblem> expiry_problem(const NetworkFacts::Certificate& certificate, TimeMs now_ms);
 
 }  // namespace hanse::node

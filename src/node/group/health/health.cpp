@@ -8,6 +8,7 @@
 
 #include "base/hex.hpp"
 #include "node/group/health/expiry.hpp"
+#include "protocol/ports/released_messages.hpp"
 #include "scheduling/ordering/sealer_set.hpp"
 
 namespace hanse::node {
@@ -39,7 +40,7 @@ std::string name_of(const NodeId& node, const NetworkFacts& network) {
   return known == network.names.end() ? digits : fmt::format("{} ({})", known->second, digits);
 }
 
-std::string names_of(const std::vector<NodeId>& nodes, const HealthFacts& facts) {
+std::string names_of(const std::vector<NodeId>& nodes, const HealthInputs& facts) {
   std::string out;
   for (std::size_t i = 0; i < std::min(nodes.size(), kNamedMax); ++i)
     out += fmt::format("{}{}", i == 0 ? "" : ", ",
@@ -54,11 +55,11 @@ struct Voters {
   std::vector<NodeId> away, silent;
 };
 
-Voters voters_of(const HealthFacts& facts) {
+Voters voters_of(const HealthInputs& facts) {
   const ordering::SealerSet sealers(facts.config);
   Voters out{.quorum = static_cast<std::int64_t>(sealers.quorum())};
   const auto& [core, self] = std::tie(facts.core, facts.self);
-  const bool votes = !ordering::is_silent(core.condition) && facts.disk_trouble.empty() && !facts.device_trouble;
+  const bool votes = !ordering::is_silent(core.condition) && !facts.store_error && !facts.device_error;
   for (const Sealer& sealer : facts.config.sealers) {
     if (sealer.node != self && std::ranges::find(core.peers, sealer.node, &PeerHead::node) == core.peers.end()) {
       out.away.push_back(sealer.node);
@@ -72,7 +73,7 @@ Voters voters_of(const HealthFacts& facts) {
   return out;
 }
 
-void judge_quorum(const HealthFacts& facts, const Voters& voters, std::vector<Problem>& out) {
+void check_quorum(const HealthInputs& facts, const Voters& voters, std::vector<Problem>& out) {
   const std::size_t others = facts.config.sealers.size() - (facts.core.self ? 1 : 0);
   if (facts.core.peers.empty() && others > 0)
     out.push_back({ProblemKind::no_peers, voters.weight < voters.quorum ? Severity::not_ready : Severity::warning,
@@ -93,7 +94,7 @@ void judge_quorum(const HealthFacts& facts, const Voters& voters, std::vector<Pr
 }
 
 // The oldest block that the peers keep, if this node's next one lies below it. More sealers must say so than may lie.
-std::optional<BlockNumber> first_kept_beyond_reach(const HealthFacts& facts) {
+std::optional<BlockNumber> first_kept_beyond_reach(const HealthInputs& facts) {
   const ordering::SealerSet sealers(facts.config);
   std::optional<BlockNumber> first;
   std::uint64_t others = 0;  // the weight of the sealers that do not say so
@@ -108,7 +109,7 @@ std::optional<BlockNumber> first_kept_beyond_reach(const HealthFacts& facts) {
   return others < sealers.quorum() ? first : std::nullopt;
 }
 
-void judge_membership(const HealthFacts& facts, std::vector<Problem>& out) {
+void check_membership(const HealthInputs& facts, std::vector<Problem>& out) {
   const group::GroupStatus& core = facts.core;
   if (const auto first = first_kept_beyond_reach(facts))
     return out.push_back(
@@ -128,7 +129,7 @@ void judge_membership(const HealthFacts& facts, std::vector<Problem>& out) {
                    "wait; if the distance does not shrink, look at the peers"});
 }
 
-void judge_key(const HealthFacts& facts, std::vector<Problem>& out) {
+void check_key(const HealthInputs& facts, std::vector<Problem>& out) {
   if (!facts.core.misconduct.empty())
     out.push_back({ProblemKind::misconduct, Severity::error, facts.core.misconduct,
                    "Raft does not tolerate that: compare what the members report and their last blocks, then stop the "
@@ -147,10 +148,10 @@ void judge_key(const HealthFacts& facts, std::vector<Problem>& out) {
 }
 
 // Not `stopped`: the node follows the chain and goes on by itself, and a restart would cost it its sessions.
-void judge_device(const HealthFacts& facts, std::vector<Problem>& out) {
-  if (facts.device_trouble)
+void check_device(const HealthInputs& facts, std::vector<Problem>& out) {
+  if (facts.device_error)
     out.push_back({ProblemKind::halted, Severity::error,
-                   "this node neither votes nor begins sessions: " + facts.device_trouble->text,
+                   "this node neither votes nor begins sessions: " + facts.device_error->text,
                    "bring the device back, and do not restart the node: it goes on by itself (docs/KEYS.md)"});
   else if (facts.has_key_in_device && facts.config.rotation && is_candidate(facts.config, facts.self))
     out.push_back({ProblemKind::halted, Severity::error,
@@ -158,7 +159,7 @@ void judge_device(const HealthFacts& facts, std::vector<Problem>& out) {
                    "let the group admit a key in a file in its place (docs/KEYS.md)"});
 }
 
-void judge_certificate(const HealthFacts& facts, std::vector<Problem>& out) {
+void check_certificate(const HealthInputs& facts, std::vector<Problem>& out) {
   for (const NetworkFacts::Certificate& one : facts.network.certificates)
     if (auto found = expiry_problem(one, facts.now_ms))
       out.push_back({ProblemKind::certificate, found->is_over ? Severity::error : Severity::warning,
@@ -170,7 +171,7 @@ void judge_certificate(const HealthFacts& facts, std::vector<Problem>& out) {
 }
 
 // A node whose clock is far off is let in by nobody who could tell it. What it has decided was not decided tomorrow.
-void judge_clock(const HealthFacts& facts, std::vector<Problem>& out) {
+void check_clock(const HealthInputs& facts, std::vector<Problem>& out) {
   const auto ahead = facts.core.clock_ahead_ms;
   const TimeMs off = ahead ? std::abs(*ahead) : facts.last_block_ms - facts.now_ms;
   if (off < kClockToleranceMs) return;
@@ -182,7 +183,7 @@ void judge_clock(const HealthFacts& facts, std::vector<Problem>& out) {
        "set the clock right and keep it so (chrony, systemd-timesyncd); if this stays, start the node again"});
 }
 
-void judge_surroundings(const HealthFacts& facts, std::vector<Problem>& out) {
+void check_environment(const HealthInputs& facts, std::vector<Problem>& out) {
   for (const auto& [node, difference] : facts.network.other_genesis)
     out.push_back({ProblemKind::other_genesis, Severity::error,
                    fmt::format("{} has another genesis and is not heard: {}", name_of(node, facts.network), difference),
@@ -201,32 +202,34 @@ void judge_surroundings(const HealthFacts& facts, std::vector<Problem>& out) {
                    "free some disk space: reads get slower as the store grows"});
 }
 
-const char* fix_of_disk(const std::string& trouble) {
-  if (trouble.contains("TiKV")) return "bring TiKV back with its data; where it had lost some, restart the node too";
-  if (trouble.contains("damaged"))
+std::string fix_of_disk(const Error& error) {
+  if (error.cause == Cause::tikv_failure)
+    return fmt::format("{} with its data; where it had lost some, restart the node too", released::kRestoreTikv);
+  if (error.code == Code::corrupt)
     return "look at the disk, and see docs/OPERATIONS.md, \"A file of a store is damaged\"";
   return "free some disk space, or look at the disk: the node goes on by itself";
 }
 
 }  // namespace
 
-Health judge(const HealthFacts& facts) {
+Health evaluate_health(const HealthInputs& facts) {
   Health out;
   const group::GroupStatus& core = facts.core;
   if (core.condition == group::Condition::halted)
     out.problems.push_back({ProblemKind::halted, Severity::stopped, "halted: " + core.halt_reason,
                             "this node must not vote again as it is: docs/OPERATIONS.md, \"A node halted\""});
-  if (!facts.disk_trouble.empty())
-    out.problems.push_back({ProblemKind::disk_failing, Severity::stopped, "halted: " + facts.disk_trouble,
-                            fix_of_disk(facts.disk_trouble)});
-  else if (facts.store_away)
-    out.problems.push_back({ProblemKind::disk_failing, Severity::not_ready, facts.store_away->text,
-                            "bring TiKV back: the node goes on by itself"});
-  judge_membership(facts, out.problems);
+  if (facts.store_error)
+    out.problems.push_back({ProblemKind::disk_failing, Severity::stopped, "halted: " + facts.store_error->text,
+                            fix_of_disk(*facts.store_error)});
+  else if (facts.store_outage)
+    out.problems.push_back({ProblemKind::disk_failing, Severity::not_ready, facts.store_outage->text,
+                            fmt::format("{}: the node goes on by itself", released::kRestoreTikv)});
+  check_membership(facts, out.problems);
   const Voters voters = voters_of(facts);
-  out.voting = voters.count, out.margin = voters.weight - voters.quorum;
+  out.voting = voters.count;
+  out.margin = voters.weight - voters.quorum;
   // Who is behind, or outside, does not know the sealers of today.
-  if (!core.syncing && is_member(facts.config, facts.self)) judge_quorum(facts, voters, out.problems);
+  if (!core.syncing && is_member(facts.config, facts.self)) check_quorum(facts, voters, out.problems);
   if (core.waits_ms >= kStalledAfterMs)
     out.problems.push_back(
         {ProblemKind::stalled, Severity::not_ready,
@@ -247,28 +250,28 @@ Health judge(const HealthFacts& facts) {
          : consensus_of(facts.config) == ConsensusKind::raft
              ? "wait: it votes again once it has the blocks and the others have elected a leader anew"
              : "wait: it votes again once the others have decided some 16 more blocks"});
-  judge_device(facts, out.problems);
-  judge_key(facts, out.problems);
-  judge_clock(facts, out.problems);
-  judge_surroundings(facts, out.problems);
-  judge_certificate(facts, out.problems);
+  check_device(facts, out.problems);
+  check_key(facts, out.problems);
+  check_clock(facts, out.problems);
+  check_environment(facts, out.problems);
+  check_certificate(facts, out.problems);
   std::ranges::stable_sort(out.problems, std::greater(), &Problem::severity);
   out.ready = out.problems.empty() || out.problems.front().severity < Severity::not_ready;
   return out;
 }
 
-void HealthLog::tell(const std::vector<Problem>& problems, TimeMs now_ms) {
+void HealthLog::update(const std::vector<Problem>& problems, TimeMs now_ms) {
   for (std::size_t kind = 0; kind < seen_.size(); ++kind) {
     const auto found = std::ranges::find(problems, static_cast<ProblemKind>(kind), &Problem::kind);
     Seen& seen = seen_[kind];
     if (found == problems.end()) {
-      if (seen.told) log_.info("over: {}", port::kProblemNames[kind]);
+      if (seen.is_logged) log_.info("over: {}", port::kProblemNames[kind]);
       seen = {};
       continue;
     }
     if (!seen.since) seen.since = now_ms;
-    if (seen.told || now_ms - *seen.since < kLastsMs) continue;
-    seen.told = true;
+    if (seen.is_logged || now_ms - *seen.since < kLastsMs) continue;
+    seen.is_logged = true;
     const std::string line = fmt::format("{}: {}. To do: {}", port::kProblemNames[kind], found->text, found->fix);
     if (found->severity == Severity::warning) log_.warn("{}", line);
     else log_.error("{}", line);

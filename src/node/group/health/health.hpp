@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The one judge of a group's health: from what the node knows to what its operator is told. `/healthz`, `/readyz`, the
-// metrics, the log, `hanse doctor` and `hanse chain status` all say what judge() found. "Ready" means that a
-// transaction that is sent here would be decided.
+// Derives a group's problems from what the node knows. `/healthz`, `/readyz`, the metrics, the log, `hanse doctor` and
+// `hanse chain status` all report the result of evaluate_health(). "Ready" means that a transaction that is sent to
+// this node would be decided.
 #pragma once
 
 #include "base/log.hpp"
@@ -13,42 +13,41 @@
 
 namespace hanse::node {
 
-struct HealthFacts {
-  const GroupConfig& config;  // of the next block
+struct HealthInputs {
+  const GroupConfig& config;  // The configuration of the next block.
   NodeId self;
   const group::GroupStatus& core;
-  TimeMs last_block_ms = 0;          // its time
-  TimeMs now_ms = 0;                 // of the wall clock
-  std::string disk_trouble;          // empty: writes succeed, and what was read was sound
-  std::optional<kv::DiskRoom> room;  // set: too little for the largest compaction
+  TimeMs last_block_ms = 0;  // The timestamp of the last block.
+  TimeMs now_ms = 0;  // Wall-clock time.
+  std::optional<Error> store_error;  // Set if writes fail or a read found corruption.
+  std::optional<kv::DiskRoom> room;  // Set if the disk has too little space for the largest compaction.
   NetworkFacts network;
-  std::optional<Error> store_away = {};
+  std::optional<Error> store_outage = {};
   bool has_key_in_device = false;
-  std::optional<Error> device_trouble = {};  // set: it does not sign
+  std::optional<Error> device_error = {};  // Set if the key device does not sign.
 };
 
 struct Health {
-  std::vector<port::Problem> problems;  // the worst first
+  std::vector<port::Problem> problems;  // Sorted with the most severe first.
   bool ready = true;
-  std::size_t voting = 0;   // sealers, this node among them
-  std::int64_t margin = 0;  // weight that may still fail; below 0: so much is missing for a quorum
+  std::size_t voting = 0;  // The number of sealers that vote, including this node.
+  std::int64_t margin = 0;  // The weight that may still fail. If negative, the weight that a quorum lacks.
 };
 
-Health judge(const HealthFacts& facts);
+Health evaluate_health(const HealthInputs& facts);
 
-// Writes a line when a problem has lasted for a moment, and one when it is over. Numbers in its text change without a
-// line.
+// Logs one line when a problem has lasted for kLastsMs, and one when it ends. A change of its text is not logged.
 class HealthLog {
  public:
   static constexpr TimeMs kLastsMs = 2'000;
 
   explicit HealthLog(const Log& log) : log_(log) {}
-  void tell(const std::vector<port::Problem>& problems, TimeMs now_ms);
+  void update(const std::vector<port::Problem>& problems, TimeMs now_ms);
 
  private:
   struct Seen {
     std::optional<TimeMs> since;
-    bool told = false;
+    bool is_logged = false;
   };
   Log log_;
   std::array<Seen, port::kProblemNames.size()> seen_;

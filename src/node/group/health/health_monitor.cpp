@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "computing/executor/code_caches.hpp"
-#include "crypto/device_key.hpp"
+#include "keys/device/device_key.hpp"
 
 namespace hanse::node {
 namespace {
@@ -16,20 +16,26 @@ constexpr TimeMs kHealthEveryMs = 500;
 }  // namespace
 
 void HealthMonitor::tick(TimeMs now_ms, const group::GroupStatus& core) {
-  note_damage();
+  report_corruption();
   publish_memory();
-  if (now_ms - looked_at_disk_ms_ >= kDiskEveryMs) looked_at_disk_ms_ = now_ms, look_at_disk();
-  if (now_ms - published_ms_ >= kHealthEveryMs) published_ms_ = now_ms, publish_health(core);
+  if (now_ms - checked_disk_ms_ >= kDiskEveryMs) {
+    checked_disk_ms_ = now_ms;
+    check_disk_space();
+  }
+  if (now_ms - published_ms_ >= kHealthEveryMs) {
+    published_ms_ = now_ms;
+    publish_health(core);
+  }
 }
 
-void HealthMonitor::set_write_error(const std::string& reason) {
-  metrics_.disk_failing.set(reason.empty() ? 0 : 1);
+void HealthMonitor::set_write_error(const std::optional<Error>& error) {
+  metrics_.disk_failing.set(error ? 1 : 0);
   const std::lock_guard lock(mutex_);
-  write_error_ = reason;
+  write_error_ = error;
 }
 
-std::string HealthMonitor::disk_trouble() const {
-  if (const auto broken = ledger_.broken()) return broken->text;
+std::optional<Error> HealthMonitor::store_error() const {
+  if (auto broken = ledger_.broken()) return broken;
   const std::lock_guard lock(mutex_);
   return write_error_;
 }
@@ -37,37 +43,37 @@ std::string HealthMonitor::disk_trouble() const {
 Health HealthMonitor::health(const group::GroupStatus& core) const {
   const auto view = ledger_.view();
   std::unique_lock lock(mutex_);
-  const auto room = too_little_room_;
+  const auto room = low_disk_space_;
   lock.unlock();
-  return judge({.config = view->config(),
+  return evaluate_health({.config = view->config(),
                 .self = key_.public_key,
                 .core = core,
                 .last_block_ms = view->head().time_ms,
                 .now_ms = runtime_.wall_ms(),
-                .disk_trouble = disk_trouble(),
+                .store_error = store_error(),
                 .room = room,
                 .network = peers_.facts(),
-                .store_away = ledger_.away(),
+                .store_outage = ledger_.away(),
                 .has_key_in_device = key_.device != nullptr,
-                .device_trouble = key_.device ? key_.device->status().trouble : std::nullopt});
+                .device_error = key_.device ? key_.device->status().trouble : std::nullopt});
 }
 
-void HealthMonitor::note_damage() {
-  const auto broken = damage_noted_ ? std::nullopt : ledger_.broken();
+void HealthMonitor::report_corruption() {
+  const auto broken = corruption_reported_ ? std::nullopt : ledger_.broken();
   if (!broken || broken->code != Code::corrupt) return;  // the writer tells of failed writes
-  damage_noted_ = true;
+  corruption_reported_ = true;
   metrics_.disk_failing.set(1);
   log_.error("the store is damaged, what cannot be read is not answered: {}", broken->text);
 }
 
-void HealthMonitor::look_at_disk() {
+void HealthMonitor::check_disk_space() {
   const auto room = ledger_.disk_room();
   if (!room) return;
   metrics_.store_bytes.set(static_cast<double>(room->used_bytes));
   metrics_.disk_free_bytes.set(static_cast<double>(room->free_bytes));
   metrics_.disk_needed_bytes.set(static_cast<double>(room->needed_bytes));
   const std::lock_guard lock(mutex_);
-  too_little_room_ = room->lacks(too_little_room_.has_value()) ? room : std::nullopt;
+  low_disk_space_ = room->lacks(low_disk_space_.has_value()) ? room : std::nullopt;
 }
 
 void HealthMonitor::publish_memory() {
@@ -94,7 +100,7 @@ void HealthMonitor::publish_health(const group::GroupStatus& core) {
     const auto one = std::ranges::find(found.problems, static_cast<port::ProblemKind>(i), &port::Problem::kind);
     metrics_.problems[i]->set(one == found.problems.end() ? 0 : 1);
   }
-  health_log_.tell(found.problems, runtime_.steady_ms());
+  health_log_.update(found.problems, runtime_.steady_ms());
 }
 
 }  // namespace hanse::node

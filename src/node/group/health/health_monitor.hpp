@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Gathers what the judge of a group's health needs (health.hpp), and tells the metrics and the log what it found.
+// Collects the inputs of evaluate_health() and publishes the result in the metrics and the log. All functions except
+// tick() may be called from any thread.
 #pragma once
 
 #include <mutex>
@@ -13,7 +14,7 @@ namespace hanse::node {
 
 class HealthMonitor {
  public:
-  // The references outlive it.
+  // The referenced objects must outlive the monitor.
   HealthMonitor(const KeyPair& key, const ledger::Ledger& ledger, const BodyStore& bodies, const Peers& peers,
                 const Runtime& runtime, GroupMetrics& metrics, const Log& log)
       : key_(key),
@@ -25,16 +26,18 @@ class HealthMonitor {
         log_(log),
         health_log_(log) {}
 
-  void tick(TimeMs now_ms, const group::GroupStatus& core);  // on the group's strand, several times a second
+  // Updates the metrics and the log. The group's strand calls it several times a second.
+  void tick(TimeMs now_ms, const group::GroupStatus& core);
 
-  // Any thread.
-  void set_write_error(const std::string& reason);  // empty: writes succeed again
-  std::string disk_trouble() const;                 // empty: writes succeed, and what was read was sound
+  // Records the error of a failed write. An empty value means that writes succeed again.
+  void set_write_error(const std::optional<Error>& error);
+  // Returns the error that broke the store, or else the recorded write error.
+  std::optional<Error> store_error() const;
   Health health(const group::GroupStatus& core) const;
 
  private:
-  void note_damage();
-  void look_at_disk();
+  void report_corruption();
+  void check_disk_space();
   void publish_memory();
   void publish_health(const group::GroupStatus& core);
 
@@ -46,12 +49,12 @@ class HealthMonitor {
   GroupMetrics& metrics_;
   const Log log_;
   HealthLog health_log_;
-  TimeMs looked_at_disk_ms_ = 0, published_ms_ = 0;
-  bool damage_noted_ = false;
+  TimeMs checked_disk_ms_ = 0, published_ms_ = 0;
+  bool corruption_reported_ = false;
 
-  mutable std::mutex mutex_;  // of the next two
-  std::string write_error_;
-  std::optional<kv::DiskRoom> too_little_room_;
+  mutable std::mutex mutex_;  // Guards the next two members.
+  std::optional<Error> write_error_;
+  std::optional<kv::DiskRoom> low_disk_space_;
 };
 
 }  // namespace hanse::node

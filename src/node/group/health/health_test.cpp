@@ -33,11 +33,11 @@ struct Facts {
   void lose(std::uint8_t peer) {
     std::erase_if(core.peers, [&](const PeerHead& head) { return head.node == node(peer); });
   }
-  Health judged() const { return judge(facts); }
+  Health evaluated() const { return evaluate_health(facts); }
   // "no_quorum no_peers", the worst first.
   std::string found() const {
     std::string out;
-    for (const port::Problem& one : judged().problems) {
+    for (const port::Problem& one : evaluated().problems) {
       EXPECT_FALSE(one.text.empty() || one.fix.empty());
       out += std::string(out.empty() ? "" : " ") + std::string(name_of(one.kind));
     }
@@ -46,7 +46,7 @@ struct Facts {
 
   GroupConfig config;
   group::GroupStatus core;
-  HealthFacts facts{
+  HealthInputs facts{
       .config = config, .self = {}, .core = core, .last_block_ms = kNow - 1'000, .now_ms = kNow, .network = {}};
 };
 
@@ -54,24 +54,28 @@ TEST(Health, NothingIsWrongWithAGroupThatDecides) {
   for (const std::uint8_t sealers : std::initializer_list<std::uint8_t>{1, 2, 4, 7}) {
     const Facts one(sealers);
     EXPECT_EQ(one.found(), "");
-    EXPECT_TRUE(one.judged().ready);
-    EXPECT_EQ(one.judged().voting, sealers);
-    EXPECT_EQ(one.judged().margin, static_cast<std::int64_t>((sealers - 1) / 3));
+    EXPECT_TRUE(one.evaluated().ready);
+    EXPECT_EQ(one.evaluated().voting, sealers);
+    EXPECT_EQ(one.evaluated().margin, static_cast<std::int64_t>((sealers - 1) / 3));
   }
 }
 
 TEST(Health, ANodeWhoseNextBlockNobodyKeepsIsToldSo) {
   Facts one;
-  one.core.peers[0].number = 900, one.core.peers[0].first_whole = 300;
+  one.core.peers[0].number = 900;
+  one.core.peers[0].first_whole = 300;
   EXPECT_EQ(one.found(), "") << "one of four may lie";
-  one.core.peers[1].number = 900, one.core.peers[1].first_whole = 200;
+  one.core.peers[1].number = 900;
+  one.core.peers[1].first_whole = 200;
   ASSERT_EQ(one.found(), "behind");
-  EXPECT_FALSE(one.judged().ready);
-  EXPECT_TRUE(one.judged().problems[0].text.contains(
+  EXPECT_FALSE(one.evaluated().ready);
+  EXPECT_TRUE(one.evaluated().problems[0].text.contains(
       "needs block 8, and the members that are connected keep only those from 200 on"));
-  one.facts.self = node(9), one.core.self.reset();
+  one.facts.self = node(9);
+  one.core.self.reset();
   EXPECT_EQ(one.found(), "behind") << "it cannot know whether it was admitted";
-  one.core.peers[2].number = 900, one.core.peers[2].first_whole = 8;
+  one.core.peers[2].number = 900;
+  one.core.peers[2].first_whole = 8;
   EXPECT_EQ(one.found(), "not_member");
 }
 
@@ -79,13 +83,13 @@ TEST(Health, WithoutAQuorumItIsNotReadyAndNamesWhoIsMissing) {
   Facts one;
   one.lose(4);
   EXPECT_EQ(one.found(), "") << "one of four may fail";
-  EXPECT_EQ(one.judged().margin, 0);
+  EXPECT_EQ(one.evaluated().margin, 0);
   one.lose(3);
   one.facts.network.names[node(3)] = "node2";
   EXPECT_EQ(one.found(), "no_quorum");
-  EXPECT_FALSE(one.judged().ready);
-  EXPECT_EQ(one.judged().margin, -1);
-  const std::string text = one.judged().problems[0].text;
+  EXPECT_FALSE(one.evaluated().ready);
+  EXPECT_EQ(one.evaluated().margin, -1);
+  const std::string text = one.evaluated().problems[0].text;
   EXPECT_NE(text.find("2 of 4 sealers vote"), text.npos) << text;
   EXPECT_NE(text.find("node2 (0300000000000000), 0400000000000000"), text.npos) << text;
   one.lose(2);
@@ -99,12 +103,12 @@ TEST(Health, WhoIsConnectedAndSilentDoesNotCount) {
   one.core.silent = {node(3)};
   one.core.condition = group::Condition::votes_lost;
   EXPECT_EQ(one.found(), "no_quorum votes_lost") << "nor does this node";
-  EXPECT_NE(one.judged().problems[0].text.find("silent: this node, 03"), std::string::npos);
-  for (const port::Problem& problem : one.judged().problems)
+  EXPECT_NE(one.evaluated().problems[0].text.find("silent: this node, 03"), std::string::npos);
+  for (const port::Problem& problem : one.evaluated().problems)
     EXPECT_TRUE(problem.fix.starts_with("too few are left")) << problem.fix;
   one.core.silent.clear();
   EXPECT_EQ(one.found(), "votes_lost");
-  EXPECT_TRUE(one.judged().ready) << "the others decide";
+  EXPECT_TRUE(one.evaluated().ready) << "the others decide";
 }
 
 TEST(Health, WeightsDecideNotHeads) {
@@ -112,20 +116,22 @@ TEST(Health, WeightsDecideNotHeads) {
   one.config.sealers[3].weight = 10;
   one.lose(4);
   EXPECT_EQ(one.found(), "no_quorum");
-  EXPECT_LT(one.judged().margin, 0);
+  EXPECT_LT(one.evaluated().margin, 0);
 }
 
 TEST(Health, WhoIsBehindOrNoMemberSaysThatAlone) {
   Facts behind;
-  behind.core.syncing = true, behind.core.highest_known = 90;
-  behind.lose(3), behind.lose(4);
+  behind.core.syncing = true;
+  behind.core.highest_known = 90;
+  behind.lose(3);
+  behind.lose(4);
   EXPECT_EQ(behind.found(), "behind") << "it does not know the sealers of today";
-  EXPECT_EQ(behind.judged().problems[0].text, "catching up, block 7 of 90");
+  EXPECT_EQ(behind.evaluated().problems[0].text, "catching up, block 7 of 90");
   Facts outside;
   outside.facts.self = node(9);
   outside.core.self.reset();
   EXPECT_EQ(outside.found(), "not_member");
-  EXPECT_FALSE(outside.judged().ready);
+  EXPECT_FALSE(outside.evaluated().ready);
 }
 
 TEST(Health, TransactionsThatWaitInVainMakeItNotReadyWhateverTheReason) {
@@ -134,25 +140,39 @@ TEST(Health, TransactionsThatWaitInVainMakeItNotReadyWhateverTheReason) {
   EXPECT_EQ(one.found(), "");
   one.core.waits_ms = 37'000;
   EXPECT_EQ(one.found(), "stalled");
-  EXPECT_FALSE(one.judged().ready);
-  EXPECT_NE(one.judged().problems[0].text.find("for 37 s"), std::string::npos);
+  EXPECT_FALSE(one.evaluated().ready);
+  EXPECT_NE(one.evaluated().problems[0].text.find("for 37 s"), std::string::npos);
 }
 
 TEST(Health, WhatStopsThisNodeComesFirst) {
   Facts one;
   one.core.condition = group::Condition::votes_lost;
-  one.facts.disk_trouble = "less than 256 MiB of disk space are left";
+  one.facts.store_error = Error{Code::io, "less than 256 MiB of disk space are left"};
   EXPECT_EQ(one.found(), "disk_failing votes_lost");
-  one.core.condition = group::Condition::halted, one.core.halt_reason = "two headers";
+  one.core.condition = group::Condition::halted;
+  one.core.halt_reason = "two headers";
   EXPECT_EQ(one.found(), "halted disk_failing");
-  EXPECT_EQ(one.judged().problems[1].severity, Severity::stopped);
+  EXPECT_EQ(one.evaluated().problems[1].severity, Severity::stopped);
+}
+
+TEST(Health, TheFixForAStoreErrorDoesNotDependOnItsText) {
+  const std::pair<Error, std::string_view> cases[] = {
+      {{Code::io, "/mnt/TiKV/damaged: No space left on device"}, "free some disk space"},
+      {{Code::corrupt, "Corruption: block checksum mismatch"}, "look at the disk"},
+      {{Code::corrupt, "a batch is missing", Cause::tikv_failure}, "bring TiKV back"},
+  };
+  for (const auto& [error, fix] : cases) {
+    Facts one;
+    one.facts.store_error = error;
+    EXPECT_EQ(one.evaluated().problems.at(0).fix.substr(0, fix.size()), fix);
+  }
 }
 
 TEST(Health, NamesASealerThatLies) {
   Facts one;
   one.core.misconduct = "sealer 01 signed two headers";
   EXPECT_EQ(one.found(), "misconduct");
-  EXPECT_EQ(one.judged().problems[0].text, one.core.misconduct);
+  EXPECT_EQ(one.evaluated().problems[0].text, one.core.misconduct);
 }
 
 TEST(Health, SaysWhatWeakensItAndStaysReady) {
@@ -165,10 +185,10 @@ TEST(Health, SaysWhatWeakensItAndStaysReady) {
   one.facts.network.two_processes = {{node(1), "elsewhere"}, {node(2), "here and there"}};
   one.facts.room = kv::DiskRoom{1 << 20, 8 << 20};
   EXPECT_EQ(one.found(), "duplicate_key clock_off duplicate_key disk_room certificate");
-  EXPECT_NE(one.judged().problems[1].text.find("61 s behind"), std::string::npos);
-  EXPECT_TRUE(one.judged().ready);
+  EXPECT_NE(one.evaluated().problems[1].text.find("61 s behind"), std::string::npos);
+  EXPECT_TRUE(one.evaluated().ready);
   one.facts.network.certificates[0].until_ms = kNow - 1;
-  EXPECT_NE(one.judged().problems[2].text.find("conf/tls.crt expired"), std::string::npos);
+  EXPECT_NE(one.evaluated().problems[2].text.find("conf/tls.crt expired"), std::string::npos);
 }
 
 TEST(Health, AClockThatNobodyMeasuresIsHeldAgainstTheLastBlockAndTheCertificates) {
@@ -177,8 +197,8 @@ TEST(Health, AClockThatNobodyMeasuresIsHeldAgainstTheLastBlockAndTheCertificates
   one.facts.network.certificates = {
       {"conf/tls.crt", kNow + 90 * kDay, NetworkFacts::Certificate::Kind::own, "node0", "/chain/node0", kNow + kDay}};
   EXPECT_EQ(one.found(), "clock_off certificate");
-  EXPECT_NE(one.judged().problems[0].text.find("259200 s behind the time of its last block"), std::string::npos);
-  EXPECT_NE(one.judged().problems[1].text.find("conf/tls.crt is not valid yet"), std::string::npos);
+  EXPECT_NE(one.evaluated().problems[0].text.find("259200 s behind the time of its last block"), std::string::npos);
+  EXPECT_NE(one.evaluated().problems[1].text.find("conf/tls.crt is not valid yet"), std::string::npos);
   one.core.clock_ahead_ms = 0;
   EXPECT_EQ(one.found(), "certificate") << "then the block's leader was wrong";
 }
@@ -192,8 +212,8 @@ TEST(Health, NamesEachCertificateAuthorityAndListThatExpiresWithTheCommandThatMe
                                     {"conf/crl.pem", kNow - 1, Kind::revocation_list, "bank-b-ca", "/chain/node0"}};
   one.facts.network.certificates_refused = "conf/crl.pem is not PEM";
   EXPECT_EQ(one.found(), "certificate certificate certificate certificate");
-  EXPECT_TRUE(one.judged().ready);
-  const auto problems = one.judged().problems;
+  EXPECT_TRUE(one.evaluated().ready);
+  const auto problems = one.evaluated().problems;
   EXPECT_EQ(problems[0].severity, Severity::error);
   EXPECT_NE(problems[0].text.find("the authority bank-a-ca in conf/ca.crt expired"), std::string::npos)
       << problems[0].text;
@@ -215,15 +235,15 @@ TEST(HealthLog, TellsOnceWhatLastsAndWhenItIsOver) {
   const auto about = [](std::string text) {
     return std::vector{port::Problem{ProblemKind::no_quorum, Severity::not_ready, std::move(text), "fix"}};
   };
-  log.tell(about("a"), 0);
-  log.tell({}, 100);
-  log.tell(about("a"), 200);
+  log.update(about("a"), 0);
+  log.update({}, 100);
+  log.update(about("a"), 200);
   EXPECT_EQ(lines(), 0) << "it went by itself";
-  log.tell(about("b"), 200 + HealthLog::kLastsMs);
+  log.update(about("b"), 200 + HealthLog::kLastsMs);
   EXPECT_EQ(lines(), 1);
-  log.tell(about("c"), 900'000);
+  log.update(about("c"), 900'000);
   EXPECT_EQ(lines(), 1);
-  log.tell({}, 900'001);
+  log.update({}, 900'001);
   EXPECT_EQ(lines(), 2);
 }
 

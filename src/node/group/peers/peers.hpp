@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The other members of a group as its host sees them: who they are, how a message reaches some or all of them, and the
-// answers to their requests for transactions and blocks. Any thread, once connect() has returned.
+// Sends messages to the other members of a group, and serves their requests for transactions and blocks. Any thread may
+// use it once connect() has returned.
 #pragma once
 
 #include <atomic>
@@ -22,7 +22,7 @@ namespace hanse::node {
 
 class Peers {
  public:
-  // The references outlive it, and its jobs end before it does.
+  // The referenced objects must outlive this one, and its jobs must end before it is destroyed.
   Peers(const NodeId& self, const ledger::Ledger& ledger, const BodyStore& bodies, Jobs& jobs, Counter& bytes_out,
         Log log)
       : self_(self), ledger_(ledger), bodies_(bodies), jobs_(jobs), bytes_out_(bytes_out), log_(std::move(log)) {}
@@ -30,16 +30,16 @@ class Peers {
   void set_connected(const NodeId& peer, bool connected);
 
   Members& members() { return members_; }
-  bool is_member(const NodeId& node) const;  // only a member gets blocks and transactions
+  bool is_member(const NodeId& node) const;  // Only members are served blocks and transactions.
   NetworkFacts facts() const { return network_.facts(); }
 
   void send(const NodeId& to, SharedBytes bytes) const { send_to({&to, 1}, std::move(bytes)); }
   void broadcast(SharedBytes bytes) const;
   void send_to_sealers(SharedBytes bytes) const;
-  void send_to_listeners(SharedBytes bytes) const;  // the observers that this node serves
+  void send_to_listeners(SharedBytes bytes) const;  // Sends to the observers that this node serves.
   void gossip(const group::Gossip& gossip) const;
 
-  // A request beyond the bounds is dropped; its sender asks again.
+  // Both drop a request that exceeds the limits. Its sender retries.
   void serve_bodies(const NodeId& from, const group::BodyRequest& request);
   void serve_blocks(const group::ServeBlocks& request);
 
