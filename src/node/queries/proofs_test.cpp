@@ -94,7 +94,7 @@ TEST(Proofs, AStateThatDoesNotGiveItsRootAfterACrashIsDamage) {
   kv::WriteBatch damage;
   damage.erase(chain.random.state.rows.begin()->first);
   ASSERT_TRUE(chain.ledger->write(damage, false));
-  EXPECT_THROW(chain.crash(), std::bad_expected_access<Error>);
+  EXPECT_THROW(chain.crash(), std::logic_error);
 }
 
 }  // namespace
