@@ -10,6 +10,14 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 add_compile_options(-Wall -Wextra -Wno-missing-field-initializers -Werror=return-type -Werror=unused-result)
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   add_compile_options(-Wno-array-bounds -Wno-stringop-overflow)   # gcc 12 sees them in inlined std::vector inserts
+  add_compile_options(-Wno-subobject-linkage)   # it mistakes the sources of a unity build for headers
+  add_compile_options(--param=ggc-min-heapsize=786432)   # in KiB; collecting garbage earlier only costs time
+endif()
+# Warnings are errors in the configuration that CI builds, except those that come and go with GCC 12's inlining.
+if(CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT CMAKE_CROSSCOMPILING
+   AND "${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION}" MATCHES "^GNU 12")
+  add_compile_options(-Werror -Wno-error=maybe-uninitialized -Wno-error=restrict -Wno-error=stringop-overread
+                      -Wno-error=free-nonheap-object -Wno-error=use-after-free -Wno-error=nonnull)
 endif()
 if(NOT CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
   # All nodes of a chain compute alike: on arm64 a plain char has no sign, and gcc fuses a * b + c, which rounds once.
@@ -38,5 +46,6 @@ include(cmake/planted_cores.cmake) # the cores with planted bugs, for the simula
 include(cmake/module.cmake)        # one library, test and benchmark for each line of src/MODULES
 include(cmake/page.cmake)        # the console's page, built from web/
 include(cmake/headers.cmake)     # what nearly every source includes, compiled once
-include(cmake/programs.cmake)    # the executables and the checks that run as tests
+include(cmake/programs.cmake)    # the executables
+include(cmake/tests.cmake)       # the simulator runs, end-to-end tests and project checks
 include(cmake/tikv_double.cmake) # the server that the tests of the store on TiKV start

@@ -36,7 +36,9 @@ target_link_libraries(planted_host PUBLIC planted_cores $<TARGET_FILE:module_nod
 set(planted_committee_files committee.cpp committee_change.cpp committee_count.cpp committee_vote.cpp sealers_act.cpp
     working_sealers.cpp)
 list(TRANSFORM planted_committee_files PREPEND ${CMAKE_SOURCE_DIR}/src/computing/precompiled/governance/)
-add_library(planted_committee OBJECT EXCLUDE_FROM_ALL ${planted_committee_files} ${CMAKE_SOURCE_DIR}/src/protocol/rotation.cpp)
+list(APPEND planted_committee_files ${CMAKE_SOURCE_DIR}/src/protocol/rotation.cpp)
+set_source_files_properties(${planted_committee_files} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)   # so that they can be replaced
+add_library(planted_committee OBJECT EXCLUDE_FROM_ALL ${planted_committee_files})
 target_link_libraries(planted_committee PRIVATE planted_cores)
 target_link_libraries(planted_host INTERFACE $<TARGET_OBJECTS:planted_committee>)
 

@@ -20,7 +20,7 @@ def has_base(root: pathlib.Path) -> bool:
 
 
 def new_files(root: pathlib.Path) -> list[str]:
-    added = git(root, "diff", "--name-only", "--diff-filter=A", "-M", BASE).stdout.splitlines()
+    added = git(root, "diff", "--name-only", "--diff-filter=A", "-M", "-l0", BASE).stdout.splitlines()
     untracked = git(root, "ls-files", "-o", "--exclude-standard").stdout.splitlines()
     return sorted(name for name in {*added, *untracked} if (root / name).is_file())
 
@@ -28,7 +28,7 @@ def new_files(root: pathlib.Path) -> list[str]:
 def new_lines(root: pathlib.Path) -> Iterator[tuple[str, int, str]]:
     """(file, line number, text) of each line that BASE did not have."""
     name, number = "", 0
-    for line in git(root, "diff", "-U0", "-M", BASE).stdout.splitlines():
+    for line in git(root, "diff", "-U0", "-M", "-l0", BASE).stdout.splitlines():
         if line.startswith("+++ "):
             name = line[6:]
         elif place := re.match(r"@@ -\S+ \+(\d+)", line):

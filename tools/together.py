@@ -1,26 +1,37 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 # Copyright the Hanse authors
-"""Which sources may be read as one, because none defines a name that another uses. Headers take most of a
-compilation, and so they are read once for several sources.
+"""Groups C++ sources into unity translation units.
 
-    together.py FOLDER SOURCE…    writes FOLDER/N.cpp, which include the sources, and prints the names of these files"""
+Most of a source's compile time goes into headers and the templates that they instantiate, and a unit pays that once.
+Unlike CMake's UNITY_BUILD, this keeps sources apart if a file-local name of one could change the meaning of the other.
+
+    together.py DIRECTORY SOURCE…    writes DIRECTORY/N.cpp, and their paths as a CMake list to DIRECTORY/units"""
+import dataclasses
+import functools
 import pathlib
 import re
 import sys
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
-COUNT_MAX = 8
-# What a namespace holds stands at the start of a line.
-DEFINED = re.compile(r"^(?:template\s*<.*>\s*)?(?:struct|class|enum class|enum|union|concept|using)\s+(\w+)"
-                     r"|^TEST(?:_[FP])?\((\w+, \w+)|^INSTANTIATE_TEST_SUITE_P\((\w+)|^#define\s+(\w+)"
-                     r"|^(?!namespace|extern|TEST|INST)[A-Za-z_][^\n(={]*?\b(\w+)\s*[(={[]", re.MULTILINE)
+# Larger units shorten a full build and lengthen the rebuild after an edit.
+UNIT_BYTES_MAX = 110_000
+# Declarations at namespace scope start in the first column.
+DEFINED = re.compile(r"^(?:template\s*<.*>\s*)?(?:struct|class|enum class|enum|union|concept|using)"
+                     r"\s+(?!namespace)(\w+)\b(?!::)"
+                     r"|^TEST(?:_[FP])?\((\w+, \w+)|^#define\s+(\w+)"
+                     r"|^(?!namespace|extern|TEST|INST|FUZZ|enum|static_assert)"
+                     r"[A-Za-z_[][^\n(={]*?\b(?<!::)(\w+)\s*[(={[]",
+                     re.MULTILINE)
 CONSTANTS = re.compile(r"^(?:static |inline |const).*;", re.MULTILINE)
 CONSTANT = re.compile(r"\b(k[A-Z]\w*)\s*[={[(]")
-NO_CODE = re.compile(r'R"\w*\(.*?\)\w*"|"(?:\\.|[^"\\\n])*"|//[^\n]*', re.DOTALL)
-# Where a wrong guess can only fail to compile or fail a test, variables need not differ.
-USED = re.compile(r"(?<![.>\w])(?<!::)[A-Za-z_]\w+|\b[A-Z]\w+")
-USED_IN_TESTS = re.compile(r"(?<![.>:\w])\w+(?=\()|\bk?[A-Z]\w+")
+NO_CODE = re.compile(r'''R"\w*\(.*?\)\w*"|'\\?"'|"(?:\\.|[^"\\\n])*"|//[^\n]*''', re.DOTALL)
+ANONYMOUS = re.compile(r"^namespace \{.*?^\} +// namespace$", re.MULTILINE | re.DOTALL)
+INCLUDE = re.compile(r'^#include "(.*)"', re.MULTILINE)
+# A macro that is defined above an include configures that library.
+SETTING = re.compile(r"^#define (.*)(?=(?s:.*)\n#include)", re.MULTILINE)
+# Unqualified calls, types and constants. Local variables hide outer names, so they cannot be affected.
+USED = re.compile(r"(?<![.>:\w])(?:\w+(?=[(<])|k?[A-Z]\w+)")
 
 
 def defined_in(text: str) -> set[str]:
@@ -28,46 +39,77 @@ def defined_in(text: str) -> set[str]:
     return names | {name for line in CONSTANTS.findall(text) for name in CONSTANT.findall(line)}
 
 
-class Unit:
-    def __init__(self) -> None:
-        self.sources: list[str] = []
-        self.defined: set[str] = set()
-        self.used: set[str] = set()
+@functools.cache
+def included_by(file: pathlib.Path) -> frozenset[pathlib.Path]:
+    """Returns the project's headers that a file includes, directly or not."""
+    candidates = (base / name for name in INCLUDE.findall(file.read_text()) for base in (ROOT / "src", ROOT))
+    direct = frozenset(header for header in candidates if header.is_file())
+    return direct.union(*map(included_by, direct))
 
-    def takes(self, defined: set[str], used: set[str]) -> bool:
-        return len(self.sources) < COUNT_MAX and not (self.defined & used or defined & self.used)
+
+@functools.cache
+def declared_by(header: pathlib.Path) -> set[str]:
+    return defined_in(header.read_text())
+
+
+@dataclasses.dataclass
+class Unit:
+    sources: list[str]
+    size: int
+    local: set[str]     # names that the sources define for themselves
+    used: set[str]
+    headers: frozenset[pathlib.Path]
+    settings: list[str]
+
+    def affects(self, other: "Unit") -> bool:
+        return bool(self.local & other.used) or any(
+            self.local & declared_by(header) for header in other.headers - self.headers)
+
+    def accepts(self, other: "Unit") -> bool:
+        fits = self.size + other.size <= UNIT_BYTES_MAX and self.settings == other.settings
+        return fits and not self.affects(other) and not other.affects(self)
+
+    def add(self, other: "Unit") -> None:
+        self.sources += other.sources
+        self.size += other.size
+        self.local |= other.local
+        self.used |= other.used
+        self.headers |= other.headers
+
+
+def read_source(source: str) -> Unit:
+    text = (ROOT / source).read_text()
+    headers = included_by(ROOT / source)
+    defined = defined_in(text)
+    local = defined.difference(*map(declared_by, headers)) | defined_in("\n".join(ANONYMOUS.findall(text)))
+    used = defined | set(USED.findall(NO_CODE.sub("", text)))
+    settings = SETTING.findall(text)
+    return Unit([source], len(text), local - set(settings), used, headers, settings)
 
 
 def together(sources: list[str]) -> list[list[str]]:
-    """In order, each in the first unit that takes it."""
+    """Puts each source, in order, into the first unit that accepts it."""
     units: list[Unit] = []
-    for source in sources:
-        text = (ROOT / source).read_text()
-        defined = defined_in(text)
-        words = USED_IN_TESTS if source.endswith(("_test.cpp", "_fuzz.cpp")) else USED
-        used = defined | set(words.findall(NO_CODE.sub("", text)))
-        unit = next((one for one in units if one.takes(defined, used)), None)
-        if unit is None:
-            unit = Unit()
-            units.append(unit)
-        unit.sources.append(source)
-        unit.defined |= defined
-        unit.used |= used
+    for source in map(read_source, sources):
+        if unit := next((unit for unit in units if unit.accepts(source)), None):
+            unit.add(source)
+        else:
+            units.append(source)
     return [unit.sources for unit in units]
 
 
 def main() -> None:
-    folder = pathlib.Path(sys.argv[1])
-    folder.mkdir(parents=True, exist_ok=True)
+    directory = pathlib.Path(sys.argv[1])
+    directory.mkdir(parents=True, exist_ok=True)
     sources = [str(pathlib.Path(name).resolve().relative_to(ROOT)) for name in sys.argv[2:]]
     written = []
     for number, unit in enumerate(together(sources)):
-        file = folder / f"{number}.cpp"
+        file = directory / f"{number}.cpp"
         text = "".join(f'#include "{source}"\n' for source in unit)
         if not file.exists() or file.read_text() != text:
             file.write_text(text)
         written.append(str(file))
-    print(";".join(written), end="")
+    (directory / "units").write_text(";".join(written))
 
 
 if __name__ == "__main__":
