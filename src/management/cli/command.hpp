@@ -44,13 +44,6 @@ Result<Answer> render_with(const auto& to_answer, const Result<T>& result) {
 
 // Prints a line to standard output immediately, for a command that keeps running.
 void print_output(const std::string& line);
-// Renders the value that an admin function returned, or forwards its error.
-template <class T>
-Result<Answer> render_with(const auto& to_answer, const Result<T>& result) {
-  if (!result) return pass(result);
-  return to_answer(*result);
-}
-
 // Prints a line to standard error. Pass it to admin functions that take a Notify.
 void print_notice(const std::string& line);
 

@@ -52,11 +52,12 @@ std::vector<std::string> addresses_of(const std::string& organisation, const Org
 
 }  // namespace
 
-Result<std::vector<GovernorAccount>> create_organisation(const std::string& folder, const std::string& name, bool sm) {
+Result<std::vector<OrganisationGovernor>> create_organisation(const std::string& folder, const std::string& name,
+                                                              bool sm) {
   std::vector<Suite> suites{Suite::standard};
   if (sm) suites.push_back(Suite::sm);
   if (const auto written = write_organisation(folder, name, suites); !written) return pass(written);
-  std::vector<GovernorAccount> governors;
+  std::vector<OrganisationGovernor> governors;
   for (const Suite suite : suites) {
     const std::string file = folder + "/" + governor_file(suite);
     const KeyPair key = TRY(load_key_file(file));

@@ -10,13 +10,14 @@
 
 namespace hanse::admin {
 
-struct GovernorAccount {
+struct OrganisationGovernor {
   Suite suite;
   Address address;
   std::string key_file;
 };
 // Creates an organisation's directory with its CA, and returns its governor accounts. With `sm` there is one for SM2.
-Result<std::vector<GovernorAccount>> create_organisation(const std::string& folder, const std::string& name, bool sm);
+Result<std::vector<OrganisationGovernor>> create_organisation(const std::string& folder, const std::string& name,
+                                                              bool sm);
 
 struct OrganisationNodeRequest {
   std::string host;                    // where other nodes reach the node

@@ -4,6 +4,7 @@
 // running nodes are told to reload (SIGHUP).
 #pragma once
 
+#include <memory>
 #include <string>
 #include <vector>
 

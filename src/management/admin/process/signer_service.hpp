@@ -3,6 +3,7 @@
 // Sets up and runs the signing service of management/signer.
 #pragma once
 
+#include <functional>
 #include <vector>
 
 #include "management/admin/client/account_store.hpp"

@@ -27,17 +27,18 @@ using ReferenceToOneOf = std::variant<std::reference_wrapper<Types>...>;
 using OptionTarget =
     ReferenceToOneOf<std::string, std::vector<std::string>, int, std::int64_t, std::uint16_t, std::uint32_t,
                      std::uint64_t, double, std::optional<std::string>, std::optional<std::uint32_t>,
-                     std::optional<std::uint64_t>>;
+                     std::optional<std::uint64_t>, std::optional<std::int64_t>, std::vector<int>>;
 
 // Inclusive bounds. Help shows their type and values, or `label` if there is one.
 struct Range {
   Range(int min, int max) : bounds(std::pair(min, max)) {}
   Range(std::uint32_t min, std::uint32_t max) : bounds(std::pair(min, max)) {}
   Range(std::uint64_t min, std::uint64_t max, const char* name = "") : bounds(std::pair(min, max)), label(name) {}
+  Range(std::int64_t min, std::int64_t max, const char* name = "") : bounds(std::pair(min, max)), label(name) {}
   Range(double min, double max) : bounds(std::pair(min, max)) {}
 
   std::variant<std::pair<int, int>, std::pair<std::uint32_t, std::uint32_t>, std::pair<std::uint64_t, std::uint64_t>,
-               std::pair<double, double>>
+               std::pair<std::int64_t, std::int64_t>, std::pair<double, double>>
       bounds;
   const char* label = "";
 };
