@@ -38,7 +38,7 @@ Architecture: {architecture}
 Maintainer: {maintainer}
 Installed-Size: {size}
 Depends: {libraries}, systemd-standalone-sysusers | systemd
-Recommends: curl, ca-certificates
+Recommends: ca-certificates
 Section: net
 Priority: optional
 Description: {summary}

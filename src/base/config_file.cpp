@@ -6,9 +6,9 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <fstream>
 
+#include "base/parse_int.hpp"
 #include "base/text_encoding.hpp"
 
 namespace hanse {
@@ -67,6 +67,7 @@ Result<ConfigFile> ConfigFile::parse(std::string_view saved, std::string name) {
       if (line.back() != ']' || bare(line.substr(1, line.size() - 2)).empty())
         return fail(Code::bad_config, "{}:{}: a section reads [name]", name, number);
       section = bare(line.substr(1, line.size() - 2));
+      file.sections_.push_back(section);
       continue;
     }
     const std::size_t equals = line.find('=');
@@ -136,10 +137,8 @@ Error ConfigFile::error_at(std::string_view section, std::string_view key, std::
 }
 
 std::optional<std::uint64_t> number_in(std::string_view text, std::uint64_t min, std::uint64_t max) {
-  std::uint64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (error != std::errc() || end != text.data() + text.size() || number < min || number > max) return std::nullopt;
-  return number;
+  const auto number = parse_int<std::uint64_t>(text);
+  return number && *number >= min && *number <= max ? number : std::nullopt;
 }
 
 }  // namespace hanse

@@ -32,6 +32,8 @@ class ConfigFile {
   Result<bool> flag_or(std::string_view section, std::string_view key, bool fallback);  // true or false, in any case
 
   std::vector<std::string> keys(std::string_view section) const;   // in the order of the file
+  // Returns the name in each section header, in the order of the file, including empty and repeated sections.
+  const std::vector<std::string>& sections() const { return sections_; }
 
   Result<void> check_all_read() const;                             // names the first key that nobody read
   // bad_config with file, line (0 when the key is absent), section and key before `text`.
@@ -46,6 +48,7 @@ class ConfigFile {
   const Entry* entry(std::string_view section, std::string_view key) const;
 
   std::string name_;
+  std::vector<std::string> sections_;
   std::vector<Entry> entries_;                                     // in the order of the file
   std::map<std::pair<std::string, std::string>, std::size_t> places_;   // (section, key) -> place in entries_
 };

@@ -78,6 +78,10 @@ Result<U256> U256::from_decimal(std::string_view text) {
   return out;
 }
 
+Result<U256> U256::from_text(std::string_view text) {
+  return text.starts_with("0x") ? from_quantity(text) : from_decimal(text);
+}
+
 Result<U256> U256::from_quantity(std::string_view text) {
   if (!text.starts_with("0x") && !text.starts_with("0X"))
     return fail(Code::bad_hex, "a quantity starts with 0x");

@@ -35,6 +35,7 @@ struct U256 {
   std::string to_quantity() const;                        // "0x0", "0x1f": Ethereum JSON quantity
   static Result<U256> from_decimal(std::string_view text);
   static Result<U256> from_quantity(std::string_view text);  // "0x…" with 1 to 64 digits
+  static Result<U256> from_text(std::string_view text);      // a quantity after a lower-case 0x, otherwise decimal
 };
 
 // Each answers false (and leaves the wrapped value) on overflow or underflow.

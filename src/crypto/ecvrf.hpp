@@ -17,10 +17,10 @@ constexpr Curve curve_of(Suite suite) { return suite == Suite::sm ? Curve::sm2 :
 
 constexpr std::size_t kProofSize = 81;  // Gamma(33) ‖ c(16) ‖ s(32)
 
-// `secret` is a valid key of the curve.
+// Returns the proof for `input`. `secret` must be a valid key of the curve.
 Bytes prove(Curve curve, const SecretKey& secret, BytesView input);
 
-// The random value; none: `proof` is not one of `key` for `input`.
+// Returns the random value, or nothing if the proof is invalid for this key and input.
 std::optional<Hash> verify(Curve curve, const PublicKey& key, BytesView input, BytesView proof);
 
 }  // namespace hanse::ecvrf

@@ -64,8 +64,12 @@ ExtendedKey child(const ExtendedKey& parent, std::uint32_t index) {
   static const U256 order =
       U256::from_be(*from_hex("fffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141"));
   Bytes message;
-  if (index & kHardened) message.push_back(0), append(message, parent.secret.to_be());
-  else message = compressed(key_pair(parent.secret).public_key);
+  if (index & kHardened) {
+    message.push_back(0);
+    append(message, parent.secret.to_be());
+  } else {
+    message = compressed(key_pair(parent.secret).public_key);
+  }
   append_be(message, index);
   ExtendedKey key = split(parent.chain_code, message);
   const bool fits = add_to(key.secret, parent.secret);

@@ -11,8 +11,8 @@
 
 namespace hanse {
 
-// The first `count`. Letter case and blanks between the words do not matter. Errors: bad_key (12, 15, 18, 21 or 24
-// words of English letters are expected; whether each is in BIP-39's list, and their checksum, are not looked at).
+// Derives the first `count` accounts, ignoring letter case and extra whitespace. Fails with bad_key unless there are
+// 12, 15, 18, 21 or 24 words of ASCII letters. The BIP-39 word list and checksum are not checked.
 Result<std::vector<KeyPair>> keys_of_mnemonic(std::string_view words, std::size_t count);
 
 }  // namespace hanse

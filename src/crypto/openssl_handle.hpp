@@ -10,6 +10,8 @@
 
 namespace hanse {
 
+constexpr std::size_t kPemSizeMax = 4u << 20;  // Longer texts are not given to OpenSSL.
+
 template <auto kFree>
 struct OpensslFree {
   void operator()(auto* object) const { kFree(object); }

@@ -9,7 +9,6 @@
 #include <openssl/pkcs12.h>
 
 #include "base/check.hpp"
-#include "keys/pem_file.hpp"
 
 namespace hanse {
 namespace {
@@ -131,7 +130,7 @@ Result<KeyPair> decrypt_key(const X509_SIG* encrypted, std::string_view password
 }
 
 Result<OpensslKey> read_openssl_key(std::string_view pem, std::string_view password) {
-  if (pem.size() > kSmallFileSizeMax) return fail(Code::bad_key, "a key of {} bytes is none", pem.size());
+  if (pem.size() > kPemSizeMax) return fail(Code::bad_key, "a key of {} bytes is none", pem.size());
   if (pem.find("ENCRYPTED") != pem.npos && password.empty())
     return fail(Code::bad_key, "the key is encrypted, and there is no password for it");
   if (pem.find("BEGIN ENCRYPTED PRIVATE KEY") == pem.npos)

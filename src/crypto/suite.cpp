@@ -9,7 +9,6 @@
 #include <type_traits>
 
 #include "base/check.hpp"
-#include "keys/device/device_key.hpp"
 #include "crypto/keccak.hpp"
 #include "crypto/simd/hash_each.hpp"
 #include "crypto/simd/known_signers.hpp"
@@ -96,7 +95,7 @@ KeyPair KeyPair::generate(Suite suite) {
 }
 
 Bytes sign(const KeyPair& key, const Hash& digest) {
-  if (key.device) return key.device->sign_or_zeros(digest);
+  if (key.device) return key.sign_in_device(*key.device, digest);
   if (key.suite == Suite::standard) return secp256k1::sign(key.secret, digest);
   Bytes wire = to_bytes(BytesView(sm2::sign(key.secret, key.public_key, digest)));
   append(wire, key.public_key);

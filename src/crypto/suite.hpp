@@ -54,13 +54,14 @@ struct Messages {
 };
 void hash_each(Suite suite, const Messages& messages, std::span<Hash> digests);
 
-class DeviceKey;
+class DeviceKey;  // defined in the module keys, and opaque here
 
 struct KeyPair {
   Suite suite = Suite::standard;
   SecretKey secret;
   PublicKey public_key;
   std::shared_ptr<DeviceKey> device;  // where hardware holds the key, and `secret` is zero; all copies share it
+  Bytes (*sign_in_device)(DeviceKey&, const Hash& digest) = nullptr;  // set together with `device`; sign() calls it
 
   static Result<KeyPair> from_secret(Suite suite, const SecretKey& secret);  // refuses 0 and >= n (sm: >= n - 1)
   static KeyPair generate(Suite suite);                                      // from the operating system's randomness

@@ -11,7 +11,8 @@
 #include "base/hex.hpp"
 #include "base/temporary_folder.hpp"
 #include "crypto/openssl_handle.hpp"
-#include "keys/pem_file.hpp"
+#include "crypto/x509/x509.hpp"
+#include "keys/certificate_files.hpp"
 
 namespace hanse {
 namespace {
@@ -143,6 +144,15 @@ TEST(KeyFile, AFlippedBitNeverGivesAnotherKey) {
     }
     EXPECT_GT(refused, 200);
   }
+}
+
+TEST(CertificateFiles, AMissingFileIsAnIoError) {
+  EXPECT_EQ(x509::load_certificate("/nowhere/ca.crt").error().code, Code::io);
+}
+
+TEST(KeyFile, TlsKeysAreNoNodeKeys) {
+  const x509::Identity authority = x509::create_authority("ca", x509::Validity::days(1)).value();
+  EXPECT_EQ(key_from_pem(authority.key).error().code, Code::bad_key);
 }
 
 }  // namespace

@@ -6,7 +6,7 @@
 
 #include "base/hex.hpp"
 #include "base/source_dir.hpp"
-#include "keys/pem_file.hpp"
+#include "os/files.hpp"
 
 namespace hanse {
 namespace {

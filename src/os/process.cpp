@@ -10,27 +10,27 @@
 
 #include <algorithm>
 #include <array>
+#include <cerrno>
 #include <csignal>
 #include <cstring>
 #include <thread>
 
-namespace hanse::console {
+namespace hanse {
 namespace {
 
-constexpr int kFileCount = 4;  // input, output, errors, secret input
+constexpr int kFileCount = 3;  // stdin, stdout, stderr
 
 class MemoryFile {
  public:
-  explicit MemoryFile(std::string_view text = {}) {
+  MemoryFile() {
     const int made = ::memfd_create("hanse", MFD_CLOEXEC);
-    descriptor_ = ::fcntl(made, F_DUPFD_CLOEXEC, kFileCount);  // above those that it will stand for
+    descriptor_ = ::fcntl(made, F_DUPFD_CLOEXEC, kFileCount);  // so that dup2 in the child cannot overwrite it
     ::close(made);
-    is_good_ = descriptor_ >= 0 && ::pwrite(descriptor_, text.data(), text.size(), 0) == std::ssize(text);
   }
   ~MemoryFile() { ::close(descriptor_); }
   MemoryFile(const MemoryFile&) = delete;
 
-  bool is_good() const { return is_good_; }
+  bool is_good() const { return descriptor_ >= 0; }
   int descriptor() const { return descriptor_; }
   std::string text() const {
     std::string text(1u << 20, '\0');
@@ -40,50 +40,87 @@ class MemoryFile {
 
  private:
   int descriptor_ = -1;
-  bool is_good_ = false;
 };
 
-Result<pid_t> spawn_with(std::vector<std::string> words, const std::array<MemoryFile, kFileCount>& files) {
-  posix_spawn_file_actions_t actions;
-  posix_spawn_file_actions_init(&actions);
-  for (int i = 0; i < kFileCount; ++i) posix_spawn_file_actions_adddup2(&actions, files.at(i).descriptor(), i);
-  posix_spawn_file_actions_addclosefrom_np(&actions, kFileCount);
-  posix_spawnattr_t attributes;
-  posix_spawnattr_init(&attributes);
-  sigset_t none;
-  sigemptyset(&none);
-  posix_spawnattr_setsigmask(&attributes, &none);
-  posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK);
-  std::vector<char*> arguments(words.size() + 1);
-  std::ranges::transform(words, arguments.begin(), [](std::string& word) { return word.data(); });
-  pid_t child = 0;
-  const int failed = ::posix_spawnp(&child, words.front().c_str(), &actions, &attributes, arguments.data(), environ);
-  posix_spawnattr_destroy(&attributes);
-  posix_spawn_file_actions_destroy(&actions);
-  if (failed == ENOENT) return fail(Code::not_found, "{} is not installed on the node's machine", words.front());
-  if (failed != 0) return fail(Code::io, "{} does not start: {}", words.front(), std::strerror(failed));
-  return child;
+std::vector<char*> null_terminated(std::vector<std::string>& strings) {
+  std::vector<char*> pointers(strings.size() + 1);
+  std::ranges::transform(strings, pointers.begin(), [](std::string& text) { return text.data(); });
+  return pointers;
+}
+
+void init_file_actions(posix_spawn_file_actions_t& actions, const SpawnOptions& options) {
+  ::posix_spawn_file_actions_init(&actions);
+  int target = 0;
+  for (const ChildFile& file : options.files) {
+    if (file.path.empty()) ::posix_spawn_file_actions_adddup2(&actions, file.descriptor, target);
+    else ::posix_spawn_file_actions_addopen(&actions, target, file.path.c_str(), file.flags, file.mode);
+    ++target;
+  }
+  if (options.closes_other_files) ::posix_spawn_file_actions_addclosefrom_np(&actions, kFileCount);
+  if (!options.directory.empty()) ::posix_spawn_file_actions_addchdir_np(&actions, options.directory.c_str());
+}
+
+void init_attributes(posix_spawnattr_t& attributes, const SpawnOptions& options) {
+  ::posix_spawnattr_init(&attributes);
+  sigset_t signals;
+  ::sigemptyset(&signals);
+  ::posix_spawnattr_setsigmask(&attributes, &signals);
+  ::sigfillset(&signals);
+  ::posix_spawnattr_setsigdefault(&attributes, &signals);
+  int flags = options.has_own_process_group ? POSIX_SPAWN_SETPGROUP : 0;
+  if (options.signals != ChildSignals::inherit) flags |= POSIX_SPAWN_SETSIGMASK;
+  if (options.signals == ChildSignals::reset) flags |= POSIX_SPAWN_SETSIGDEF;
+  ::posix_spawnattr_setflags(&attributes, static_cast<short>(flags));
 }
 
 }  // namespace
 
-Result<ProgramEnd> run_program(const Program& program, const std::stop_token& stop) {
-  const std::array<MemoryFile, kFileCount> files{MemoryFile(program.input), MemoryFile(), MemoryFile(),
-                                                 MemoryFile(program.secret_input)};
+Result<pid_t> spawn_process(SpawnOptions options) {
+  const std::vector<char*> argv = null_terminated(options.argv);
+  const std::vector<char*> given = options.environment ? null_terminated(*options.environment) : std::vector<char*>();
+  char* const* const environment = options.environment ? given.data() : environ;
+  posix_spawn_file_actions_t actions;
+  init_file_actions(actions, options);
+  posix_spawnattr_t attributes;
+  init_attributes(attributes, options);
+  pid_t child = 0;
+  const int error =
+      options.executable.empty()
+          ? ::posix_spawnp(&child, options.argv.front().c_str(), &actions, &attributes, argv.data(), environment)
+          : ::posix_spawn(&child, options.executable.c_str(), &actions, &attributes, argv.data(), environment);
+  ::posix_spawnattr_destroy(&attributes);
+  ::posix_spawn_file_actions_destroy(&actions);
+  if (error != 0) return fail(error == ENOENT ? Code::not_found : Code::io, "{}", std::strerror(error));
+  return child;
+}
+
+int kill_and_reap(pid_t child) {
+  ::kill(child, SIGKILL);
+  int status = 0;
+  while (::waitpid(child, &status, 0) < 0 && errno == EINTR) continue;
+  return status;
+}
+
+Result<ProgramResult> run_program(const Program& program, const std::stop_token& stop) {
+  const std::string& name = program.argv.front();
+  const std::array<MemoryFile, kFileCount> files{};
   if (!std::ranges::all_of(files, &MemoryFile::is_good)) return fail(Code::io, "no memory or no files are left");
-  const auto child = spawn_with(program.words, files);
-  if (!child) return pass(child);
-  const auto until = std::chrono::steady_clock::now() + program.time_max;
+  SpawnOptions options{.argv = program.argv, .signals = ChildSignals::unblock};
+  for (const MemoryFile& file : files) options.files.push_back({.descriptor = file.descriptor()});
+  const auto child = spawn_process(std::move(options));
+  if (!child && child.error().code == Code::not_found)
+    return fail(Code::not_found, "{} is not installed on the node's machine", name);
+  if (!child) return fail(Code::io, "{} does not start: {}", name, child.error().text);
+  const auto deadline = std::chrono::steady_clock::now() + program.timeout;
   int status = -1;
   while (::waitpid(*child, &status, WNOHANG) == 0) {
-    if (stop.stop_requested() || std::chrono::steady_clock::now() > until) {
-      ::kill(*child, SIGKILL);
-      ::waitpid(*child, &status, 0);
-      return fail(Code::timeout, "{} has not ended within {} s", program.words.front(), program.time_max.count());
+    if (stop.stop_requested() || std::chrono::steady_clock::now() > deadline) {
+      kill_and_reap(*child);
+      return fail(Code::timeout, "{} has not ended within {} s", name, program.timeout.count());
     }
     std::this_thread::sleep_for(std::chrono::milliseconds(10));
   }
-  return ProgramEnd{status == 0, files[1].text(), files[2].text()};
+  return ProgramResult{status == 0, files[1].text(), files[2].text()};
 }
 
-}  // namespace hanse::console
+}  // namespace hanse

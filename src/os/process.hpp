@@ -1,31 +1,66 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Another program, run to its end without a shell. What it reads and writes is in memory, so a full disk does not keep
-// anybody from being told of it.
+// Starts child processes, never through a shell. All functions are thread-safe.
 #pragma once
 
+#include <sys/types.h>
+
 #include <chrono>
+#include <cstdint>
+#include <optional>
 #include <stop_token>
 #include <string>
 #include <vector>
 
 #include "base/result.hpp"
 
-namespace hanse::console {
+namespace hanse {
+
+// One descriptor of a child: `path` opened as by open(2), or a duplicate of `descriptor` if there is no path.
+struct ChildFile {
+  int descriptor = -1;
+  std::string path;
+  int flags = 0;
+  unsigned mode = 0;
+};
+
+enum class ChildSignals : std::uint8_t {
+  inherit,
+  unblock,  // Ignored signals stay ignored.
+  reset,    // All signals are unblocked and have their default action.
+};
+
+struct SpawnOptions {
+  std::vector<std::string> argv;
+  std::string executable;  // This path is used as it is. If it is empty, argv[0] is looked up in PATH.
+  std::optional<std::vector<std::string>> environment;  // NAME=value; inherited by default
+  std::string directory;                                // Entered after `files` are opened; inherited by default.
+  // Descriptors 0, 1 and 2, set up in that order, so a later one can duplicate an earlier one. Missing ones are
+  // inherited.
+  std::vector<ChildFile> files;
+  bool closes_other_files = true;
+  ChildSignals signals = ChildSignals::reset;
+  bool has_own_process_group = false;
+};
+
+// Starts a child, which the caller must reap. Errors: not_found, io. Their text is only the system's reason.
+Result<pid_t> spawn_process(SpawnOptions options);
+
+// Kills a child, reaps it and returns its wait status. A child that has already exited keeps its own status.
+int kill_and_reap(pid_t child);
 
 struct Program {
-  std::vector<std::string> words;  // the first is looked for in PATH
-  std::string input;
-  std::string secret_input;  // to be read from /dev/fd/3: other users of the machine can see `words`
-  std::chrono::seconds time_max{60};
+  std::vector<std::string> argv;  // argv[0] is looked up in PATH.
+  std::chrono::seconds timeout{60};
 };
 
-struct ProgramEnd {
+struct ProgramResult {
   bool succeeded = false;
-  std::string output, errors;  // the first MiB of each
+  std::string output, errors;  // the first MiB of stdout and of stderr
 };
 
-// Errors: not_found (no such program), io, timeout (it was killed, also for `stop`).
-Result<ProgramEnd> run_program(const Program& program, const std::stop_token& stop);
+// Runs a program with empty input and waits for it. Its output is captured in memory, so this works on a full disk.
+// Errors: not_found (no such program), io, timeout (the program was killed, also because of `stop`).
+Result<ProgramResult> run_program(const Program& program, const std::stop_token& stop);
 
-}  // namespace hanse::console
+}  // namespace hanse

@@ -8,7 +8,7 @@
 
 #include "base/config_file.hpp"
 #include "base/hex.hpp"
-#include "crypto/pem_file.hpp"
+#include "os/files.hpp"
 #include "protocol/rotation.hpp"
 
 namespace hanse {

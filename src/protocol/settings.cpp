@@ -4,10 +4,10 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <limits>
 
 #include "base/hex.hpp"
+#include "base/parse_int.hpp"
 #include "protocol/rotation.hpp"
 
 namespace hanse {
@@ -166,13 +166,6 @@ const NumberKey* number_key(const GroupConfig& config, std::string_view name) {
   return key && (!key->newest || config.features.has(*key->newest)) ? key : nullptr;
 }
 
-std::optional<Number> number_in(std::string_view text) {
-  Number number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (error != std::errc() || end != text.data() + text.size()) return std::nullopt;
-  return number;
-}
-
 // The sealer that a key "term_weight.<node id>" names in a group that rotates; null: it is no such key.
 auto sealer_named(auto& config, std::string_view key) -> decltype(config.sealers.data()) {
   if (!config.rotation || !key.starts_with(kTermWeightKey)) return nullptr;
@@ -183,7 +176,7 @@ auto sealer_named(auto& config, std::string_view key) -> decltype(config.sealers
 }
 
 Result<void> change_term_weight(Sealer& sealer, std::string_view value) {
-  const Number number = number_in(value).value_or(-1);
+  const Number number = parse_int<Number>(value).value_or(-1);
   if (number < 0 || number > Number{kSealerWeightMax})
     return fail(Code::refused, "a term weight is 0 to {}", kSealerWeightMax);
   sealer.term_weight = static_cast<Weight>(number);
@@ -195,7 +188,7 @@ void switch_rotation_on(GroupConfig& config, BlockNumber enabled_at) {
   Rotation rotation{.rotated_at = enabled_at - 1};
   for (const auto& [key, member] : {std::pair{kSeatsKey, &Rotation::seats}, {kPeriodKey, &Rotation::period}})
     if (const auto set = setting_of(config, key))
-      rotation.*member = static_cast<std::uint32_t>(number_in(set->value).value_or(0));
+      rotation.*member = static_cast<std::uint32_t>(parse_int<Number>(set->value).value_or(0));
   if (config.features.has(Feature::governance))  // a single governor could set them while they meant nothing
     for (Sealer& sealer : config.sealers) sealer.term_weight = 0;
   begin_rotation(config, rotation);
@@ -217,7 +210,7 @@ std::optional<std::string> value_at_first(const GroupConfig& config, std::string
 }
 
 Result<void> change_number(GroupConfig& config, const NumberKey& key, std::string_view value) {
-  const auto number = number_in(value);
+  const auto number = parse_int<Number>(value);
   if (!number) return fail(Code::refused, "The value for {} must be a valid number.", key.name);
   if (*number < key.min)
     return fail(Code::refused, "Invalid value {} ,the value for {} must be no less than {}", *number, key.name,
@@ -245,7 +238,7 @@ std::optional<Version> version_in(std::string_view text) {
   std::size_t count = 0;
   for (bool more = true; more; ++count) {
     const std::size_t end = std::min(text.find('.'), text.size());
-    const auto part = number_in(text.substr(0, end));
+    const auto part = parse_int<Number>(text.substr(0, end));
     if (count == version.size() || !part || *part < 0 || *part > 255) return std::nullopt;
     version[count] = *part;
     more = end < text.size();
@@ -278,7 +271,7 @@ Result<void> change_gas_price(GroupConfig& config, std::string_view value) {
 
 // One that has a single value here.
 Result<void> keep_at(std::string_view key, std::string_view value, std::string_view only) {
-  if (!number_in(value)) return fail(Code::refused, "The value for {} must be a valid number.", key);
+  if (!parse_int<Number>(value)) return fail(Code::refused, "The value for {} must be a valid number.", key);
   if (value != only) return fail(Code::refused, "{} is {} in this ledger", key, only);
   return {};
 }

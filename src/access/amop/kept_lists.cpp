@@ -6,8 +6,8 @@
 
 #include "base/hex.hpp"
 #include "codec/tars.hpp"
-#include "crypto/pem_file.hpp"
 #include "crypto/suite.hpp"
+#include "os/files.hpp"
 
 namespace hanse::amop {
 namespace {

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "access/gateway/hello.hpp"
-#include "crypto/device_requests.hpp"
+#include "keys/device/device_requests.hpp"
 
 namespace hanse::gateway {
 

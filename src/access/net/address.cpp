@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include "access/net/address.hpp"
 
-#include <charconv>
+#include "base/parse_int.hpp"
 
 namespace hanse::net {
 namespace {
@@ -21,9 +21,8 @@ Result<HostPort> parse_host_port(std::string_view text) {
   const std::string_view rest = host_end == text.npos ? std::string_view() : text.substr(host_end + is_bracketed);
   const std::string_view digits = rest.starts_with(':') ? rest.substr(1) : std::string_view();
 
-  HostPort parsed{std::string(host), 0};
-  const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), parsed.port);
-  if (error != std::errc() || end != digits.data() + digits.size() || parsed.port == 0) return refuse(digits, "port");
+  HostPort parsed{std::string(host), parse_int<std::uint16_t>(digits).value_or(0)};
+  if (parsed.port == 0) return refuse(digits, "port");
   if (!is_bracketed && host.find(':') != host.npos) return refuse(host, "host; write an IPv6 address in [ ]");
   const bool is_host = is_bracketed ? host.find(':') != host.npos && host.find_first_not_of(kAddressV6) == host.npos
                                     : !host.empty() && host.find_first_of(" \r\n\t[]/") == host.npos;

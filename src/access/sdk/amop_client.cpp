@@ -5,7 +5,7 @@
 #include "access/rpc/fisco/amop_payload.hpp"
 #include "codec/json_writer.hpp"
 #include "codec/tars.hpp"
-#include "crypto/device_key.hpp"
+#include "keys/device/device_key.hpp"
 
 namespace hanse::sdk {
 namespace {

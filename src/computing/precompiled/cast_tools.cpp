@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Cast: numbers, addresses and words to text and back.
-#include <charconv>
 
 #include "base/hex.hpp"
+#include "base/parse_int.hpp"
 #include "computing/precompiled/contract.hpp"
 
 namespace hanse::precompiled {
@@ -18,22 +18,17 @@ U256 negated(const U256& number) {
   return result;
 }
 
-Result<U256> unsigned_of(std::string_view text) {
-  return text.starts_with("0x") ? U256::from_quantity(text) : U256::from_decimal(text);
-}
 Result<U256> signed_of(std::string_view text) {
   const bool is_negative = text.starts_with('-');
-  auto size = unsigned_of(text.substr(is_negative));
+  auto size = U256::from_text(text.substr(is_negative));
   if (!size) return size;
   if (*size > kSignBit || (*size == kSignBit && !is_negative)) return fail(Code::bad_encoding, "{} has more than 256 bits", text);
   return is_negative ? negated(*size) : *size;
 }
 Result<U256> small_signed_of(std::string_view text) {
-  std::int64_t number = 0;
-  const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (read.ec != std::errc() || read.ptr != text.data() + text.size())
-    return fail(Code::bad_encoding, "the text is no number of 64 bits");
-  return abi::signed_number(number);
+  const auto number = parse_int<std::int64_t>(text);
+  if (!number) return fail(Code::bad_encoding, "the text is no number of 64 bits");
+  return abi::signed_number(*number);
 }
 Result<U256> address_of(std::string_view text) {
   const auto address = fixed_from_hex<Address::kSize>(text);
@@ -71,7 +66,7 @@ Result<void> to_text(Call& call) {
 
 constexpr Function kFunctions[] = {
     {"stringToS256(string)", 0, from_text<signed_of>},    {"stringToS64(string)", 0, from_text<small_signed_of>},
-    {"stringToU256(string)", 0, from_text<unsigned_of>},  {"stringToAddr(string)", 0, from_text<address_of>},
+    {"stringToU256(string)", 0, from_text<U256::from_text>},  {"stringToAddr(string)", 0, from_text<address_of>},
     {"stringToBytes32(string)", 0, from_text<word_of>},   {"s256ToString(int256)", 0, to_text<signed_text>},
     {"s64ToString(int64)", 0, to_text<signed_text>},      {"u256ToString(uint256)", 0, to_text<unsigned_text>},
     {"addrToString(address)", 0, to_text<address_text>},  {"bytes32ToString(bytes32)", 0, to_text<word_text>},

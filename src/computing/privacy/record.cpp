@@ -3,21 +3,10 @@
 #include "computing/privacy/record.hpp"
 
 #include <algorithm>
-#include <array>
 #include <optional>
 
 namespace hanse::privacy {
 namespace {
-
-constexpr std::string_view kAlphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-constexpr std::uint8_t kNoDigit = 0xff;
-constexpr auto kDigitValues = [] {
-  std::array<std::uint8_t, 256> values{};
-  values.fill(kNoDigit);
-  for (std::size_t i = 0; i < kAlphabet.size(); ++i)
-    values[static_cast<std::uint8_t>(kAlphabet[i])] = static_cast<std::uint8_t>(i);
-  return values;
-}();
 
 std::string_view take_while(std::string_view& json, bool (*belongs)(char)) {
   const std::string_view taken(json.begin(), std::ranges::find_if_not(json, belongs));
@@ -69,33 +58,10 @@ std::optional<Record> parse_object(std::string_view json) {
 
 }  // namespace
 
-std::string to_base64(std::string_view bytes) {
-  std::string text;
-  unsigned pending = 0, count = 0;
-  for (const char byte : bytes) {
-    pending = pending << 8 | static_cast<std::uint8_t>(byte);
-    for (count += 8; count >= 6; count -= 6) text += kAlphabet[pending >> (count - 6) & 63];
-  }
-  if (count > 0) text += kAlphabet[pending << (6 - count) & 63];
-  while (text.size() % 4 != 0) text += '=';
-  return text;
-}
-
 Result<std::string> from_base64(std::string_view text, std::string_view what, std::size_t size_max) {
   if (text.size() > size_max) return fail(Code::too_large, "{} has more than {} characters", what, size_max);
-  for (int padding = 0; padding < 2 && text.ends_with('='); ++padding) text.remove_suffix(1);
-  std::string bytes;
-  unsigned pending = 0, count = 0;
-  for (const char digit : text) {
-    const std::uint8_t value = kDigitValues[static_cast<std::uint8_t>(digit)];
-    if (value == kNoDigit) return fail(Code::bad_encoding, "{} is not Base64", what);
-    pending = pending << 6 | value;
-    count += 6;
-    if (count < 8) continue;
-    count -= 8;
-    bytes += static_cast<char>(pending >> count);
-  }
-  if (count == 6 || (pending & ((1u << count) - 1)) != 0) return fail(Code::bad_encoding, "{} is cut off", what);
+  auto bytes = hanse::from_base64(text, {.requires_zero_spare_bits = true});
+  if (!bytes) return fail(Code::bad_encoding, "{} {}", what, bytes.error().text);
   return bytes;
 }
 

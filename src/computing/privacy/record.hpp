@@ -8,13 +8,13 @@
 #include <string>
 #include <string_view>
 
+#include "base/base64.hpp"
 #include "base/result.hpp"
 
 namespace hanse::privacy {
 
 using Record = std::map<std::string, std::string, std::less<>>;
 
-std::string to_base64(std::string_view bytes);
 // RFC 4648 §4; the padding may be missing. `what` names the text in errors: too_large, bad_encoding.
 Result<std::string> from_base64(std::string_view text, std::string_view what, std::size_t size_max);
 

@@ -3,7 +3,6 @@
 #include "computing/trace_process/process.hpp"
 
 #include <fcntl.h>
-#include <spawn.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -14,6 +13,7 @@
 #include "computing/trace_process/channel.hpp"
 #include "computing/trace_process/messages.hpp"
 #include "computing/trace_process/serve.hpp"
+#include "os/process.hpp"
 
 namespace hanse::trace_process {
 namespace {
@@ -44,8 +44,7 @@ class Child {
   // Its status, as wait() gives it. One that has ended by itself keeps the status that it had.
   int end() {
     if (pid_ == 0) return status_;
-    ::kill(pid_, SIGKILL);
-    while (::waitpid(pid_, &status_, 0) < 0 && errno == EINTR) continue;
+    status_ = kill_and_reap(pid_);
     pid_ = 0;
     return status_;
   }
@@ -57,28 +56,12 @@ class Child {
 
 // With `socket` and nothing else of this process.
 Result<pid_t> start(int socket) {
-  posix_spawn_file_actions_t files;
-  posix_spawnattr_t attributes;
-  posix_spawn_file_actions_init(&files);
-  posix_spawnattr_init(&attributes);
-  posix_spawn_file_actions_adddup2(&files, socket, STDIN_FILENO);
-  posix_spawn_file_actions_addopen(&files, STDOUT_FILENO, "/dev/null", O_WRONLY, 0);
-  posix_spawn_file_actions_adddup2(&files, STDOUT_FILENO, STDERR_FILENO);
-  posix_spawn_file_actions_addclosefrom_np(&files, STDERR_FILENO + 1);
-  sigset_t none, all;
-  sigemptyset(&none);
-  sigfillset(&all);
-  posix_spawnattr_setsigmask(&attributes, &none);
-  posix_spawnattr_setsigdefault(&attributes, &all);
-  posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
-  std::string name = "hanse", argument(kArgument);
-  char* const arguments[] = {name.data(), argument.data(), nullptr};
-  char* const environment[] = {nullptr};
-  pid_t pid = 0;
-  const int reason = ::posix_spawn(&pid, "/proc/self/exe", &files, &attributes, arguments, environment);
-  posix_spawnattr_destroy(&attributes);
-  posix_spawn_file_actions_destroy(&files);
-  if (reason != 0) return fail(Code::io, "no process for the tracer: {}", std::strerror(reason));
+  auto pid = spawn_process(
+      {.argv = {"hanse", std::string(kArgument)},
+       .executable = "/proc/self/exe",
+       .environment = std::vector<std::string>(),
+       .files = {{.descriptor = socket}, {.path = "/dev/null", .flags = O_WRONLY}, {.descriptor = STDOUT_FILENO}}});
+  if (!pid) return fail(Code::io, "no process for the tracer: {}", pid.error().text);
   return pid;
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The tables of known_signers.hpp for keys of P-256. A key gets one once several of its signatures have held. Any
-// thread.
+// Speeds up P-256 verification with precomputed tables (known_signers.hpp). A key gets a table after several valid
+// signatures. The tables are a process-wide cache, and both functions are thread-safe.
 #pragma once
 #include "base/uint256.hpp"
 #include "crypto/simd/engine.hpp"
@@ -9,10 +9,12 @@
 
 namespace hanse::lanes {
 
-// True: `of_generator` G + `of_key` key has that x. False shows nothing: the key may have no table.
+// Returns true if the point `of_generator` G + `of_key` `key` has the x coordinate `x`, which is ECDSA's final check.
+// False is inconclusive, because the key may have no table: the caller must then verify without tables.
 bool has_x_by_table(const PublicKey& key, const U256& of_generator, const U256& of_key, const U256& x,
                     const Engine& engine);
 
-void count_p256_signature(const PublicKey& key, const Engine& engine);  // that has held without a table
+// Records a valid signature that was verified without a table.
+void count_p256_signature(const PublicKey& key, const Engine& engine);
 
 }  // namespace hanse::lanes

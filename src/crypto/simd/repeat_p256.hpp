@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The tables of repeat_signers.hpp for keys of P-256, which serve many signatures at once. Any thread.
+// Verifies batches of P-256 signatures with the process-wide tables of repeat_signers.hpp. Thread-safe.
 #pragma once
 #include <span>
 #include <vector>
@@ -18,9 +18,11 @@ struct P256Sum {  // `of_generator` G + `of_key` key should have this x
   U256 of_generator, of_key, x;
 };
 
-// One for each. False shows nothing: the key, or too many of the others, may have no table.
+// Returns for each sum whether it has the expected x coordinate. False is inconclusive: this key, or too many others in
+// the batch, may have no table.
 std::vector<bool> have_x_together(std::span<const P256Sum> sums, const Engine& engine);
 
-void count_p256_together(std::span<const PublicKey> keys, const Engine& engine);  // of signatures that held otherwise
+// Records the keys of valid signatures that were verified without these tables.
+void count_p256_together(std::span<const PublicKey> keys, const Engine& engine);
 
 }  // namespace hanse::lanes

@@ -14,7 +14,6 @@
 
 #include "base/check.hpp"
 #include "crypto/openssl_key.hpp"
-#include "keys/pem_file.hpp"
 #include "crypto/x509/x509_text.hpp"
 
 namespace hanse::x509 {
@@ -273,7 +272,7 @@ Result<std::string> close_key(std::string_view key, std::string_view password) {
 }
 
 Result<Certificate> parse_certificate(std::string_view pem) {
-  if (pem.size() > kSmallFileSizeMax) return fail(Code::bad_certificate, "a certificate of {} bytes is none", pem.size());
+  if (pem.size() > kPemSizeMax) return fail(Code::bad_certificate, "a certificate of {} bytes is none", pem.size());
   const X509Handle certificate(PEM_read_bio_X509(reader(pem).get(), nullptr, no_password, nullptr));
   if (!certificate) return fail(Code::bad_certificate, "no certificate in PEM form: {}", take_openssl_reason());
   return describe(certificate.get());
@@ -293,28 +292,6 @@ Result<std::vector<std::string>> split_certificates(std::string_view pem) {
   std::vector<std::string> out;
   for (const X509Handle& one : *all) out.push_back(to_pem(one.get()));
   return out;
-}
-
-Result<Certificate> load_certificate(const std::string& path) {
-  const auto pem = read_pem_file(path);
-  if (!pem) return pass(pem);
-  auto certificate = parse_certificate(*pem);
-  if (!certificate) return fail(certificate.error().code, "{}: {}", path, certificate.error().text);
-  return certificate;
-}
-
-Result<std::vector<Certificate>> load_certificates(const std::string& path) {
-  const auto pem = read_pem_file(path);
-  if (!pem) return pass(pem);
-  auto all = parse_certificates(*pem);
-  if (!all) return fail(all.error().code, "{}: {}", path, all.error().text);
-  return all;
-}
-
-Result<std::vector<Certificate>> load_own_certificates(const std::string& path) {
-  auto all = load_certificates(path);
-  if (all) all->erase(std::remove_if(all->begin() + 1, all->end(), std::mem_fn(&Certificate::authority)), all->end());
-  return all;
 }
 
 }  // namespace hanse::x509

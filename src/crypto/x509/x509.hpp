@@ -66,12 +66,8 @@ struct Certificate {
 };
 
 Result<Certificate> parse_certificate(std::string_view pem);         // the first one in the text
-Result<Certificate> load_certificate(const std::string& path);       // errors name the path
 // All that stand in the text, at least one.
 Result<std::vector<Certificate>> parse_certificates(std::string_view pem);
-Result<std::vector<Certificate>> load_certificates(const std::string& path);
-// The first, and the others that are no authorities'.
-Result<std::vector<Certificate>> load_own_certificates(const std::string& path);
 Result<std::vector<std::string>> split_certificates(std::string_view pem);  // each as a text of its own
 std::vector<std::string> split_keys(std::string_view pem);                  // likewise
 

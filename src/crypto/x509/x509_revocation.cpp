@@ -9,7 +9,6 @@
 #include <ctime>
 
 #include "base/check.hpp"
-#include "keys/pem_file.hpp"
 #include "crypto/x509/x509_text.hpp"
 
 namespace hanse::x509 {
@@ -158,14 +157,6 @@ Result<std::vector<RevocationList>> parse_revocation_lists(std::string_view pem)
       one.serials.push_back(hex_of(X509_REVOKED_get0_serialNumber(sk_X509_REVOKED_value(revoked, i))));
   }
   return out;
-}
-
-Result<std::vector<RevocationList>> load_revocation_lists(const std::string& path) {
-  const auto pem = read_pem_file(path);
-  if (!pem) return pass(pem);
-  auto lists = parse_revocation_lists(*pem);
-  if (!lists) return fail(lists.error().code, "{}: {}", path, lists.error().text);
-  return lists;
 }
 
 Result<std::string> revoke(const Identity& authority, std::string_view lists, std::span<const std::string> certificates,

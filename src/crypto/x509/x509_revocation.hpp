@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Revocation lists (RFC 5280, section 5): what an authority takes back before it expires. A file holds any number of
-// them, of one authority or several, as PEM. A certificate that one of them names is revoked, also where that list has
-// expired.
+// Certificate revocation lists (RFC 5280, section 5). A PEM text may contain any number of lists from several CAs. A
+// listed certificate stays revoked after the list has expired.
 #pragma once
 
 #include <span>
@@ -25,16 +24,15 @@ bool revokes(const RevocationList& list, const Certificate& certificate);
 
 // Errors: bad_certificate.
 Result<std::vector<RevocationList>> parse_revocation_lists(std::string_view pem);
-Result<std::vector<RevocationList>> load_revocation_lists(const std::string& path);  // errors name the path
 
-// The authority's next list: what its newest one in `lists` names (an empty text holds none), and those certificates,
-// which it must have issued. Errors: bad_certificate.
+// Returns the CA's next list: the entries of its newest list in `lists`, which may be empty, plus `certificates`, which
+// it must have issued. Errors: bad_certificate.
 Result<std::string> revoke(const Identity& authority, std::string_view lists, std::span<const std::string> certificates,
                            Validity validity);
 
-// Both texts as one, without a list that an authority has replaced by a later one. Errors: bad_certificate.
+// Returns the lists of both texts, except those that a later list supersedes. Errors: bad_certificate.
 Result<std::string> merge_revocation_lists(std::string_view lists, std::string_view others);
-// Those that one of the authorities signed; empty: none. Errors: bad_certificate.
+// Returns the lists that one of the CAs signed, or an empty text. Errors: bad_certificate.
 Result<std::string> keep_lists_of(std::string_view authorities, std::string_view lists);
 
 }  // namespace hanse::x509

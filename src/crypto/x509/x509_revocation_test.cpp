@@ -40,7 +40,8 @@ TEST(Revocation, EachListHasWhatTheLastOneHad) {
   EXPECT_EQ(lists[0].next_s - lists[0].issued_s, 30 * 86'400);
   std::vector<std::string> expected{parse_certificate(first)->serial, parse_certificate(second)->serial},
       named = lists[0].serials;
-  std::ranges::sort(expected), std::ranges::sort(named);
+  std::ranges::sort(expected);
+  std::ranges::sort(named);
   EXPECT_EQ(named, expected);
   EXPECT_EQ(sizes(authority.revoke(one + two, {})), std::vector<std::size_t>{2}) << "the newest counts";
 }

@@ -8,7 +8,6 @@
 
 #include <chrono>
 
-#include "keys/key_file.hpp"
 #include "crypto/openssl_handle.hpp"
 
 namespace hanse::x509 {
@@ -79,7 +78,6 @@ TEST(X509, RefusesStrangeNamesAndRubbish) {
   for (std::string name : {std::string(), std::string(65, 'a'), std::string("a,DNS:b"), std::string("a b"), std::string("\xff")})
     EXPECT_EQ(create_authority(name, Validity::days(1)).error().code, Code::bad_certificate) << name;
   EXPECT_EQ(parse_certificate("rubbish").error().code, Code::bad_certificate);
-  EXPECT_EQ(load_certificate("/nowhere/ca.crt").error().code, Code::io);
 }
 
 // Made by OpenSSL without a subject key identifier, which each certificate that is issued names.
@@ -192,11 +190,6 @@ TEST(X509, TellsAllCertificatesOfABundle) {
   EXPECT_EQ(bundle[1].serial.size(), 32u);
   const std::string cut = one.certificate + two.certificate.substr(0, two.certificate.size() / 2);
   EXPECT_FALSE(parse_certificates(cut)) << "half an authority is none, and says so";
-}
-
-TEST(X509, TlsKeysAreNoNodeKeys) {
-  const Identity authority = create_authority("ca", Validity::days(1)).value();
-  EXPECT_EQ(key_from_pem(authority.key).error().code, Code::bad_key);
 }
 
 }  // namespace

@@ -8,7 +8,6 @@
 #include <ctime>
 
 #include "base/check.hpp"
-#include "keys/pem_file.hpp"
 
 namespace hanse::x509 {
 namespace {
@@ -27,7 +26,7 @@ DigestContext digest_context(EVP_PKEY* key, decltype(EVP_DigestSignInit)* begin)
 
 template <class Handle>
 Result<std::vector<Handle>> read_all(std::string_view pem, auto* read) {
-  if (pem.size() > kSmallFileSizeMax) return fail(Code::bad_certificate, "{} bytes are too many", pem.size());
+  if (pem.size() > kPemSizeMax) return fail(Code::bad_certificate, "{} bytes are too many", pem.size());
   const Bio text = reader(pem);
   ERR_clear_error();
   std::vector<Handle> found;

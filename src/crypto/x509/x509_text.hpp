@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Between OpenSSL's certificates, keys and revocation lists and PEM text, for the sources that handle them.
+// Converts between PEM text and OpenSSL's certificates, keys and revocation lists.
 #pragma once
 
 #include <openssl/pem.h>
@@ -24,12 +24,11 @@ int no_password(char*, int, int, void*);  // never asks at the terminal
 Bio reader(std::string_view text);
 std::string text_of(const Bio& memory);
 
-// All of a kind, at least one; objects of other kinds may stand between them. Errors: bad_certificate, with OpenSSL's
-// reason.
+// These return all objects of one kind, at least one, and skip other kinds. Errors: bad_certificate.
 Result<std::vector<X509Handle>> read_certificates(std::string_view pem);
 Result<std::vector<CrlHandle>> read_revocation_lists(std::string_view pem);
 
-// At least one. Errors: bad_key, with OpenSSL's reason.
+// Returns all private keys, at least one. Errors: bad_key.
 Result<std::vector<Pkey>> read_keys(std::string_view pem);
 
 bool is_sm2(const EVP_PKEY* key);
@@ -41,15 +40,16 @@ using DigestContext = OpensslHandle<EVP_MD_CTX, EVP_MD_CTX_free>;
 DigestContext signing_context(EVP_PKEY* key);
 bool is_signed_by(X509_CRL* list, EVP_PKEY* key);
 
-// Which of the authorities signed the list; null: none.
+// Returns the CA that signed the list, or null.
 X509* signer_of(X509_CRL* list, const std::vector<X509Handle>& authorities);
 
-// Who signs; without a certificate whoever is certified.
+// The signer of a new certificate. Without `certificate`, the new one is self-signed.
 struct Issuer {
   X509Handle certificate;
   Pkey key;
 };
-Result<std::vector<Issuer>> open_issuers(const Identity& authority);  // one for each key. Errors: bad_certificate
+// Returns one issuer for each of the CA's keys. Errors: bad_certificate.
+Result<std::vector<Issuer>> open_issuers(const Identity& authority);
 
 std::string common_name(const X509_NAME* name);
 std::int64_t seconds_of(const ASN1_TIME* time);  // since 1970-01-01 UTC; 0: none

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A key that a device keeps (docs/KEYS.md). Each session with the device has a thread, so several signatures are made
-// at once and no caller waits inside the vendor's library. Every signature is verified before anybody gets it.
+// A signing key in an HSM or token (docs/KEYS.md). Each device session has its own thread, so signatures are made
+// concurrently and no caller blocks inside the vendor's library. Every signature is verified before it is returned.
 //
-// A call that fails on a fresh session, or outlasts the URI's timeout, is trouble: all who wait are told, and new
-// requests are refused at once. Probes go on, and the first that succeeds ends the trouble. A thread that does not come
-// back from the library is left there and replaced, ever more slowly and up to a bound. Nothing is loaded or started
-// before the first request or watch(). Any thread.
+// A call that fails on a new session or exceeds the URI's timeout starts an outage: waiting requests fail, and new ones
+// are rejected immediately. The first successful probe ends the outage. A thread that hangs in the library is abandoned
+// and replaced, with back-off and up to a limit. Nothing is loaded or started before the first request or watch(). All
+// methods are thread-safe.
 #pragma once
 
 #include <functional>
@@ -20,7 +20,8 @@ namespace hanse {
 
 class DeviceKey {
  public:
-  static constexpr std::size_t kWaitingMax = 4096;  // then rate_limited, as after waiting for longer than the timeout
+  // Further requests fail with rate_limited, as do those that are queued for longer than the timeout.
+  static constexpr std::size_t kWaitingMax = 4096;
 
   enum class Urgency : std::uint8_t { first, later };  // `later` takes a session that `first` does not need
   // Called once, under no lock: on one of the key's threads, or by request() itself. It must not block.
@@ -32,21 +33,26 @@ class DeviceKey {
     std::uint64_t busy_us = 0;                   // that these signatures took
   };
 
-  // With `refusal` the library is never loaded, and that is its trouble from the start.
+  // If `refusal` is set, the library is never loaded and every request fails with that error.
   explicit DeviceKey(DeviceReference reference, std::optional<Error> refusal = {});
-  ~DeviceKey();  // those who wait are told; it waits for calls under way, at most for the timeout
+  // Fails the queued requests and waits for running calls, at most for the timeout.
+  ~DeviceKey();
   DeviceKey(const DeviceKey&) = delete;
   DeviceKey& operator=(const DeviceKey&) = delete;
 
   const DeviceReference& reference() const;
   Status status() const;
-  void watch();  // probes begin, also while nobody asks
+  // Starts probing the device, even if there are no requests.
+  void watch();
 
   void request(const Hash& digest, Urgency urgency, Done done);
-  Result<Bytes> sign(const Hash& digest);  // waits: twice the timeout at most
-  Result<void> probe();                    // likewise, for a digest that means nothing
+  // Signs and waits, at most for twice the timeout.
+  Result<Bytes> sign(const Hash& digest);
+  // Signs a fixed test digest, and waits as sign() does.
+  Result<void> probe();
 
-  // For hanse::sign(), which has no error: a failure gives zeros, which hold for nobody, and is kept for this thread.
+  // Serves hanse::sign(), which cannot return an error. A failure yields an invalid signature of zeros, and the same
+  // thread can then fetch the error with take_failure().
   Bytes sign_or_zeros(const Hash& digest);
   std::optional<Error> take_failure();
 
@@ -56,9 +62,10 @@ class DeviceKey {
 };
 
 KeyPair key_in_device(DeviceReference reference, std::optional<Error> refusal = {});
-Result<PublicKey> ask_public_key(const DeviceReference& reference);  // asks the device, and waits
+// Reads the public key from the device. Blocks.
+Result<PublicKey> ask_public_key(const DeviceReference& reference);
 
-// What `make` returns, which calls sign() with that key; or why the key's device gave no signature.
+// Calls `make`, which may call sign() with `key`. Returns its result, or the device's error if signing failed.
 template <class Make>
 Result<std::invoke_result_t<Make>> signed_with(const KeyPair& key, Make make) {
   if (!key.device) return make();

@@ -11,6 +11,7 @@
 #include "base/test_savings.hpp"
 #include "keys/device/device_requests.hpp"
 #include "keys/device/test_device.hpp"
+#include "os/files.hpp"
 
 namespace hanse {
 namespace {

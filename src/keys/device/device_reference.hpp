@@ -23,15 +23,15 @@ struct DeviceReference {
   bool operator==(const DeviceReference&) const = default;
 };
 
-// A URI of either scheme; the public key stays zero. Errors: bad_config.
+// Parses a pkcs11: or sdf: URI and leaves the public key zero. Errors: bad_config.
 Result<DeviceReference> parse_key_uri(std::string_view text);
 
 bool is_device_reference(std::string_view text);
 Result<DeviceReference> parse_device_reference(std::string_view text);  // errors: bad_key
 std::string format_device_reference(const DeviceReference& reference);
 
-// A device's r ‖ s as the suite has signatures on the wire (suite.hpp): with a low s and the recovery id, or with the
-// key. Errors: bad_signature, unless it holds for that key and digest.
+// Converts a device's r ‖ s to the suite's wire format (suite.hpp). Fails with bad_signature unless it is valid for
+// this key and digest.
 Result<Bytes> wire_signature(Suite suite, const PublicKey& key, const Hash& digest, const FixedBytes<64>& given);
 
 }  // namespace hanse

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The requests that one owner has made of devices. A device may answer after that owner is gone: close() drops the
-// callbacks that have not run and waits for those that do. Any thread.
+// Tracks one owner's signing requests, because a device may respond after the owner has been destroyed. Thread-safe.
 #pragma once
 
 #include <vector>
@@ -23,9 +22,11 @@ class DeviceRequests {
   DeviceRequests(const DeviceRequests&) = delete;
   DeviceRequests& operator=(const DeviceRequests&) = delete;
 
-  // All at once. `done` gets them in that order, or the first error; as DeviceKey::Done. Once closed, it is dropped.
+  // Requests all signatures concurrently. `done` receives them in order, or the first error, under the rules of
+  // DeviceKey::Done. It is not called after close().
   void sign_all(std::span<const Item> items, DeviceKey::Urgency urgency, Done done);
-  void close();  // not from within a callback
+  // Drops pending callbacks and waits for running ones. Must not be called from a callback.
+  void close();
 
  private:
   struct Impl;

@@ -8,8 +8,8 @@
 #include <algorithm>
 
 #include "base/hex.hpp"
-#include "keys/pem_file.hpp"
 #include "crypto/suite.hpp"
+#include "os/files.hpp"
 
 namespace hanse {
 namespace {

@@ -13,14 +13,14 @@
 
 namespace hanse {
 
-// The PIN is the file's first line that is not empty, without blanks around it. `device` tells one device from another.
-// `log_in` answers `refused` for a wrong PIN. Errors: those of `log_in`, io, bad_encoding, bad_config (an empty file).
+// Calls `log_in` with the first non-empty line of the file, trimmed. `device` identifies the device. `log_in` must
+// return `refused` for a wrong PIN. Errors: those of `log_in`, io, bad_encoding, bad_config (an empty file).
 Result<void> present_pin(const std::string& device, const std::string& pin_file,
                          const std::function<Result<void>(std::string_view pin)>& log_in);
 
 // Names a directory for the record of rejected PINs, for when the PIN file's own is read-only. $HOME always is one.
 void add_pin_record_directory(const std::string& directory);
-// Does so for the directory of the node that `file` belongs to, if there is such a node.
+// Adds the directory of the node that `file` belongs to, if there is one.
 void add_pin_record_directory_of(const std::string& file);
 
 // Whether this process's latest attempt with some device ended with a rejected PIN.

@@ -16,7 +16,7 @@
 
 namespace hanse::pkcs11 {
 
-// unreachable, with the function and the name of its code; nothing for CKR_OK.
+// Converts any code but CKR_OK to an `unreachable` error that names the function and the code.
 Result<void> checked(std::string_view function, CK_RV code);
 
 // Attributes of an object. It borrows the values, and owns nothing but its list.
@@ -44,9 +44,10 @@ class Session {
   Session(const Session&) = delete;
   Session& operator=(const Session&) = delete;
 
-  // The object of that class which the URI names. Errors: bad_config (there are several), unreachable.
+  // Returns the object of this class that the URI names, if any. Errors: bad_config (several match), unreachable.
   Result<std::optional<CK_OBJECT_HANDLE>> find(CK_OBJECT_CLASS kind) const;
-  Result<CK_OBJECT_HANDLE> get(CK_OBJECT_CLASS kind) const;  // errors: also not_found
+  // Like find(), but a missing object is a not_found error.
+  Result<CK_OBJECT_HANDLE> get(CK_OBJECT_CLASS kind) const;
   Result<Bytes> attribute(CK_OBJECT_HANDLE object, CK_ATTRIBUTE_TYPE type) const;
 
   const CK_FUNCTION_LIST& calls() const;

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "base/temporary_folder.hpp"
-#include "keys/pem_file.hpp"
+#include "os/files.hpp"
 
 namespace hanse {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a token does for us, by URI (pkcs11_uri.hpp): it wraps secrets under an AES key, and keeps keys of secp256k1.
-// Any thread. The free functions open a session of their own and give up after the URI's timeout, or after ten seconds
-// if that is longer. Errors of all: bad_config (the URI), io (the module, the PIN's file), not_found (token or key),
-// refused (the PIN), unreachable (the token answers with an error), timeout.
+// Operations on a PKCS#11 token, addressed by URI (pkcs11_uri.hpp): wrapping secrets with an AES key, and managing
+// secp256k1 keys. Each function is thread-safe, opens its own session and times out after the URI's timeout or ten
+// seconds, whichever is longer. All can fail with bad_config (the URI), io (the module or the PIN file), not_found
+// (token or key), refused (the PIN), unreachable (the token returned an error) or timeout.
 #pragma once
 
 #include <functional>
@@ -22,12 +22,12 @@ constexpr std::size_t kWrappedPlainBytesMax = 4096;
 // nonce: the byte 2 and a nonce of 16 bytes. The result is unwrapped once before it is returned. Errors: also
 // too_large.
 Result<Bytes> pkcs11_wrap(std::string_view uri, BytesView plain);
-// Errors: also bad_key (wrapped under another key, or changed).
+// Reverses pkcs11_wrap(). Fails with bad_key if the data was modified or wrapped with another key.
 Result<Bytes> pkcs11_unwrap(std::string_view uri, BytesView wrapped);
-// AES-256, which never leaves the token. Errors: also in_use (there is one of that name).
+// Generates a non-extractable AES-256 key. Fails with in_use if the name is taken.
 Result<void> pkcs11_make_wrapping_key(std::string_view uri);
 
-// A key of secp256k1 that never leaves the token: made there, or `imported`. Errors: also in_use.
+// Generates a non-extractable secp256k1 key, or stores `imported` as one. Fails with in_use if the name is taken.
 Result<void> pkcs11_make_signing_key(const DeviceUri& uri, const KeyPair* imported);
 Result<PublicKey> pkcs11_public_key(const DeviceUri& uri);  // errors: also bad_key (another curve)
 
@@ -36,9 +36,9 @@ Result<PublicKey> pkcs11_public_key(const DeviceUri& uri);  // errors: also bad_
 using SigningSession = std::move_only_function<Result<FixedBytes<64>>(const Hash& digest)>;
 Result<SigningSession> pkcs11_signing_session(const DeviceUri& uri);
 
-// Runs `work` on a thread that takes no signals, and leaves it behind when the time is over; so `work` owns what it
-// uses.
+// Runs `work` on a device thread, which is abandoned after the timeout. `work` must therefore own all that it uses.
 Result<Bytes> within_timeout(const DeviceUri& uri, std::move_only_function<Result<Bytes>()> work);
-std::thread start_device_thread(std::move_only_function<void()> work);  // such a thread
+// Starts a thread with signals blocked.
+std::thread start_device_thread(std::move_only_function<void()> work);
 
 }  // namespace hanse

@@ -8,6 +8,7 @@
 #include "keys/device/pin_rejections.hpp"
 #include "keys/device/pkcs11_pin.hpp"
 #include "keys/device/pkcs11_test_token.hpp"
+#include "os/files.hpp"
 
 namespace hanse {
 namespace {

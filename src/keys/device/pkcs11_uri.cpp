@@ -10,6 +10,7 @@
 #include "base/config_file.hpp"
 #include "base/hex.hpp"
 #include "base/lower_case.hpp"
+#include "base/percent_coding.hpp"
 #include "base/text_encoding.hpp"
 
 namespace hanse {
@@ -23,29 +24,9 @@ constexpr std::array<std::string_view, 8> kTokenNames{"token",   "manufacturer",
                                                       "slot-id", "object",       "id",    "type"};
 constexpr std::uint64_t kTimeoutMsMin = 50, kTimeoutMsMax = 600'000, kProbeMsMin = 100, kProbeMsMax = 86'400'000;
 
-Result<std::string> percent_decoded(std::string_view text, std::string_view name) {
-  std::string out;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    if (text[i] != '%') {
-      out += text[i];
-      continue;
-    }
-    const auto byte = fixed_from_hex<1>(text.substr(i + 1, 2));
-    if (!byte) return fail(Code::bad_config, "in {} of the URI, a % is not followed by two hex digits", name);
-    out += static_cast<char>(byte->bytes[0]);
-    i += 2;
-  }
-  return out;
-}
-
-std::string percent_encoded(std::string_view text) {
-  std::string out;
-  for (const char c : text) {
-    const bool is_plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-                          std::string_view("-._~/").contains(c);
-    out += is_plain ? std::string(1, c) : fmt::format("%{:02X}", static_cast<unsigned char>(c));
-  }
-  return out;
+Result<std::string> decode_attribute(std::string_view text, std::string_view name) {
+  if (has_valid_percent_escapes(text)) return percent_decode(text);
+  return fail(Code::bad_config, "in {} of the URI, a % is not followed by two hex digits", name);
 }
 
 Result<void> check_name(const std::string& name, std::span<const std::string_view> names, std::string_view place) {
@@ -72,7 +53,7 @@ Result<Attributes> attributes_of(std::string_view text, char separator, std::spa
                   "{} of the URI has a second =: attributes are separated by ; before the question mark and by & "
                   "after it, and in a value = is written %3D",
                   name);
-    auto value = percent_decoded(written, name);
+    auto value = decode_attribute(written, name);
     if (!value) return pass(value);
     if (!all.emplace(name, std::move(*value)).second) return fail(Code::bad_config, "the URI has {} twice", name);
   }
@@ -107,8 +88,10 @@ Result<void> read_query(std::string_view text, DeviceUri& uri) {
   const auto probe = number_of(*query, "x-probe-ms", uri.probe_interval.count(), kProbeMsMin, kProbeMsMax);
   if (!probe) return pass(probe);
   uri.probe_interval = std::chrono::milliseconds(*probe);
-  uri.module_path = *module, uri.pin_file = *pin;
-  uri.sessions = *sessions, uri.timeout = std::chrono::milliseconds(*timeout);
+  uri.module_path = *module;
+  uri.pin_file = *pin;
+  uri.sessions = *sessions;
+  uri.timeout = std::chrono::milliseconds(*timeout);
   return {};
 }
 
@@ -149,10 +132,10 @@ Result<DeviceUri> parse_pkcs11_uri(std::string_view text) {
 std::string format_device_uri(const DeviceUri& uri, std::string_view scheme) {
   std::vector<std::string> path;
   path.reserve(uri.path.size());
-  for (const auto& [name, value] : uri.path) path.push_back(name + '=' + percent_encoded(value));
+  for (const auto& [name, value] : uri.path) path.push_back(name + '=' + percent_encode(value, "/"));
   std::string text =
-      fmt::format("{}:{}?module-path={}", scheme, fmt::join(path, ";"), percent_encoded(uri.module_path));
-  if (!uri.pin_file.empty()) text += "&pin-source=" + percent_encoded(uri.pin_file);
+      fmt::format("{}:{}?module-path={}", scheme, fmt::join(path, ";"), percent_encode(uri.module_path, "/"));
+  if (!uri.pin_file.empty()) text += "&pin-source=" + percent_encode(uri.pin_file, "/");
   const DeviceUri usual;
   if (uri.sessions != usual.sessions) text += fmt::format("&x-sessions={}", uri.sessions);
   if (uri.timeout != usual.timeout) text += fmt::format("&x-timeout-ms={}", uri.timeout.count());

@@ -32,13 +32,13 @@ struct DeviceUri {
 // Whether the text begins with that scheme, in any case and after any blanks.
 bool has_scheme(std::string_view text, std::string_view scheme);
 
-// `names`: the attributes that may stand before the question mark. Errors: bad_config.
+// Parses a URI whose path may have only the attributes in `names`. Errors: bad_config.
 Result<DeviceUri> parse_device_uri(std::string_view text, std::string_view scheme,
                                    std::span<const std::string_view> names);
-// It names a key by `object` or `id`. Errors: bad_config.
+// Parses a pkcs11: URI, which must name a key by `object` or `id`. Errors: bad_config.
 Result<DeviceUri> parse_pkcs11_uri(std::string_view text);
 
-// One line of ASCII, which the parsers read back.
+// Returns one line of ASCII that parses to the same URI.
 std::string format_device_uri(const DeviceUri& uri, std::string_view scheme);
 
 }  // namespace hanse

@@ -66,10 +66,14 @@ Result<SdfCalls> calls_of(void* library, const std::string& path) {
     if (function == nullptr && missing == nullptr) missing = name;
   };
   SdfCalls calls;
-  find(calls.open_device, "SDF_OpenDevice"), find(calls.close_device, "SDF_CloseDevice");
-  find(calls.open_session, "SDF_OpenSession"), find(calls.close_session, "SDF_CloseSession");
-  find(calls.get_right, "SDF_GetPrivateKeyAccessRight"), find(calls.release_right, "SDF_ReleasePrivateKeyAccessRight");
-  find(calls.export_key, "SDF_ExportSignPublicKey_ECC"), find(calls.sign, "SDF_InternalSign_ECC");
+  find(calls.open_device, "SDF_OpenDevice");
+  find(calls.close_device, "SDF_CloseDevice");
+  find(calls.open_session, "SDF_OpenSession");
+  find(calls.close_session, "SDF_CloseSession");
+  find(calls.get_right, "SDF_GetPrivateKeyAccessRight");
+  find(calls.release_right, "SDF_ReleasePrivateKeyAccessRight");
+  find(calls.export_key, "SDF_ExportSignPublicKey_ECC");
+  find(calls.sign, "SDF_InternalSign_ECC");
   if (missing == nullptr) return calls;
   return fail(Code::io, "{} is no library of GM/T 0018: it has no {}", printable(path), missing);
 }

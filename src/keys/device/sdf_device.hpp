@@ -12,7 +12,7 @@ namespace hanse {
 
 Result<DeviceUri> parse_sdf_uri(std::string_view text);  // errors: bad_config
 Result<PublicKey> sdf_public_key(const DeviceUri& uri);  // errors: also bad_key
-// `key` is a part of what SM2 hashes. That hash is made here, which spares three calls of the device.
+// Opens a signing session. SM2 hashes `key` with the message; doing that on the host saves three device calls.
 Result<SigningSession> sdf_signing_session(const DeviceUri& uri, const PublicKey& key);
 
 }  // namespace hanse

@@ -7,6 +7,7 @@
 #include "keys/key_file.hpp"
 #include "keys/device/pkcs11_test_token.hpp"
 #include "keys/device/pkcs11_token.hpp"
+#include "os/files.hpp"
 
 namespace hanse {
 

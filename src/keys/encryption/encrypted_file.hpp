@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The bytes of an encrypted file (docs/ENCRYPTION.md, "The files"). Each file has a key of its own, derived from a
-// random salt in its header, and the nonce of a piece is its offset. A file is written once, from its beginning, by one
-// Encryptor. Nothing can go on with a file that a crash cut off, so no nonce is used twice.
+// The format of encrypted files (docs/ENCRYPTION.md, "The files"). Each file has its own key, derived from a random
+// salt in its header, and the nonce of a chunk or frame is its offset. One Encryptor writes a file once, from the
+// start. A file truncated by a crash is never appended to, so no nonce is reused.
 //
-// The texts of errors follow "<file> is damaged: " where their code is corrupt, and "<file> " otherwise: about_file().
+// Error texts do not name the file. about_file() adds its name.
 #pragma once
 
 #include <functional>
@@ -27,7 +27,8 @@ struct Header {
   Layout layout = Layout::chunks;
   KeyId key;
 };
-Result<Header> decode_header(BytesView bytes);  // of the first bytes of a file. Errors: corrupt, newer_data
+// Decodes the first bytes of a file. Errors: corrupt, newer_data.
+Result<Header> decode_header(BytesView bytes);
 
 struct FileKey {
   Header header;
@@ -41,9 +42,10 @@ Error about_file(std::string_view path, const Error& error);
 class Encryptor {
  public:
   Encryptor(const Key& key, Layout layout);
-  // Both append the next bytes of the file to `out`. Of chunks add() keeps back what fills none.
+  // Appends the next stored bytes to `out`. The chunk layout buffers an incomplete chunk.
   void add(BytesView plain, Bytes& out);
-  void finish(Bytes& out);  // once, and nothing follows it
+  // Appends the end of the file to `out`. It must be the last call.
+  void finish(Bytes& out);
 
  private:
   void seal(BytesView plain, Bytes& out);
@@ -55,16 +57,16 @@ class Encryptor {
   Bytes kept_;
 };
 
-// Fills `into` from `offset` of the stored file on, and answers how many bytes there were: fewer only at its end.
+// Reads stored bytes at `offset` and returns their count, which is short only at the end of the file.
 using ReadAt = std::function<Result<std::size_t>(std::uint64_t offset, std::span<std::uint8_t> into)>;
 
-// From the beginning to the end, in either layout.
+// Decrypts a file of either layout sequentially.
 class Decryptor {
  public:
   // `torn_is_empty`: a log whose header a crash has cut off or left empty has no content, and is not damaged.
   static Result<Decryptor> open(ReadAt read, const KeyRing& ring, bool torn_is_empty = false);
-  // The next bytes, valid until the next call; none at the end. After a torn frame it may be asked again, when the file
-  // has grown. Errors: corrupt, and those of `read`.
+  // Returns the next plaintext, valid until the next call and empty at the end. After a torn frame, it may be called
+  // again once the file has grown. Errors: corrupt, and those of `read`.
   Result<BytesView> next();
   const std::optional<Header>& header() const { return header_; }  // none: it is torn
 
@@ -82,15 +84,17 @@ class Decryptor {
   Bytes buffer_;
 };
 
-// Of a file of chunks: the size of its content, and a part of that. Any thread. Errors: corrupt, and those of `read`.
+// Returns the plaintext size of a file in the chunk layout.
 std::uint64_t content_size(std::uint64_t stored_size);
+// Decrypts a range of such a file and returns the byte count. Thread-safe. Errors: corrupt, and those of `read`.
 Result<std::size_t> read_chunks(const FileKey& key, const ReadAt& read, std::uint64_t offset,
                                 std::span<std::uint8_t> into);
 
-// Whole files of chunks. Errors: corrupt, newer_data, bad_key.
+// These convert whole files in the chunk layout. Errors: corrupt, newer_data, bad_key.
 Bytes encrypt(const Key& key, BytesView plain);
 Result<Bytes> decrypt(const KeyRing& ring, BytesView stored);
 
-ReadAt reader_of(BytesView stored);  // which outlives it
+// Returns a reader of `stored`, which must outlive the reader.
+ReadAt reader_of(BytesView stored);
 
 }  // namespace hanse::encryption

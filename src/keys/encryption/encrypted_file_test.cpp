@@ -80,7 +80,8 @@ class EncryptedFile : public testing::TestWithParam<Cipher> {
   Bytes log_of(std::size_t last_size) {
     Encryptor encryptor(key, Layout::frames);
     Bytes stored;
-    content.clear(), ends = {{0, 0}};
+    content.clear();
+    ends = {{0, 0}};
     for (const std::size_t size : {std::size_t{30}, std::size_t{700}, last_size}) {
       append(content, any_content(size));
       encryptor.add(any_content(size), stored);
@@ -106,7 +107,8 @@ TEST_P(EncryptedFile, OfChunksGivesBackAllAndAnyPart) {
     Prng prng(size);
     for (BytesView rest = plain; !rest.empty();) {
       const std::size_t count = std::min<std::size_t>(rest.size(), prng.below(5000));
-      encryptor.add(rest.first(count), stored), rest = rest.subspan(count);
+      encryptor.add(rest.first(count), stored);
+      rest = rest.subspan(count);
     }
     encryptor.finish(stored);
     EXPECT_EQ(content_size(stored.size()), size);

@@ -6,7 +6,7 @@
 
 #include "base/hex.hpp"
 #include "keys/encryption/node_keys.hpp"
-#include "keys/pem_file.hpp"
+#include "os/files.hpp"
 
 namespace hanse::encryption {
 namespace {

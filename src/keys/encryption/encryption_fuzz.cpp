@@ -64,11 +64,10 @@ FUZZ_TARGET(wrapped_keys, .per_byte = 128, .fixed = 256u << 10) {
 FUZZ_TARGET(vault_answer, .per_byte = 256, .fixed = 256u << 10) {
   if (const auto url = parse_transit_url(as_text(input)))
     CHECK(!url->name.empty() && url->mount.starts_with('/') && !as_text(input).contains('\n'));
-  const auto answer = parse_answer(as_text(input), true);
-  if (!answer) return;
-  CHECK(answer->has_value() && (*answer)->body.size() <= input.size());
-  const auto field = transit_field(**answer, "plaintext");
-  CHECK(field ? (*answer)->status == 200 : !field.error().text.contains('\n'));
+  for (const int status : {200, 307, 403, 503}) {
+    const auto field = transit_field({status, std::string(as_text(input))}, "plaintext");
+    CHECK(field ? status == 200 : !field.error().text.contains('\n'));
+  }
 }
 
 }  // namespace hanse::encryption

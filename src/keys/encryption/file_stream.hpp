@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Encrypted files of any size, by their paths.
+// Reads encrypted files of any size from disk.
 #pragma once
 
 #include <istream>
@@ -9,10 +9,10 @@
 
 namespace hanse::encryption {
 
-// None: the file does not begin like an encrypted one. Errors: io, corrupt, newer_data; they name the file.
+// Returns the header, or nothing if the file is not encrypted. Errors name the file: io, corrupt, newer_data.
 Result<std::optional<Header>> header_of_file(const std::string& path);
 
-// The content of a file of chunks, under the keys that hold for its path.
+// Streams the plaintext of a file in the chunk layout, using the keys that apply to its path.
 class DecryptedFile final : private std::streambuf {
  public:
   // Errors: io, corrupt, newer_data, and those of keys_for(); they name the file.

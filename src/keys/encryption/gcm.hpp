@@ -25,7 +25,7 @@ Secret random_secret();
 // HMAC with SHA-256 for AES, and with SM3 for SM4.
 Secret derive(Cipher cipher, const Secret& secret, BytesView purpose);
 
-// One key, for one thread at a time. The caller never seals twice with one nonce.
+// Encrypts and decrypts with one key. Not thread-safe. The caller must never seal twice with the same nonce.
 class Gcm {
  public:
   Gcm(Cipher cipher, const Secret& key);  // SM4 takes its first 16 bytes
@@ -35,7 +35,7 @@ class Gcm {
 
   // Appends the ciphertext and the tag.
   void seal(const Nonce& nonce, BytesView plain, Bytes& out, BytesView associated = {});
-  // Decrypts all but the tag in place. Where the tag does not hold it answers false, and the bytes mean nothing.
+  // Decrypts all but the tag in place. Returns false if the tag is invalid; the bytes must then be discarded.
   [[nodiscard]] bool open(const Nonce& nonce, std::span<std::uint8_t> sealed, BytesView associated = {});
 
  private:

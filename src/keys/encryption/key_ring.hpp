@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Keys from which those of files are derived. A node has a ring, and so has each of its stores.
+// Master keys, from which file keys are derived. A node has a key ring, and so has each of its databases.
 #pragma once
 
 #include "base/result.hpp"
@@ -19,7 +19,7 @@ struct Key {
   bool operator==(const Key&) const = default;
 };
 
-// Never empty. The first key encrypts; the others, from young to old, open what was written under them.
+// A ring is never empty. The first key encrypts. The others, newest first, only decrypt older files.
 using KeyRing = std::vector<Key>;
 constexpr std::size_t kKeyCountMax = 10'000;
 

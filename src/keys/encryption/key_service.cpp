@@ -7,8 +7,8 @@
 #include "base/text_encoding.hpp"
 #include "keys/encryption/vault_transit.hpp"
 #include "crypto/openssl_handle.hpp"
-#include "keys/pem_file.hpp"
 #include "keys/device/pkcs11_token.hpp"
+#include "os/files.hpp"
 
 namespace hanse::encryption {
 namespace {

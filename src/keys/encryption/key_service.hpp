@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Who keeps a node's key from whoever has its disk: the key is stored only as one of these services has wrapped it.
+// A key service wraps a node's disk key. Only the wrapped key is stored, so the disk alone does not reveal it.
 #pragma once
 
 #include <string>
@@ -27,13 +27,12 @@ struct EncryptionPlan {
 Result<void> check_service(const KeyService& service);  // bad_config
 std::string describe(const KeyService& service);        // "the password in FILE"; never a PIN
 
-// They wait for the service. Errors: bad_key (a wrong password, a refusal), io, unreachable, timeout; never corrupt,
-// which would have a node give up its store.
+// Both functions block until the service responds. Errors: bad_key (a wrong password or a rejected request), io,
+// unreachable, timeout. They never return `corrupt`, which would make a node discard its database.
 Result<Bytes> wrap(const KeyService& service, Cipher cipher, const Secret& secret);
 Result<Secret> unwrap(const KeyService& service, Cipher cipher, BytesView wrapped);
 
-// Of passwords and tokens: the first line of a text in any encoding, without the blanks around it. Errors: io,
-// bad_encoding, bad_key (it is empty).
+// Returns the first line of a password or token file, trimmed. Errors: io, bad_encoding, bad_key (it is empty).
 Result<std::string> read_secret_line(const std::string& path);
 
 }  // namespace hanse::encryption

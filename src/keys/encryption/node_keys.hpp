@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// encryption.ini: a node's key as its key service wrapped it, the keys that it had earlier, and where that service is.
-// One rename changes all three. The file says by its place what is encrypted: whatever lies up to two folders below it,
-// but not in the folder of another process. So whoever opens a store or a key by its path needs nothing else, and a
-// backup or an archive with a copy of the file is whole.
+// encryption.ini contains a node's wrapped key, its earlier keys and the address of its key service, so one rename
+// replaces all three atomically.
 //
-// A process remembers the keys that it has unwrapped. It asks the service once, and a running node does not need it
-// until the next rotation. Any thread.
+// The file's location decides what is encrypted: it applies to paths up to two directories below it, except those in
+// another process's directory. A path is therefore enough to find the keys of a database or a private key, and a backup
+// or archive that includes a copy of the file is self-contained.
+//
+// Unwrapped keys are cached in the process, so a running node needs the service again only after a key rotation. All
+// functions are thread-safe.
 #pragma once
 
 #include "keys/encryption/encrypted_file.hpp"
@@ -27,27 +29,28 @@ struct WrappedKeys {
 };
 
 std::string to_text(const WrappedKeys& keys);
-// Paths in the text are relative to the folder of `path`. Errors: bad_config, bad_encoding; the second also io.
+// Parses the file's text. Paths in it are relative to the directory of `path`. Errors: bad_config, bad_encoding.
 Result<WrappedKeys> parse_wrapped_keys(std::string_view saved, const std::string& path);
+// Reads and parses the file. Errors: io, bad_config, bad_encoding.
 Result<WrappedKeys> load_wrapped_keys(const std::string& path);
 
-// Unwraps the result again, so that nothing is encrypted under a key that the service does not give back.
+// Wraps the ring and verifies that the service can unwrap it, before anything is encrypted with it.
 Result<WrappedKeys> wrap_keys(const KeyService& service, const KeyRing& ring);
 
 struct NodeKeys {
   std::string file;
   KeyRing ring;
 
-  // about_file(), and for a key that is not in the ring what to do.
+  // Adds the file's name to the error, and advice if the file's key is not in the ring.
   Error explain(std::string_view path, const Error& error) const;
 };
 
-// The encryption.ini that holds for a file or a store. None: it is not to be encrypted.
+// Returns the encryption.ini that applies to a file or database, or nothing if the path is not to be encrypted.
 std::optional<std::string> keys_file_of(const std::string& path);
 
-// Errors name the file and the service, and are never corrupt.
+// Returns the unwrapped keys. Errors name the file and the service, and are never `corrupt`.
 Result<NodeKeys> load_node_keys(const std::string& keys_file);
-// For what is encrypted. Errors: also bad_key (no encryption.ini holds for it).
+// Loads the keys of an encrypted path. Fails as load_node_keys() does, or with bad_key if no encryption.ini applies.
 Result<NodeKeys> keys_for(const std::string& path);
 
 }  // namespace hanse::encryption

@@ -11,6 +11,7 @@
 #include "keys/key_file.hpp"
 #include "keys/device/pkcs11_test_token.hpp"
 #include "keys/device/pkcs11_token.hpp"
+#include "os/files.hpp"
 
 namespace hanse::encryption {
 namespace {
@@ -64,7 +65,8 @@ TEST_F(AnEncryptedNode, KeepsItsEarlierKeysAndNamesWhatIsWrongWithTheFile) {
 
 TEST_F(AnEncryptedNode, StoresPrivateKeysEncryptedAndReadsThemByTheirPaths) {
   const std::string keys_file = put_keys({Key::generate(Cipher::aes)});
-  put("node/config.ini", ""), put("node/standby0/config.ini", "");
+  put("node/config.ini", "");
+  put("node/standby0/config.ini", "");
   const KeyPair key = KeyPair::generate(Suite::standard);
   const std::string pem = to_pem(key), path = folder.path() / "node/groups/g/node.key";
   for (const char* elsewhere : {"ca/ca.key", "node/rpc0/site/tls.key", "node/standby0/conf/tls.key"})
@@ -97,27 +99,17 @@ TEST(KeyService, OfATokenUnwrapsOnlyUnderItsOwnKey) {
 
 TEST(VaultTransit, TakesUrlsOfKeysAndPlainHttpOnlyToThisMachine) {
   const TransitUrl url = parse_transit_url("HTTPS://Vault.Example/v1/bank/transit/keys/hanse/").value();
-  EXPECT_EQ(fmt::format("{} {} {} {}", url.server.host, url.server.port, url.mount, url.name),
+  EXPECT_EQ(fmt::format("{} {} {} {}", url.host, url.port, url.mount, url.name),
             "vault.example 443 /v1/bank/transit hanse");
-  EXPECT_EQ(parse_transit_url("http://[::1]:8200/v1/transit/keys/k").value().server.host, "::1");
+  EXPECT_EQ(parse_transit_url("http://[::1]:8200/v1/transit/keys/k").value().host, "::1");
   for (const char* wrong : {"", "https://", "https:///", "vault:8200/v1/transit/keys/k", "https://v/keys/k",
                             "https://v/v1/transit/keys/", "https://v:0/v1/transit/keys/k", "https://v/v1/t/keys/a/b",
                             "https://v/v1/t/keys/k\r\nA: b", "http://127.0.0.1.example/v1/transit/keys/k"})
     EXPECT_FALSE(parse_transit_url(wrong)) << wrong;
 }
 
-TEST(VaultTransit, ReadsAnAnswerOnlyWhenItIsWhole) {
-  for (const std::string_view whole :
-       {"HTTP/1.1 200 OK\r\ncontent-LENGTH: 24\r\n\r\n{\"data\":{\"plaintext\":1}}",
-        "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n8\r\n{\"data\":\r\n10\r\n{\"plaintext\":1}}\r\n0\r\n"}) {
-    for (std::size_t size = 0; size < whole.size(); ++size) {
-      EXPECT_FALSE(parse_answer(whole.substr(0, size), false).value().has_value());
-      EXPECT_FALSE(parse_answer(whole.substr(0, size), true));
-    }
-    const HttpAnswer answer = parse_answer(whole, false).value().value();
-    EXPECT_EQ(answer.body, R"({"data":{"plaintext":1}})");
-    EXPECT_EQ(transit_field(answer, "plaintext").error().code, Code::bad_frame);
-  }
+TEST(VaultTransit, ClassifiesFailedResponses) {
+  EXPECT_EQ(transit_field({200, R"({"data":{"plaintext":1}})"}, "plaintext").error().code, Code::bad_frame);
   EXPECT_TRUE(transit_field({503, R"({"errors":["Vault is sealed"]})"}, "x").error().text.ends_with("Vault is sealed"));
   EXPECT_EQ(transit_field({403, "<html>"}, "x").error().code, Code::bad_key);
 }

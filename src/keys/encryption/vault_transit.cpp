@@ -3,61 +3,71 @@
 #include "keys/encryption/vault_transit.hpp"
 
 #include <arpa/inet.h>
-#include <openssl/evp.h>
+#include <openssl/x509.h>
 
 #include <nlohmann/json.hpp>
 
+#include "base/base64.hpp"
 #include "base/config_file.hpp"
 #include "base/lower_case.hpp"
 #include "base/text_encoding.hpp"
+#include "os/files.hpp"
 
 namespace hanse::encryption {
 namespace {
 
 constexpr std::size_t kShownMax = 300;
+constexpr std::size_t kResponseBytesMax = 64u << 10;
 
-// It can stand in a request line, a field and a JSON string as it is.
+// Returns true if the text needs no escaping in a request line, a header or a JSON string.
 bool is_plain_word(std::string_view text) {
   return std::ranges::all_of(text, [](char c) { return c > ' ' && c <= '~' && c != '"' && c != '\\'; });
 }
 
-bool is_this_machine(const std::string& host) {
+bool is_loopback(const std::string& host) {
   in_addr address{};
   if (::inet_pton(AF_INET, host.c_str(), &address) == 1) return ntohl(address.s_addr) >> 24 == 127;
   return host == "localhost" || host == "::1";
 }
 
-std::string to_base64(BytesView bytes) {
-  Bytes text(4 * ((bytes.size() + 2) / 3) + 1);
-  text.resize(static_cast<std::size_t>(EVP_EncodeBlock(text.data(), bytes.data(), static_cast<int>(bytes.size()))));
-  return std::string(as_text(text));
+Result<std::string> read_ca_file(const std::string& path) {
+  auto pem = read_text_file(path);
+  if (pem && !pem->contains("CERTIFICATE-----"))
+    return fail(Code::bad_certificate, "{} holds no certificate in PEM", path);
+  return pem;
 }
 
-// OpenSSL decodes each = as a byte of zero.
-Result<Bytes> from_base64(std::string_view text) {
-  Bytes bytes(text.size() + 1);
-  const int size = EVP_DecodeBlock(bytes.data(), as_bytes(text).data(), static_cast<int>(text.size()));
-  const int padding = text.ends_with("==") ? 2 : text.ends_with('=') ? 1 : 0;
-  if (size < padding) return fail(Code::bad_frame, "its answer is not base64");
-  bytes.resize(static_cast<std::size_t>(size - padding));
-  return bytes;
+std::unexpected<Error> explain_failure(const TransferError& failure) {
+  if (failure.error.code != Code::bad_certificate) return std::unexpected(failure.error);
+  const bool is_chain_error = failure.x509_error > X509_V_ERR_UNSPECIFIED;
+  return fail(Code::bad_certificate,
+              "its certificate is not trusted: {} (--vault-ca, or vault_ca in encryption.ini, names the CAs to trust)",
+              is_chain_error ? X509_verify_cert_error_string(failure.x509_error) : failure.error.text);
 }
 
 Result<std::string> call(const KeyService& service, std::string_view verb, std::string_view field,
-                         std::string_view value, const std::string& answered_field) {
+                         std::string_view value, const std::string& response_field) {
   const auto url = parse_transit_url(service.vault_url);
   const auto token = url ? read_secret_line(service.vault_token_file) : pass(url);
   if (!token) return token;
   if (!is_plain_word(*token))
     return fail(Code::bad_key, "{} holds no token: it has blanks, quotes or letters beyond ASCII",
                 service.vault_token_file);
-  const std::string body = fmt::format(R"({{"{}":"{}"}})", field, value);
-  const auto answer =
-      exchange(url->server, service.vault_ca,
-               fmt::format("POST {}/{}/{} HTTP/1.1\r\nHost: {}\r\nX-Vault-Token: {}\r\nX-Vault-Request: true\r\n"
-                           "Content-Type: application/json\r\nContent-Length: {}\r\nConnection: close\r\n\r\n{}",
-                           url->mount, verb, url->name, url->authority, *token, body.size(), body));
-  return answer ? transit_field(*answer, answered_field) : pass(answer);
+  TransferRequest request{
+      .url = fmt::format("{}://{}:{}{}/{}/{}", url->has_tls ? "https" : "http",
+                         url->host.contains(':') ? "[" + url->host + "]" : url->host, url->port, url->mount, verb,
+                         url->name),
+      .headers = {"X-Vault-Token: " + *token, "X-Vault-Request: true", "Content-Type: application/json"},
+      .body = fmt::format(R"({{"{}":"{}"}})", field, value),
+      .response_bytes_max = kResponseBytesMax};
+  if (url->has_tls && !service.vault_ca.empty()) {
+    auto pem = TRY(read_ca_file(service.vault_ca));
+    request.ca_pem = std::move(pem);
+  }
+  const auto response = transfer(request);
+  if (!response) return explain_failure(response.error());
+  if (response->is_truncated) return fail(Code::too_large, "its answer is longer than {} bytes", kResponseBytesMax);
+  return transit_field(*response, response_field);
 }
 
 }  // namespace
@@ -75,51 +85,56 @@ Result<TransitUrl> parse_transit_url(std::string_view text) {
   const std::string_view rest = text.substr(scheme_end + 3, text.find_last_not_of('/') - scheme_end - 2);
   const std::size_t path = rest.find('/'), keys = rest.rfind(kKeys);
   if (keys == rest.npos || keys <= path || rest.find('/', keys + kKeys.size()) != rest.npos) return refused();
-  TransitUrl url{.authority = std::string(rest.substr(0, path)),
+  TransitUrl url{.has_tls = scheme == "https",
                  .mount = std::string(rest.substr(path, keys - path)),
                  .name = std::string(rest.substr(keys + kKeys.size()))};
-  std::string_view host = url.authority;
+  std::string_view host = rest.substr(0, path);
   std::optional<std::uint64_t> port = scheme == "https" ? 443 : 80;
-  if (const std::size_t colon = host.rfind(':'); colon != host.npos && !host.ends_with(']'))
-    port = number_in(host.substr(colon + 1), 1, 65'535), host = host.substr(0, colon);
+  if (const std::size_t colon = host.rfind(':'); colon != host.npos && !host.ends_with(']')) {
+    port = number_in(host.substr(colon + 1), 1, 65'535);
+    host = host.substr(0, colon);
+  }
   if (host.starts_with('[') && host.ends_with(']')) host = host.substr(1, host.size() - 2);
   if (!port || host.empty() || url.name.empty()) return refused();
-  url.server = {scheme == "https", in_lower_case(host), static_cast<std::uint16_t>(*port)};
-  if (!url.server.has_tls && !is_this_machine(url.server.host))
+  url.host = in_lower_case(host);
+  url.port = static_cast<std::uint16_t>(*port);
+  if (!url.has_tls && !is_loopback(url.host))
     return fail(Code::bad_config, "{} would send keys through the network without TLS: write https://", text);
   return url;
 }
 
-Result<std::string> transit_field(const HttpAnswer& answer, const std::string& field) {
-  const auto json = nlohmann::json::parse(answer.body, nullptr, false);
-  if (answer.status == 200) {
+Result<std::string> transit_field(const TransferResponse& response, const std::string& field) {
+  const auto json = nlohmann::json::parse(response.body, nullptr, false);
+  if (response.status == 200) {
     if (const auto data = json.find("data"); data != json.end())
       if (const auto value = data->find(field); value != data->end() && value->is_string())
         return value->get<std::string>();
     return fail(Code::bad_frame, "its answer has no data.{}: it is not the transit engine of Vault", field);
   }
-  std::string words;
+  std::string reasons;
   if (const auto errors = json.find("errors"); errors != json.end() && errors->is_array())
     for (const auto& error : *errors)
-      if (error.is_string()) words += " " + error.get<std::string>();
-  std::ranges::replace_if(words, [](char c) { return c == '\n' || c == '\t'; }, ' ');
-  const char* const hint = answer.status == 403       ? " (the token is wrong, has expired, or may not use this key)"
-                           : answer.status / 100 == 3 ? " (no redirection is followed: name the active server)"
+      if (error.is_string()) reasons += " " + error.get<std::string>();
+  std::ranges::replace_if(reasons, [](char c) { return c == '\n' || c == '\t'; }, ' ');
+  const char* const hint = response.status == 403       ? " (the token is wrong, has expired, or may not use this key)"
+                           : response.status / 100 == 3 ? " (no redirection is followed: name the active server)"
                                                       : "";
-  return fail(answer.status / 100 == 4 ? Code::bad_key : Code::unreachable, "it answers with the status {}{}: {}",
-              answer.status, hint, words.empty() ? "no reason given" : printable(trimmed(words).substr(0, kShownMax)));
+  return fail(response.status / 100 == 4 ? Code::bad_key : Code::unreachable, "it answers with the status {}{}: {}",
+              response.status, hint, reasons.empty() ? "no reason given" : printable(trimmed(reasons).substr(0, kShownMax)));
 }
 
 Result<Bytes> transit_encrypt(const KeyService& service, BytesView plain) {
-  const auto wrapped = call(service, "encrypt", "plaintext", to_base64(plain), "ciphertext");
+  const auto wrapped = call(service, "encrypt", "plaintext", to_base64(as_text(plain)), "ciphertext");
   if (!wrapped) return pass(wrapped);
   return to_bytes(*wrapped);
 }
 
 Result<Bytes> transit_decrypt(const KeyService& service, BytesView wrapped) {
   if (!is_plain_word(as_text(wrapped))) return fail(Code::bad_key, "it was not wrapped by Vault");
-  const auto plain = call(service, "decrypt", "ciphertext", as_text(wrapped), "plaintext");
-  return plain ? from_base64(*plain) : pass(plain);
+  const auto plain = TRY(call(service, "decrypt", "ciphertext", as_text(wrapped), "plaintext"));
+  const auto bytes = from_base64(trimmed(plain), {.requires_padding = true});
+  if (!bytes) return fail(Code::bad_frame, "its answer is not base64");
+  return to_bytes(*bytes);
 }
 
 }  // namespace hanse::encryption

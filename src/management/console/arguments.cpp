@@ -8,6 +8,7 @@
 
 #include "base/config_file.hpp"
 #include "base/lower_case.hpp"
+#include "base/percent_coding.hpp"
 #include "base/text_encoding.hpp"
 #include "crypto/suite.hpp"
 #include "protocol/checksum_address.hpp"
@@ -80,16 +81,10 @@ Result<Json> checked(const Json& given, const Field& field) {
   return !list || list->is_array() ? list : fail(Code::bad_request, "a list expected");
 }
 
-std::string percent_decoded(std::string_view text) {
-  std::string out;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    std::uint8_t byte = 0;
-    const bool is_escape = text[i] == '%' && i + 2 < text.size() &&
-                           std::from_chars(&text[i + 1], text.data() + i + 3, byte, 16).ptr == text.data() + i + 3;
-    out += is_escape ? static_cast<char>(byte) : text[i] == '+' ? ' ' : text[i];
-    if (is_escape) i += 2;
-  }
-  return out;
+std::string form_decode(std::string_view text) {
+  std::string spaced(text);
+  std::ranges::replace(spaced, '+', ' ');
+  return percent_decode(spaced);
 }
 
 }  // namespace
@@ -141,7 +136,7 @@ Json parse_query(std::string_view query) {
     const std::string_view pair(part.begin(), part.end());
     const std::size_t sign = std::min(pair.find('='), pair.size());
     if (!pair.empty())
-      values[percent_decoded(pair.substr(0, sign))] = percent_decoded(pair.substr(std::min(sign + 1, pair.size())));
+      values[form_decode(pair.substr(0, sign))] = form_decode(pair.substr(std::min(sign + 1, pair.size())));
   }
   return values;
 }

@@ -5,10 +5,10 @@
 #include <sys/stat.h>
 
 #include "access/net/tls/tls.hpp"
-#include "crypto/pem_file.hpp"
 #include "management/console/api.hpp"
 #include "management/console/explorer_links.hpp"
 #include "management/console/page_files.hpp"
+#include "os/files.hpp"
 
 namespace hanse::console {
 namespace {

@@ -5,14 +5,14 @@
 #include <fstream>
 
 #include "base/temporary_folder.hpp"
-#include "crypto/encryption/node_keys.hpp"
-#include "crypto/pem_file.hpp"
+#include "keys/encryption/node_keys.hpp"
 #include "management/console/alerts/alert_queue.hpp"
 #include "management/console/arguments.hpp"
 #include "management/console/explorer_links.hpp"
 #include "management/console/log_tail.hpp"
 #include "management/console/alerts/notify.hpp"
 #include "management/console/users.hpp"
+#include "os/files.hpp"
 
 namespace hanse::console {
 namespace {
@@ -174,14 +174,14 @@ TEST(Alerts, AreToldOnceWhenTheyHaveLastedWhenTheyGetWorseAndWhenTheyEnd) {
   EXPECT_FALSE(alerts.update({}, 50).at(0).is_raised);
 }
 
-TEST(Notification, KeepsSecretsOutOfTheWordsAndTextOutOfTheHeaders) {
+TEST(Notification, RequiresTlsForALoginAndKeepsTextOutOfTheHeaders) {
   const Alert alert{{.kind = "rule", .text = "<!channel>\r\n.\r\nBcc: x"}, 0, true};
   const Receiver receiver{"mail", "smtp://host/\"x\\", "a@b", "c@d", "me:secret"};
-  const Program mail = notification(receiver, "node\r\nBcc: y", {&alert, 1}, 0);
-  EXPECT_FALSE(fmt::format("{}", fmt::join(mail.words, " ")).contains("secret"));
-  EXPECT_TRUE(mail.secret_input.starts_with(R"(url = "smtp://host/\"x\\")") && mail.secret_input.contains("ssl-reqd"));
-  EXPECT_FALSE(mail.input.contains("\nBcc") || mail.input.contains("\n.\r"));
-  EXPECT_TRUE(notification({"slack"}, "node", {&alert, 1}, 0).input.contains("&lt;!channel&gt;"));
+  const TransferRequest mail = notification(receiver, "node\r\nBcc: y", {&alert, 1}, 0);
+  EXPECT_EQ(mail.url, receiver.url);
+  EXPECT_TRUE(mail.mail.value().requires_tls);
+  EXPECT_FALSE(mail.body.contains("\nBcc") || mail.body.contains("\n.\r"));
+  EXPECT_TRUE(notification({"slack"}, "node", {&alert, 1}, 0).body.contains("&lt;!channel&gt;"));
   EXPECT_FALSE(check_receiver({"mail", "smtp://host", "a@b", "c@d> NOTIFY"}));
 }
 
@@ -192,7 +192,7 @@ TEST(Notification, FitsIntoAMessageOfWeCom) {
     const std::vector<Alert> alerts(12, Alert{{.text = text}, 0, true});
     EXPECT_EQ(alerts_per_message({"wecom"}, "node", alerts), count);
     EXPECT_EQ(alerts_per_message({"webhook"}, "node", alerts), alerts.size());
-    const std::string sent = parse_json(notification({"wecom"}, "node", alerts, 0).input).value()["text"]["content"];
+    const std::string sent = parse_json(notification({"wecom"}, "node", alerts, 0).body).value()["text"]["content"];
     EXPECT_LE(sent.size(), 2048u);
     EXPECT_FALSE(sent.contains("\ufffd"));
     EXPECT_TRUE(sent.contains(fmt::format("and {} more", 12 - count)));
@@ -248,14 +248,6 @@ TEST(ExplorerLinks, LeadToThePagesOfTheConsole) {
     EXPECT_EQ(explorer_location(path, "g").value_or(""), location);
   for (const char* path : {"/", "/tx", "/tx/1/2", "/groups", "/assets/a.js", "/tx/1\r\nSet-Cookie: a"})
     EXPECT_FALSE(explorer_location(path, "g")) << path;
-}
-
-TEST(RunProgram, GivesInputsAndEndsWhatHangs) {
-  EXPECT_EQ(run_program({{"cat", "-", "/dev/fd/3"}, "one ", "two"}, {})->output, "one two");
-  EXPECT_FALSE(run_program({{"false"}}, {})->succeeded);
-  EXPECT_EQ(run_program({{"no-such-program"}}, {}).error().code, Code::not_found);
-  EXPECT_EQ(run_program({.words = {"sleep", "600"}, .time_max = std::chrono::seconds(0)}, {}).error().code,
-            Code::timeout);
 }
 
 TEST(LogTail, ReadsBackwardsOverChunksAndRotatedFiles) {

@@ -8,8 +8,8 @@
 #include <tuple>
 
 #include "base/hex.hpp"
-#include "crypto/encryption/file_stream.hpp"
-#include "crypto/pem_file.hpp"
+#include "keys/encryption/file_stream.hpp"
+#include "os/files.hpp"
 
 namespace hanse::console {
 namespace {

@@ -9,7 +9,7 @@
 #include <cstring>
 #include <filesystem>
 
-#include "crypto/pem_file.hpp"
+#include "os/files.hpp"
 
 namespace hanse::light {
 

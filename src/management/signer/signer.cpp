@@ -15,8 +15,8 @@
 #include "access/rpc/jsonrpc.hpp"
 #include "access/sdk/account.hpp"
 #include "codec/json_writer.hpp"
-#include "crypto/device_key.hpp"
-#include "crypto/pem_file.hpp"
+#include "keys/device/device_key.hpp"
+#include "os/files.hpp"
 
 namespace hanse::signer {
 namespace {

@@ -8,7 +8,7 @@
 #include "base/config_file.hpp"
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
-#include "crypto/pem_file.hpp"
+#include "os/files.hpp"
 
 namespace hanse::signer {
 namespace {
@@ -39,18 +39,6 @@ Result<Caller> read_caller(ConfigFile& file, const std::string& name) {
   return Caller{name, *token_hash, std::move(*accounts), std::move(*receivers), *value_max, *is_unlimited};
 }
 
-std::vector<std::string> caller_names(std::string_view text) {
-  constexpr std::string_view kBegin = "caller.";
-  std::vector<std::string> names;
-  for (const auto part : std::views::split(text, '\n')) {
-    const std::string_view line = trimmed({part.begin(), part.end()});
-    if (!line.starts_with('[') || !line.ends_with(']')) continue;
-    if (const std::string_view section = trimmed(line.substr(1, line.size() - 2)); section.starts_with(kBegin))
-      names.emplace_back(section.substr(kBegin.size()));
-  }
-  return names;
-}
-
 std::string joined_addresses(const std::vector<Address>& addresses) {
   std::string text;
   for (const Address& one : addresses) text += (text.empty() ? "" : ", ") + to_hex0x(one);
@@ -74,8 +62,10 @@ Result<SignerConfig> parse_signer_config(std::string_view text, const std::strin
       *path = std::filesystem::path(folder) / name;
   if (config.cert_file.empty() != config.key_file.empty())
     return std::unexpected(file->error_at("signer", "certificate", "and key go together"));
-  for (const std::string& name : caller_names(decode_text(text, "").value_or(""))) {
-    auto caller = read_caller(*file, name);
+  constexpr std::string_view kCallerPrefix = "caller.";
+  for (const std::string& section : file->sections()) {
+    if (!section.starts_with(kCallerPrefix)) continue;
+    auto caller = read_caller(*file, section.substr(kCallerPrefix.size()));
     if (!caller) return pass(caller);
     config.callers.push_back(std::move(*caller));
   }

@@ -15,6 +15,7 @@
 #include "node/folder/encrypted_node.hpp"
 #include "node/folder/open_store.hpp"
 #include "node/snapshot/recent_block.hpp"
+#include "os/files.hpp"
 #include "storage/kv/erase_ranges.hpp"
 #include "storage/ledger/make_proof.hpp"
 
@@ -53,7 +54,7 @@ Result<File> make_and_lock(const std::string& folder) {
   if (error) return fail(Code::io, "{} cannot be made: {}", folder, error.message());
   for (fs::path at = whole; at != at.root_path() && ::access(at.parent_path().c_str(), R_OK | W_OK) == 0;
        at = at.parent_path())
-    if (const auto synced = sync_folder(at.parent_path().string()); !synced) return pass(synced);
+    if (const auto synced = sync_path(at.parent_path().string()); !synced) return pass(synced);
   const std::string path = (whole / kLock).string();
   File lock(std::fopen(path.c_str(), "abe"));
   if (!lock) return not_written(path);
@@ -210,7 +211,7 @@ Result<Moved> write_archive(ledger::Ledger& ledger, const Origin& origin, const 
                       : next->first > first ? add_file(*view, origin, request, first, std::min(last, next->first - 1))
                                             : read_back(*view, origin, *next, first, std::min(last, next->last));
     if (!file) return pass(file);
-    if (const auto synced = sync_folder(request.folder); !synced) return pass(synced);
+    if (const auto synced = sync_path(request.folder); !synced) return pass(synced);
     if (const auto raised = write_first_whole(ledger, file->last + 1, before_move); !raised) return pass(raised);
     moved.first_whole = file->last + 1, moved.block_count += file->last + 1 - first;
     ++moved.file_count, moved.transaction_count += file->transaction_count, moved.bytes += file->bytes;

@@ -54,7 +54,7 @@ std::optional<U256> number_in(const element& value) {
   if (value.get(number) == simdjson::SUCCESS) return U256(number);
   std::string_view text;
   if (value.get(text) != simdjson::SUCCESS) return std::nullopt;
-  const auto parsed = text.starts_with("0x") ? U256::from_quantity(text) : U256::from_decimal(text);
+  const auto parsed = U256::from_text(text);
   return parsed ? std::optional(*parsed) : std::nullopt;
 }
 

@@ -2,11 +2,12 @@
 // Copyright the Hanse authors
 #include "node/failover/etcd.hpp"
 
-#include <openssl/evp.h>
-
 #include <charconv>
 #include <future>
 #include <nlohmann/json.hpp>
+
+#include "base/base64.hpp"
+#include "base/text_encoding.hpp"
 
 namespace hanse::failover {
 namespace {
@@ -14,22 +15,6 @@ namespace {
 using Json = nlohmann::json;
 
 constexpr std::size_t kAnswerBytesMax = 64u << 10;
-
-std::string to_base64(std::string_view text) {
-  Bytes out((text.size() + 2) / 3 * 4 + 1);
-  out.resize(
-      static_cast<std::size_t>(EVP_EncodeBlock(out.data(), as_bytes(text).data(), static_cast<int>(text.size()))));
-  return std::string(as_text(out));
-}
-
-// OpenSSL decodes the padding as zeros, which JSON has none of. Empty where it is not base64.
-Bytes json_in_base64(std::string_view text) {
-  Bytes out(text.size());
-  const int size = EVP_DecodeBlock(out.data(), as_bytes(text).data(), static_cast<int>(text.size()));
-  out.resize(static_cast<std::size_t>(std::max(size, 0)));
-  while (!out.empty() && out.back() == 0) out.pop_back();
-  return out;
-}
 
 Json row_as_json(const PairRow& row) {
   return {{"term", row.term},       {"primary", row.primary}, {"life", row.life},
@@ -42,7 +27,8 @@ Revision revision_in(const Json& answer) {
   const Json& range = responses.at(responses.size() - 1).at("response_range");
   if (!range.contains("kvs")) return {};
   const Json& found = range.at("kvs").at(0);
-  const Json row = Json::parse(json_in_base64(found.at("value").get<std::string>()));
+  const auto value = from_base64(trimmed(found.at("value").get<std::string>()), {.requires_padding = true});
+  const Json row = Json::parse(value.value_or(""));
   Revision revision{.row = PairRow{row.at("term").get<std::uint64_t>(), row.at("primary").get<std::string>(),
                                    row.at("life").get<std::uint64_t>(), row.at("standby").get<std::uint64_t>(),
                                    row.at("holders").get<std::map<std::string, std::uint64_t>>(),

@@ -7,6 +7,7 @@
 
 #include "access/net/tls/tls.hpp"
 #include "crypto/x509/x509_revocation.hpp"
+#include "keys/certificate_files.hpp"
 
 namespace hanse::node {
 namespace {

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include "node/folder/closed_group.hpp"
 
-#include "crypto/key_file.hpp"
+#include "keys/key_file.hpp"
 
 namespace hanse::node {
 

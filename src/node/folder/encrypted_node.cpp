@@ -5,11 +5,12 @@
 #include <filesystem>
 #include <set>
 
-#include "crypto/encryption/encrypted_pem.hpp"
-#include "crypto/encryption/file_stream.hpp"
-#include "crypto/pem_file.hpp"
+#include "keys/encryption/encrypted_pem.hpp"
+#include "keys/encryption/file_stream.hpp"
+#include "keys/pem_file.hpp"
 #include "node/folder/channel_stores.hpp"
 #include "node/folder/group_status.hpp"
+#include "os/files.hpp"
 #include "storage/kv/store_encryption.hpp"
 
 namespace hanse::node {

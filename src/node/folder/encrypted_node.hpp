@@ -4,7 +4,7 @@
 // a crash that finishes it.
 #pragma once
 
-#include "crypto/encryption/node_keys.hpp"
+#include "keys/encryption/node_keys.hpp"
 #include "node/folder/node_config.hpp"
 
 namespace hanse::node {

@@ -7,7 +7,7 @@
 
 #include "base/config_file.hpp"
 #include "base/text_encoding.hpp"
-#include "crypto/pem_file.hpp"
+#include "os/files.hpp"
 
 namespace hanse::node {
 namespace {

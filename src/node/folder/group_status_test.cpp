@@ -7,7 +7,7 @@
 #include <fstream>
 
 #include "base/temporary_folder.hpp"
-#include "crypto/pem_file.hpp"
+#include "os/files.hpp"
 
 namespace hanse::node {
 namespace {

@@ -5,12 +5,12 @@
 #include <filesystem>
 
 #include "base/hex.hpp"
-#include "crypto/pem_file.hpp"
 #include "node/folder/channel_stores.hpp"
 #include "node/folder/closed_group.hpp"
 #include "node/folder/group_status.hpp"
 #include "node/folder/pending_operation.hpp"
 #include "node/folder/store_directory.hpp"
+#include "os/files.hpp"
 
 namespace hanse::node {
 namespace {

@@ -29,7 +29,7 @@ enum class GroupStatus : std::uint8_t { running, stopped, removed };
 struct GroupFolder {
   std::string id;
   std::string genesis_file;  // protocol/genesis.hpp
-  std::string key_file;      // the consensus key, PEM (crypto/key_file.hpp)
+  std::string key_file;      // the consensus key, PEM (keys/key_file.hpp)
   std::string data_folder;   // of the key-value store; made by the node
   GroupStatus status = GroupStatus::running;
 };

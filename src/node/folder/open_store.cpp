@@ -13,8 +13,8 @@
 
 #include "base/hex.hpp"
 #include "codec/tars.hpp"
-#include "crypto/pem_file.hpp"
 #include "node/folder/store_directory.hpp"
+#include "os/files.hpp"
 #include "scheduling/ordering/effects.hpp"
 #include "scheduling/ordering/sealer_set.hpp"
 #include "storage/kv/access_check.hpp"
@@ -54,7 +54,7 @@ Result<void> set_aside(const std::string& folder, const Log& log) {
   fs::rename(folder, name, error);
   if (error) return fail(Code::io, "{} cannot be set aside: {}", folder, error.message());
   log.error("{} is set aside as {}: it is not read again and may be removed", folder, name);
-  return sync_folder(fs::path(folder).parent_path().string());
+  return sync_path(fs::path(folder).parent_path().string());
 }
 
 // A ledger of the genesis block alone, and the record that keeps this node silent.
@@ -141,15 +141,6 @@ Result<std::unique_ptr<kv::KvStore>> ledger_store(const StorePlace& place, std::
                        {3 * place.memory.cache_bytes, 3 * place.memory.write_buffer_bytes});
 }
 
-Result<void> sync_folder(const std::string& path) {
-  const int descriptor = ::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-  const bool synced = descriptor >= 0 && ::fsync(descriptor) == 0;
-  const int reason = errno;
-  if (descriptor >= 0) ::close(descriptor);
-  if (!synced) return fail(Code::io, "{} cannot be synced: {}", path, std::strerror(reason));
-  return {};
-}
-
 // The hash in front says which group it is of: the files of another one may have stood here.
 Result<GroupConfig> known_config(const StorePlace& place) {
   if (!exists(kept_config(place.folder))) return place.genesis.config;
@@ -200,7 +191,7 @@ Result<void> replace_store(const StorePlace& place, const Log& log) {
   std::error_code error;
   fs::remove(lost(place.folder), error);
   if (error) return fail(Code::io, "{} cannot be removed: {}", lost(place.folder), error.message());
-  return sync_folder(fs::path(place.folder).parent_path().string());
+  return sync_path(fs::path(place.folder).parent_path().string());
 }
 
 bool is_given_up(const std::string& folder) {

@@ -9,7 +9,6 @@
 
 #include "base/temporary_folder.hpp"
 #include "codec/tars.hpp"
-#include "crypto/pem_file.hpp"
 #include "scheduling/ordering/effects.hpp"
 #include "storage/ledger/ledger.hpp"
 

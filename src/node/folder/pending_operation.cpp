@@ -11,8 +11,8 @@
 #include <filesystem>
 #include <utility>
 
-#include "crypto/pem_file.hpp"
 #include "node/folder/open_store.hpp"
+#include "os/files.hpp"
 
 namespace hanse::node {
 namespace {
@@ -45,7 +45,7 @@ Result<PendingOperation> PendingOperation::begin(const std::string& node_folder,
   if (!read_small_file(path).value_or("").empty()) return operation;
   if (::write(descriptor, command.data(), command.size()) != std::ssize(command) || ::fsync(descriptor) != 0)
     return fail(Code::io, "{} cannot be written: {}", path, std::strerror(errno));
-  if (const auto synced = sync_folder(node_folder); !synced) return pass(synced);
+  if (const auto synced = sync_path(node_folder); !synced) return pass(synced);
   return operation;
 }
 
@@ -63,7 +63,7 @@ PendingOperation::~PendingOperation() {
 Result<void> PendingOperation::finish() {
   must_remove_ = false;
   if (::unlink(path_.c_str()) != 0) return fail(Code::io, "{} cannot be removed: {}", path_, std::strerror(errno));
-  return sync_folder(fs::path(path_).parent_path());
+  return sync_path(fs::path(path_).parent_path());
 }
 
 std::vector<InterruptedOperation> interrupted_operations(const std::string& node_folder) {

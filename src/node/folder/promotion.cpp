@@ -5,10 +5,10 @@
 #include <charconv>
 #include <filesystem>
 
-#include "crypto/pem_file.hpp"
 #include "node/failover/etcd.hpp"
 #include "node/folder/closed_group.hpp"
 #include "node/folder/open_store.hpp"
+#include "os/files.hpp"
 #include "storage/kv/format.hpp"
 #include "storage/kv/tikv/client.hpp"
 
@@ -152,7 +152,7 @@ Result<std::optional<std::uint64_t>> read_promotion(const std::string& folder) {
 
 Result<void> remove_promotion(const std::string& folder) {
   std::error_code failed;
-  if (std::filesystem::remove(promotion_file(folder), failed)) return sync_folder(folder);
+  if (std::filesystem::remove(promotion_file(folder), failed)) return sync_path(folder);
   return failed ? fail(Code::io, "{} cannot be removed: {}", promotion_file(folder), failed.message()) : Result<void>();
 }
 

@@ -11,6 +11,8 @@
 #include <filesystem>
 #include <vector>
 
+#include "os/files.hpp"
+
 namespace hanse::node {
 namespace {
 
@@ -26,15 +28,6 @@ Result<std::vector<fs::path>> contents_of(const fs::path& directory) {
   if (error && error != std::errc::no_such_file_or_directory)
     return fail(Code::io, "{} cannot be read: {}", directory.string(), error.message());
   return paths;
-}
-
-Result<void> sync_path(const fs::path& path) {
-  const int descriptor = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
-  const bool synced = descriptor >= 0 && ::fsync(descriptor) == 0;
-  const int reason = errno;
-  if (descriptor >= 0) ::close(descriptor);
-  if (!synced) return fail(Code::io, "{} cannot be synced: {}", path.string(), std::strerror(reason));
-  return {};
 }
 
 Result<void> sync_tree(const fs::path& root) {

@@ -7,6 +7,7 @@
 #include "codec/tars.hpp"
 #include "node/folder/open_store.hpp"
 #include "node/folder/store_directory.hpp"
+#include "os/files.hpp"
 
 namespace hanse::node {
 namespace {
@@ -32,7 +33,7 @@ Result<void> rename_folder(const std::string& from, const std::string& to) {
   std::error_code error;
   fs::rename(from, to, error);
   if (error) return fail(Code::io, "{} cannot be renamed: {}", from, error.message());
-  return sync_folder(fs::path(to).parent_path().string());
+  return sync_path(fs::path(to).parent_path().string());
 }
 
 Result<void> move_to_volume(const std::string& data_folder) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // What commands do to the encryption of a store (docs/ENCRYPTION.md). open_rocksdb() needs none of it: it encrypts
-// where an encryption.ini holds for the folder (crypto/encryption/node_keys.hpp), and refuses a store that does not
+// where an encryption.ini holds for the folder (keys/encryption/node_keys.hpp), and refuses a store that does not
 // fit.
 #pragma once
 

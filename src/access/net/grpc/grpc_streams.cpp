@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Calls as HTTP/2 streams: headers, messages behind a prefix of five bytes, and the status in trailers.
-#include <openssl/evp.h>
-
 #include <algorithm>
 #include <charconv>
 
 #include "access/net/grpc/grpc_connection.hpp"
+#include "base/base64.hpp"
 #include "base/check.hpp"
+#include "base/percent_coding.hpp"
 
 namespace hanse::net {
 namespace {
@@ -24,52 +24,26 @@ nghttp2_nv header(std::string_view name, std::string_view value) {
 }
 
 // Truncates the text between two characters, so that the result has at most `bytes_max` bytes.
-std::string percent_encoded(std::string_view text, std::size_t bytes_max = std::string::npos) {
+std::string encode_status_message(std::string_view text, std::size_t bytes_max = std::string::npos) {
   std::string out;
   std::size_t cut = 0;  // a header's value must not end with a space
   for (std::size_t i = 0; i < text.size(); ++i) {
     const auto byte = static_cast<std::uint8_t>(text[i]);
     if ((byte & 0xc0) != 0x80 && !out.ends_with(' ')) cut = out.size();
     const bool is_outer_blank = byte == ' ' && (i == 0 || i + 1 == text.size());
-    if (byte < ' ' || byte > '~' || byte == '%' || is_outer_blank) out += fmt::format("%{:02X}", byte);
+    if (byte < ' ' || byte > '~' || byte == '%' || is_outer_blank) out += percent_escape(text[i]);
     else out.push_back(text[i]);
     if (out.size() > bytes_max) return out.substr(0, cut);
   }
   return out;
 }
 
-std::string percent_decoded(std::string_view text) {
-  std::string out;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    std::uint8_t byte = 0;
-    const char* digits = text.data() + i + 1;
-    if (text[i] == '%' && i + 2 < text.size() && std::from_chars(digits, digits + 2, byte, 16).ptr == digits + 2)
-      out.push_back(static_cast<char>(byte)), i += 2;
-    else out.push_back(text[i]);
-  }
-  return out;
-}
-
-std::string base64_of(std::string_view bytes) {
-  Bytes out(4 * ((bytes.size() + 2) / 3) + 1);
-  out.resize(EVP_EncodeBlock(out.data(), as_bytes(bytes).data(), static_cast<int>(bytes.size())));
-  return std::string(as_text(out));
-}
-
-std::string from_base64(std::string text) {
-  text.resize((text.size() + 3) / 4 * 4, '=');
-  Bytes out(text.size());
-  const int size = EVP_DecodeBlock(out.data(), as_bytes(text).data(), static_cast<int>(text.size()));
-  const int padding = text.ends_with("==") ? 2 : int{text.ends_with('=')};
-  return std::string(as_text(out).substr(0, static_cast<std::size_t>(std::max(size - padding, 0))));
-}
-
 // Holds the texts that nghttp2 copies.
 struct Trailers {
   Trailers(const GrpcStatus& status, std::size_t bytes_max)
       : code(std::to_string(static_cast<int>(status.code))),
-        message(percent_encoded(status.message, bytes_max)),
-        details(status.details.empty() || encoded_size(status) > bytes_max ? "" : base64_of(status.details)) {}
+        message(encode_status_message(status.message, bytes_max)),
+        details(status.details.empty() || encoded_size(status) > bytes_max ? "" : to_base64(status.details)) {}
   void add_to(std::vector<nghttp2_nv>& headers) const {
     headers.push_back(header("grpc-status", code));
     if (!message.empty()) headers.push_back(header("grpc-message", message));
@@ -83,7 +57,7 @@ GrpcConnection& self_of(void* user_data) { return *static_cast<GrpcConnection*>(
 }  // namespace
 
 std::size_t encoded_size(const GrpcStatus& status) {
-  return percent_encoded(status.message).size() + (status.details.size() + 2) / 3 * 4;
+  return encode_status_message(status.message).size() + (status.details.size() + 2) / 3 * 4;
 }
 
 std::size_t GrpcConnection::status_bytes_max() const {
@@ -197,8 +171,8 @@ void GrpcConnection::on_header(GrpcStream& stream, std::string_view name, std::s
   if (stream.is_cancelled_ || (name != "grpc-status" && name != "grpc-message" && !is_details)) return;
   if (!stream.final_status_) stream.final_status_ = {GrpcCode::unknown};
   auto code = static_cast<std::uint8_t>(GrpcCode::unknown);
-  if (name == "grpc-message") stream.final_status_->message = percent_decoded(value);
-  else if (is_details) stream.final_status_->details = from_base64(std::string(value));
+  if (name == "grpc-message") stream.final_status_->message = percent_decode(value);
+  else if (is_details) stream.final_status_->details = from_base64(value).value_or("");
   else std::from_chars(value.begin(), value.end(), code), stream.final_status_->code = static_cast<GrpcCode>(code);
 }
 

@@ -2,10 +2,10 @@
 // Copyright the Hanse authors
 #include "access/rpc/fisco/mailbox.hpp"
 
-#include <charconv>
 #include <optional>
 
 #include "access/rpc/fisco/amop_payload.hpp"
+#include "base/parse_int.hpp"
 #include "codec/tars.hpp"
 
 namespace hanse::rpc::fisco {
@@ -14,12 +14,7 @@ namespace {
 // The SDKs give a sequence as many digits.
 std::string sequence_of(std::uint64_t number) { return fmt::format("{:032x}", number); }
 
-std::optional<std::uint64_t> number_of(std::string_view sequence) {
-  std::uint64_t number = 0;
-  const char* end = sequence.data() + sequence.size();
-  const auto read = std::from_chars(sequence.data(), end, number, 16);
-  return read.ec == std::errc() && read.ptr == end ? std::optional(number) : std::nullopt;
-}
+std::optional<std::uint64_t> number_of(std::string_view sequence) { return parse_int<std::uint64_t>(sequence, 16); }
 
 void tell(const std::weak_ptr<const Listener>& owner, WireType type, std::string sequence, const amop::Message& message,
           amop::Read read) {

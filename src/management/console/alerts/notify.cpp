@@ -7,20 +7,15 @@
 
 #include <ranges>
 
+#include "base/base64.hpp"
 #include "base/check.hpp"
 #include "base/hex.hpp"
+#include "base/percent_coding.hpp"
 #include "base/text_encoding.hpp"
-#include "crypto/encryption/gcm.hpp"
+#include "keys/encryption/gcm.hpp"
 
 namespace hanse::console {
 namespace {
-
-// A line of curl's configuration, where a backslash escapes within quotes.
-std::string curl_option(std::string_view name, std::string_view value) {
-  std::string line = fmt::format("{} = \"", name);
-  for (const char c : value) line += c == '"' || c == '\\' ? std::string{'\\', c} : std::string{c};
-  return line + "\"\n";
-}
 
 std::vector<std::string> mail_addresses(std::string_view list) {
   std::vector<std::string> all;
@@ -71,18 +66,15 @@ std::string hmac_sha256_base64(std::string_view key, std::string_view message) {
   std::array<std::uint8_t, 32> mac{};
   CHECK(HMAC(EVP_sha256(), key.data(), static_cast<int>(key.size()), as_bytes(message).data(), message.size(),
              mac.data(), nullptr) != nullptr);
-  Bytes text(2 * mac.size());
-  text.resize(static_cast<std::size_t>(EVP_EncodeBlock(text.data(), mac.data(), mac.size())));
-  return std::string(as_text(text));
+  return to_base64(as_text(mac));
 }
 
 // DingTalk takes the signature in the query, with the time in milliseconds.
 std::string signed_url(const Receiver& receiver, TimeMs now_ms) {
   if (receiver.kind != "dingtalk" || receiver.secret.empty()) return receiver.url;
-  std::string url = fmt::format("{}{}timestamp={}&sign=", receiver.url, receiver.url.contains('?') ? '&' : '?', now_ms);
-  for (const char c : hmac_sha256_base64(receiver.secret, fmt::format("{}\n{}", now_ms, receiver.secret)))
-    url += std::string_view("+/=").contains(c) ? fmt::format("%{:02X}", int{c}) : std::string{c};
-  return url;
+  const std::string signature = hmac_sha256_base64(receiver.secret, fmt::format("{}\n{}", now_ms, receiver.secret));
+  return fmt::format("{}{}timestamp={}&sign={}", receiver.url, receiver.url.contains('?') ? '&' : '?', now_ms,
+                     percent_encode(signature));
 }
 
 // Feishu takes the signature in the body. The time in seconds and the secret are the key, and the message is empty.
@@ -96,10 +88,9 @@ Json feishu_body(const std::string& text, const std::string& secret, TimeMs now_
 
 // A password is never sent without verified TLS. Mail that would also go out in plain text uses STARTTLS with any
 // certificate: an attacker who can present a false one can remove the offer of STARTTLS just as well.
-std::string_view mail_tls_options(const Receiver& receiver) {
-  const bool is_optional = receiver.url.starts_with("smtp://") && !receiver.url.contains('@') &&
-                           receiver.login.empty() && receiver.ca_file.empty();
-  return is_optional ? "ssl\ninsecure\n" : "ssl-reqd\n";
+bool mail_requires_tls(const Receiver& receiver) {
+  return !receiver.url.starts_with("smtp://") || receiver.url.contains('@') || !receiver.login.empty() ||
+         !receiver.ca_file.empty();
 }
 
 // Slack reads < and & as its markup.
@@ -189,46 +180,36 @@ std::size_t alerts_per_message(const Receiver& receiver, const std::string& node
   return changes.size();
 }
 
-Program notification(const Receiver& receiver, const std::string& node_name, std::span<const Alert> changes,
-                     TimeMs now_ms) {
-  Program curl{
-      .words = {"curl", "--disable", "--silent", "--show-error", "--fail", "--globoff", "--max-time", "10", "--proto",
-                "=http,https,smtp,smtps", "--write-out", "%{stderr}\n%{response_code}", "--config", "/dev/fd/3"},
-      .secret_input = curl_option("url", signed_url(receiver, now_ms)),
-      .time_max = std::chrono::seconds(15)};
-  std::string& options = curl.secret_input;
-  if (!receiver.login.empty()) options += curl_option("user", receiver.login);
-  if (!receiver.ca_file.empty()) options += curl_option("cacert", receiver.ca_file);
-  if (receiver.kind != "mail") {
-    options += curl_option("header", "Content-Type: application/json") + curl_option("data-binary", "@-");
-    curl.input = json_text(webhook_body(receiver, node_name, changes, now_ms));
-    return curl;
+TransferRequest notification(const Receiver& receiver, const std::string& node_name, std::span<const Alert> changes,
+                             TimeMs now_ms) {
+  TransferRequest request{.url = signed_url(receiver, now_ms),
+                          .login = receiver.login,
+                          .ca_file = receiver.ca_file,
+                          .uses_curl_environment = true,
+                          .fails_on_http_error = true};
+  if (receiver.kind == "mail") {
+    request.mail = MailEnvelope{receiver.mail_from, mail_addresses(receiver.mail_to), mail_requires_tls(receiver)};
+    request.body = mail_body(receiver, node_name, changes, now_ms);
+  } else {
+    request.headers = {"Content-Type: application/json"};
+    request.body = json_text(webhook_body(receiver, node_name, changes, now_ms));
   }
-  options += mail_tls_options(receiver);
-  options += "mail-rcpt-allowfails\n";  // one removed mailbox must not keep the alert from the others
-  options += curl_option("mail-from", receiver.mail_from) + curl_option("upload-file", "-");
-  for (const std::string& address : mail_addresses(receiver.mail_to)) options += curl_option("mail-rcpt", address);
-  curl.input = mail_body(receiver, node_name, changes, now_ms);
-  return curl;
+  return request;
 }
 
-Result<void> notify(const Program& notification, const std::stop_token& stop) {
+Result<void> notify(const TransferRequest& notification, const std::stop_token& stop) {
   constexpr std::size_t kShownMax = 300;
-  const auto end = run_program(notification, stop);
-  if (!end) return pass(end);
-  const std::string_view errors = end->errors;
-  const std::size_t last_line = errors.rfind('\n');  // --write-out puts the status there
-  if (!end->succeeded)
-    return fail(Code::unreachable, "{}", printable(trimmed(errors.substr(0, std::min(last_line, kShownMax)))));
-  if (const std::string_view status = errors.substr(last_line + 1); !status.starts_with('2'))
+  const auto response = transfer(notification, stop);
+  if (!response) return fail(Code::unreachable, "{}", printable(trimmed(response.error().diagnostic)));
+  if (response->status / 100 != 2)
     return fail(Code::unreachable,
                 "the server responded with status {}; redirects are not followed, so use the final URL",
-                printable(status));
+                response->status);
   // WeCom and DingTalk refuse with the status 200 and an errcode, Feishu with a code.
-  const Json answer = parse_json(end->output).value_or(Json());
+  const Json answer = parse_json(response->body).value_or(Json());
   for (const auto& [code, text] : {std::pair{"errcode", "errmsg"}, {"code", "msg"}})
     if (answer.contains(code) && answer.contains(text) && answer[code] != 0 && answer[code] != 200)
-      return fail(Code::unreachable, "it answered {}", printable(end->output.substr(0, kShownMax)));
+      return fail(Code::unreachable, "it answered {}", printable(response->body.substr(0, kShownMax)));
   return {};
 }
 

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Tells people of alerts. curl does it, in a process of its own: it knows TLS, proxies and mail servers, and no answer
-// of a server is parsed inside a node.
+// Formats alerts as mail, chat messages and webhook calls, and sends them.
 #pragma once
 
 #include "management/console/alerts/alerts.hpp"
 #include "management/console/json.hpp"
-#include "management/console/run_program.hpp"
+#include "os/transfer.hpp"
 
 namespace hanse::console {
 
@@ -27,10 +26,10 @@ Result<void> check_receiver(const Receiver& receiver);  // bad_request
 Json alert_json(const Alert& alert);
 // Returns how many of the first `changes` fit into one message to this receiver: at least one, which may be shortened.
 std::size_t alerts_per_message(const Receiver& receiver, const std::string& node_name, std::span<const Alert> changes);
-// Returns the run of curl that sends the changes that fit, and says how many are left. `changes` must not be empty.
-Program notification(const Receiver& receiver, const std::string& node_name, std::span<const Alert> changes,
+// Returns the request that sends the changes that fit, and says how many are left. `changes` must not be empty.
+TransferRequest notification(const Receiver& receiver, const std::string& node_name, std::span<const Alert> changes,
                      TimeMs now_ms);
-// Errors: unreachable, with what curl or the chat service said; those of run_program.
-Result<void> notify(const Program& notification, const std::stop_token& stop);
+// Sends the request and waits. Errors: unreachable, with libcurl's or the chat service's message.
+Result<void> notify(const TransferRequest& notification, const std::stop_token& stop);
 
 }  // namespace hanse::console

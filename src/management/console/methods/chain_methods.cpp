@@ -74,7 +74,7 @@ void add_hit(Json& hits, const char* kind, const Json& id, const std::string& gr
 // As people write them: 1,234 or #1234 or 0x4d2.
 std::optional<BlockNumber> block_number_in(std::string text) {
   std::erase_if(text, [](char c) { return c == ',' || c == '#' || c == ' '; });
-  const auto number = text.starts_with("0x") ? U256::from_quantity(text) : U256::from_decimal(text);
+  const auto number = U256::from_text(text);
   if (!number || *number > U256(std::numeric_limits<BlockNumber>::max())) return std::nullopt;
   return static_cast<BlockNumber>(number->limbs[0]);
 }

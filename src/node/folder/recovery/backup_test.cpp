@@ -11,14 +11,14 @@
 
 #include "base/temporary_folder.hpp"
 #include "codec/tars.hpp"
-#include "crypto/key_file.hpp"
-#include "crypto/pem_file.hpp"
+#include "keys/key_file.hpp"
 #include "node/folder/recovery/copy_request.hpp"
 #include "node/folder/ledger_location.hpp"
 #include "node/folder/open_store.hpp"
 #include "node/folder/pending_operation.hpp"
 #include "node/folder/recovery/restore_backup.hpp"
 #include "node/folder/store_directory.hpp"
+#include "os/files.hpp"
 #include "scheduling/ordering/effects.hpp"
 
 namespace hanse::node {

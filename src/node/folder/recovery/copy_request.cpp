@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <thread>
 
-#include "crypto/pem_file.hpp"
+#include "os/files.hpp"
 
 namespace hanse::node {
 namespace {

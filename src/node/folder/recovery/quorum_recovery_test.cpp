@@ -8,11 +8,11 @@
 
 #include "base/temporary_folder.hpp"
 #include "codec/tars.hpp"
-#include "crypto/key_file.hpp"
-#include "crypto/pem_file.hpp"
+#include "keys/key_file.hpp"
 #include "node/folder/closed_group.hpp"
 #include "node/folder/open_store.hpp"
 #include "node/group/restore.hpp"
+#include "os/files.hpp"
 
 namespace hanse::node {
 namespace {

@@ -5,7 +5,6 @@
 #include <filesystem>
 
 #include "base/hex.hpp"
-#include "crypto/pem_file.hpp"
 #include "node/failover/mark.hpp"
 #include "node/folder/closed_group.hpp"
 #include "node/folder/encrypted_node.hpp"
@@ -13,6 +12,7 @@
 #include "node/folder/open_store.hpp"
 #include "node/folder/pending_operation.hpp"
 #include "node/folder/store_directory.hpp"
+#include "os/files.hpp"
 #include "storage/kv/store_encryption.hpp"
 
 namespace hanse::node {
@@ -116,7 +116,7 @@ Result<void> activate_store(ConfigFile& facts, const GroupFolder& group) {
     fs::remove_all(path, error);
     if (error) return fail(Code::io, "{} cannot be removed: {}", path, error.message());
   }
-  if (auto synced = sync_folder(folder_of(group)); !synced) return synced;
+  if (auto synced = sync_path(folder_of(group)); !synced) return synced;
   return finish_filling(data);
 }
 

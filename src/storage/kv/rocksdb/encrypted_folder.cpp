@@ -5,7 +5,7 @@
 #include <rocksdb/db.h>
 
 #include "base/check.hpp"
-#include "crypto/pem_file.hpp"
+#include "os/files.hpp"
 #include "storage/kv/format.hpp"
 #include "storage/kv/rocksdb/encrypted_io.hpp"
 

@@ -15,7 +15,7 @@
 
 #include <stop_token>
 
-#include "crypto/encryption/node_keys.hpp"
+#include "keys/encryption/node_keys.hpp"
 #include "storage/kv/store_encryption.hpp"
 
 namespace hanse::kv {

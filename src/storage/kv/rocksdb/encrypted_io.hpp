@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Single encrypted files as RocksDB reads and writes them. Their bytes are in crypto/encryption/encrypted_file.hpp.
+// Single encrypted files as RocksDB reads and writes them. Their bytes are in keys/encryption/encrypted_file.hpp.
 #pragma once
 
 #include <rocksdb/file_system.h>
@@ -9,7 +9,7 @@
 #include <mutex>
 #include <shared_mutex>
 
-#include "crypto/encryption/encrypted_file.hpp"
+#include "keys/encryption/encrypted_file.hpp"
 
 namespace hanse::kv {
 

@@ -9,7 +9,7 @@
 #include <filesystem>
 #include <tuple>
 
-#include "crypto/pem_file.hpp"
+#include "os/files.hpp"
 
 namespace hanse::kv {
 namespace {

@@ -4,7 +4,6 @@
 #pragma once
 
 #include <fcntl.h>
-#include <spawn.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -12,6 +11,7 @@
 #include <filesystem>
 #include <sstream>
 
+#include "os/process.hpp"
 #include "storage/kv/tikv/open_tikv.hpp"
 
 namespace hanse::kv::tikv {
@@ -28,21 +28,14 @@ class TestCluster {
     kill();
     const std::string program = std::filesystem::read_symlink("/proc/self/exe").replace_filename("tikv-double");
     flags.insert(flags.begin(), {program, "-while-stdin", "-pd", pd_, "-kv", kv_});
-    std::vector<char*> arguments;
-    arguments.reserve(flags.size() + 1);
-    for (std::string& flag : flags) arguments.push_back(flag.data());
-    arguments.push_back(nullptr);
     std::array<int, 2> input{}, output{};
     CHECK(::pipe2(input.data(), O_CLOEXEC) == 0 && ::pipe2(output.data(), O_CLOEXEC) == 0);
-    posix_spawn_file_actions_t actions;
-    posix_spawn_file_actions_init(&actions);
-    posix_spawn_file_actions_adddup2(&actions, input[0], STDIN_FILENO);
-    posix_spawn_file_actions_adddup2(&actions, output[1], STDOUT_FILENO);
-    const bool tikv_double_is_built =
-        ::posix_spawn(&pid_, program.c_str(), &actions, nullptr, arguments.data(), environ) == 0;
-    CHECK(tikv_double_is_built);
-    posix_spawn_file_actions_destroy(&actions);
-    ::close(input[0]), ::close(output[1]);
+    const auto tikv_double =
+        spawn_process({.argv = std::move(flags), .files = {{.descriptor = input[0]}, {.descriptor = output[1]}}});
+    CHECK(tikv_double.has_value());
+    pid_ = *tikv_double;
+    ::close(input[0]);
+    ::close(output[1]);
     input_ = input[1];
     std::string line, word;
     for (char next = 0; ::read(output[0], &next, 1) == 1 && next != '\n';) line += next;
@@ -52,7 +45,7 @@ class TestCluster {
   }
 
   void kill() {
-    if (runs()) ::kill(pid_, SIGKILL), ::waitpid(pid_, nullptr, 0);
+    if (runs()) kill_and_reap(pid_);
     if (input_ >= 0) ::close(input_);
     pid_ = 0, input_ = -1;
   }

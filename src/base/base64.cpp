@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+// Copyright the Hanse authors
+#include "base/base64.hpp"
+
+#include <array>
+#include <cstdint>
+
+namespace hanse {
+namespace {
+
+constexpr std::string_view kAlphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+constexpr std::uint8_t kNoDigit = 0xff;
+constexpr auto kDigitValues = [] {
+  std::array<std::uint8_t, 256> values{};
+  values.fill(kNoDigit);
+  for (std::size_t i = 0; i < kAlphabet.size(); ++i)
+    values[static_cast<std::uint8_t>(kAlphabet[i])] = static_cast<std::uint8_t>(i);
+  return values;
+}();
+
+}  // namespace
+
+std::string to_base64(std::string_view bytes) {
+  std::string text;
+  unsigned pending = 0, count = 0;
+  for (const char byte : bytes) {
+    pending = pending << 8 | static_cast<std::uint8_t>(byte);
+    for (count += 8; count >= 6; count -= 6) text += kAlphabet[pending >> (count - 6) & 63];
+  }
+  if (count > 0) text += kAlphabet[pending << (6 - count) & 63];
+  while (text.size() % 4 != 0) text += '=';
+  return text;
+}
+
+Result<std::string> from_base64(std::string_view text, Base64Rules rules) {
+  if (rules.requires_padding && text.size() % 4 != 0) return fail(Code::bad_encoding, "is cut off");
+  for (int padding = 0; padding < 2 && text.ends_with('='); ++padding) text.remove_suffix(1);
+  std::string bytes;
+  unsigned pending = 0, count = 0;
+  for (const char digit : text) {
+    const std::uint8_t value = kDigitValues[static_cast<std::uint8_t>(digit)];
+    if (value == kNoDigit) return fail(Code::bad_encoding, "is not Base64");
+    pending = pending << 6 | value;
+    count += 6;
+    if (count < 8) continue;
+    count -= 8;
+    bytes += static_cast<char>(pending >> count);
+  }
+  const unsigned spare_bits = pending & ((1u << count) - 1);
+  if (count == 6 || (rules.requires_zero_spare_bits && spare_bits != 0)) return fail(Code::bad_encoding, "is cut off");
+  return bytes;
+}
+
+}  // namespace hanse
