@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copyright the Hanse authors
 # The verifiers of proofs in other languages than C++, each against tests/proofs/vectors.json.
-add_test(NAME verifiers/typescript COMMAND sh -c "npm ci --silent --ignore-scripts && npm test"
+add_test(NAME verifiers/typescript COMMAND npm test
          WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}/verifiers/typescript)

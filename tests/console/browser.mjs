@@ -2,14 +2,14 @@
 // Copyright the Hanse authors
 // Chromium, and what holds of every page in it: no script fails, no request leaves the node, and axe finds nothing serious.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { option, root } from '../e2e/harness/chain.mjs';
+import { requirePackages } from '../e2e/harness/npm.mjs';
 
 const folder = join(root, 'tests/console');
-if (!existsSync(join(folder, 'node_modules'))) execFileSync('npm', ['ci', '--silent'], { cwd: folder, stdio: 'inherit' });
+requirePackages(folder);
 const load = createRequire(join(folder, 'package.json'));
 const axe = readFileSync(load.resolve('axe-core/axe.min.js'), 'utf8');
 const shots = option('shots', ''), faults = [];

@@ -11,6 +11,7 @@ import { join } from 'node:path';
 import { ethers, rpc, until } from '../e2e/harness/chain.mjs';
 import { choose, go, look, press, search, see, shownFor, type, withBrowser } from './browser.mjs';
 import { api, compile, deploy, scratch, shell, walletAt, withChain } from './nodes.mjs';
+import { skip } from '../e2e/harness/runner.mjs';
 
 const keyOf = (chain, i) => join(chain.node(i), 'groups/group0/governor.pem');
 const alertOf = (page, kind) => page.locator(`[data-alert=${kind}]`).first();
@@ -175,7 +176,7 @@ async function withSmallDisk(chain, body) {
   try {
     execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=700m,mode=700', 'tmpfs', folder], { stdio: 'ignore' });
   } catch {
-    console.log('a full disk, and a member that is behind: left out, mounting a small disk needs root');
+    skip('a full disk, and a member that is behind', 'mounting a small disk needs root');
     return body(false);
   }
   cpSync(kept, folder, { recursive: true });

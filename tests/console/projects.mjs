@@ -7,6 +7,7 @@ import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { Script } from 'node:vm';
 import { webPackage } from './nodes.mjs';
+import { scenario } from '../e2e/harness/runner.mjs';
 
 const web = new URL('../../web/', import.meta.url), read = url => readFileSync(url, 'utf8');
 const { transformSync } = webPackage('esbuild');
@@ -90,9 +91,5 @@ function pathsStayInside() {
   }
 }
 
-plainNamesStayAsTheyAre();
-importsByFullNameBecomeRelative();
-versionsAreThoseThatTheChainIsTestedWith();
-textStaysText();
-pathsStayInside();
-console.log('projects: holds');
+const tests = [plainNamesStayAsTheyAre, importsByFullNameBecomeRelative, versionsAreThoseThatTheChainIsTestedWith, textStaysText, pathsStayInside];
+for (const test of tests) await scenario(test.name, test);

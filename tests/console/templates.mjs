@@ -14,6 +14,7 @@ import * as finance from './templates/finance.mjs';
 import * as governance from './templates/governance.mjs';
 import * as records from './templates/records.mjs';
 import * as tokens from './templates/tokens.mjs';
+import { scenario } from '../e2e/harness/runner.mjs';
 
 const stories = { ...finance, ...governance, ...records, ...tokens };
 const folder = join(root, 'web/templates');
@@ -65,9 +66,6 @@ async function runStory(name, url, contracts) {
     await stories[name](chain);
     assert(chain.deployed.has(name), 'the story does not deploy its template');
     assert(chain.refusals > 0, 'the story shows no refusal');
-  } catch (error) {
-    console.log(`templates: FAILED: ${name}: ${error.stack}`);
-    process.exitCode = 1;
   } finally {
     chain.provider.destroy();
   }
@@ -77,6 +75,5 @@ assert.deepEqual(Object.keys(stories).sort(), [...names].sort(), 'each template 
 names.forEach(checkText);
 const contracts = compile();
 await withDevChain(async url => {
-  for (const name of names) await runStory(name, url, contracts);
+  for (const name of names) await scenario(name, () => runStory(name, url, contracts));
 });
-if (!process.exitCode) console.log('templates: holds');

@@ -23,7 +23,7 @@ async function refusedOrError(url, body, what) {
   try {
     const { status, text } = await post(url, body, 20_000);
     const replies = status === 200 ? [JSON.parse(text)].flat() : [];
-    assert(status >= 400 || replies.every(reply => reply.error), `${what}: answered ${text.slice(0, 200)}`);
+    assert(status >= 400 || (replies.length > 0 && replies.every(reply => reply.error)), `${what}: answered ${status} ${text.slice(0, 200)}`);
   } catch (error) {
     if (!/fetch failed|socket|ECONN|EPIPE|terminated/.test(`${error} ${error.cause}`)) throw error;
   }

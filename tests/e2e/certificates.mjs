@@ -8,6 +8,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connectTls, served } from './harness/tls-client.mjs';
+import { skip } from './harness/runner.mjs';
 const { accept, accounts, assert, ethers, hanse, option, rpc, sleep, transfer, until } = await import('./harness/chain.mjs');
 
 const run = (program, ...args) => {
@@ -129,7 +130,7 @@ await accept('certificates', {}, async chain => {
   chain.start();
   await peers(chain, 3, 3, 3, 3);
   const load = new Load(chain), clock = run('sh', '-c', 'command -v faketime').status === 0;
-  if (!clock) console.log('an expired certificate: left out here, faketime is not to be had');
+  if (!clock) skip('an expired certificate', 'faketime is not installed');
   for (let round = 0; round < option('rounds', 3); round++) {
     if (clock) await expiresAndIsRenewed(chain, load);
     await authorityIsReplaced(chain, load);

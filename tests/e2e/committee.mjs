@@ -7,7 +7,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { openStored, startInStep } from '../released/stored_chain.mjs';
-import { accept, assert, root, rpc, until } from './harness/chain.mjs';
+import { accept, assert, chainScenario, root, rpc, until } from './harness/chain.mjs';
 
 const auth = '0x0000000000000000000000000000000000001005', config = '0x0000000000000000000000000000000000001000';
 
@@ -59,13 +59,8 @@ await accept('committee', { funded: false, args: ['--open'] }, async chain => {
   await chain.agree();
 });
 
-const stored = await openStored(join(root, 'tests/released/44a8218/chain.tar.xz'));
-try {
+await chainScenario('committee of a stored chain', () => openStored(join(root, 'tests/released/44a8218/chain.tar.xz')), async stored => {
   await startInStep(stored);
   for (const group of (await rpc(stored.native(0), 'getGroupList')).groupList) found(stored, group);
   await stored.agree();
-  console.log('committee of a stored chain: holds');
-} catch (error) {
-  console.log(`committee of a stored chain: FAILED: ${error.stack}`);
-  process.exitCode = 1;
-} finally { stored.end(); }
+});

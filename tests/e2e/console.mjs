@@ -7,9 +7,9 @@
 //   --wait-ms 60000         for anything to appear
 //   --first-block-ms 2000   from starting `hanse dev` to its first block on the screen
 import { option } from './harness/chain.mjs';
+import { scenario } from './harness/runner.mjs';
 
 for (const stage of option('stages', 'develop,hostile,keys,operate,receivers,fees,access,forms,schemas,proofs,privacy,otterscan').split(',')) {
   const { run } = await import(`../console/${stage}.mjs`);
-  await run();
-  console.log(`console, ${stage}: holds`);
+  await scenario(`console, ${stage}`, run);
 }

@@ -11,11 +11,9 @@ import { Generator } from './couchdb/generate.mjs';
 import { CouchDb, isInstalled } from './couchdb/server.mjs';
 import { acceptChannel, load } from './fabric/channel.mjs';
 import { withProbe } from './fabric/probed.mjs';
+import { skipScript } from './harness/runner.mjs';
 
-if (!isInstalled()) {
-  console.log('couchdb: skipped, because CouchDB is not installed. ./dev installs it on machines that have micromamba.');
-  process.exit(77);
-}
+if (!isInstalled()) await skipScript('CouchDB is not installed; `./dev setup test` installs it if micromamba is present');
 
 const { define, install } = await load('wire/lifecycle.mjs');
 const { payloadOf } = await load('wire/network.mjs');

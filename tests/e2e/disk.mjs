@@ -9,6 +9,7 @@ import { closeSync, openSync, readFileSync, readdirSync, readSync, rmSync, statS
 import { availableParallelism } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
+import { skip } from './harness/runner.mjs';
 const { accept, accounts, assert, hanse, now, option, rpc, transfer, until } = await import('./harness/chain.mjs');
 
 const every = Array.from({ length: 4 }, (_, i) => i);
@@ -182,7 +183,7 @@ await accept('disk', {}, async chain => {
   if (root) {
     execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=600m,nr_inodes=200', 'tmpfs', folder]);
     for (const [name, text] of kept) writeFileSync(join(folder, name), text, { mode: name.endsWith('.key') ? 0o600 : 0o644 });
-  } else console.log('full disk: left out, mounting a small disk needs root');
+  } else skip('a full disk', 'mounting a small disk needs root');
   try {
     chain.start();
     await decide(chain, 0, 3);

@@ -5,13 +5,11 @@
 // nodes (a leader's own client waits three delays, another node's four). Needs root and TUN devices, and is left out, with a
 // line, where they are not to be had.   --delay-ms 50 --txs 100 --rate 5
 import { execFileSync } from 'node:child_process';
+import { skipScript } from './harness/runner.mjs';
 const { accept, assert, hanse, option } = await import('./harness/chain.mjs');
 const { World, canMakeNetworks } = await import('./history/world.mjs');
 
-if (!canMakeNetworks()) {
-  console.log('distance: left out, it takes root, ip and /dev/net/tun');
-  process.exit(0);
-}
+if (!canMakeNetworks()) await skipScript('network namespaces need root, ip, python3 and /dev/net/tun');
 await accept('distance', {}, async chain => {
   const delay = option('delay-ms', 50), world = await World.make(chain.count, 1);
   try {

@@ -4,6 +4,7 @@
 // The leader is killed, stopped (SIGSTOP), or cut off (its packets dropped): commits go on within 600 ms. The cut-off part needs
 // root and iptables and is left out, with a line, where they are not to be had.   --rounds 3 --nodes 4
 import { execFileSync } from 'node:child_process';
+import { skip } from './harness/runner.mjs';
 const { accept, accounts, assert, now, option, rpc, sleep, transfer, until } = await import('./harness/chain.mjs');
 
 // One sender that always has a transaction waiting at a healthy node; the gap is between two receipts around the fault.
@@ -71,7 +72,7 @@ await accept('failover', { nodes: option('nodes', 4) }, async chain => {
     process.kill(pid, 'SIGCONT');
     await chain.agree();
 
-    if (!canDrop()) { if (round === 0) console.log('cut off: left out, iptables is not to be had'); continue; }
+    if (!canDrop()) { if (round === 0) skip('a partitioned leader', 'it needs root and iptables'); continue; }
     [leader, healthy] = leaderAndHealthy();
     const rules = [];
     try { results['cut off'].push(await gapAround(chain, healthy, () => cutOff(chain, leader, rules))); }

@@ -9,14 +9,13 @@
 //   --sm                      group0 has the SM suite too, so that all areas run with SM2 and SM3
 //   --sample                  those that take least; left out, with a line that says so, where there is no Java
 import { build, runC, runJava } from '../conformance/fisco/sdk.mjs';
+import { skipScript } from './harness/runner.mjs';
 const { accept, assert, option, until } = await import('./harness/chain.mjs');
 
 const sample = process.argv.includes('--sample');
 const missing = build();
-if (missing) {
-  console.log(`fisco: left out: ${missing}`);
-  process.exit(sample ? 0 : 1);
-}
+if (missing && sample) await skipScript(missing);
+assert(!missing, missing);
 const only = { java: option('java', ''), c: option('c', '') };
 if (sample) {
   only.java = 'getters,transactions,refusals,events,config,tables,values,files,relays,sm,accounts';

@@ -8,6 +8,7 @@
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { scenario, skipScript } from './harness/runner.mjs';
 const { Chain, accounts, now, option, transfer, until } = await import('./harness/chain.mjs');
 const { check, History } = await import('./history/checker.mjs');
 const { counterOf } = await import('./history/counter.mjs');
@@ -110,15 +111,12 @@ async function oneRun(world, seed, ms) {
   }
 }
 
-tryTheChecker();
-if (!canMakeNetworks()) {
-  console.log('histories: left out; network namespaces need root, ip, python3 and /dev/net/tun');
-  process.exit(0);
-}
+await scenario('the history checker', tryTheChecker);
+if (!canMakeNetworks()) await skipScript('network namespaces need root, ip, python3 and /dev/net/tun');
 const runs = option('runs', 20), ms = 1000 * option('seconds', 4), first = option('seed', 1);
 const world = await World.make(4, first), sum = { blocks: 0, reads: 0, acknowledged: 0, faults: 0, failed: 0 }, began = now();
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => { world.end(); process.exit(130); });
-try {
+await scenario('histories', async () => {
   for (let run = 0; run < runs; run++) {
     const { blocks, ops, plan, anomalies } = await oneRun(world, first + run, ms)
       .catch(error => { console.log(`seed ${first + run}: ${error.message}`); return { blocks: 0, ops: [], plan: [], anomalies: [error.message] }; });
@@ -128,8 +126,7 @@ try {
     console.log(`${run + 1} runs in ${((now() - began) / 1000).toFixed(0)} s: ${sum.faults} faults, ${sum.blocks} blocks, ` +
       `${sum.reads} observations, ${sum.acknowledged} acknowledged writes, ${sum.failed} runs with anomalies`);
   }
-} finally {
-  world.end();
-}
-console.log(sum.failed ? 'histories: FAILED' : 'histories: holds');
-process.exit(sum.failed ? 1 : 0);
+  if (sum.failed) throw new Error(`${sum.failed} of ${runs} runs have anomalies`);
+});
+world.end();
+process.exit();

@@ -111,7 +111,7 @@ const stages = {
   },
 };
 
-requireStrace();
+await requireStrace();
 for (const name of option('stages', Object.keys(stages).join(',')).split(',')) {
   await accept(`interrupted-sites ${name}`, { nodes: ['nodes', 'groups'].includes(name) ? 2 : 1 }, async chain => {
     const site = await Pair.prepare(chain);

@@ -6,6 +6,7 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { skip } from './harness/runner.mjs';
 const { Chain, accept, accounts, assert, hanse, rpc, setKey, sleep, transfer, until } = await import('./harness/chain.mjs');
 
 const edit = (file, change) => writeFileSync(file, change(readFileSync(file, 'utf8')));
@@ -55,7 +56,7 @@ await accept('intruders', {}, async chain => {
     if (clock) {
       execFileSync(clock, ['2020-01-01', 'openssl', 'x509', '-req', '-in', join(folder, 'conf/tls.csr'), '-CA', join(chain.dir, 'ca/ca.crt'), '-CAkey', join(chain.dir, 'ca/ca.key'), '-days', '30', '-out', join(folder, 'conf/tls.crt')], { stdio: 'ignore' });
       await refused(chain, 'an expired certificate', folder, /[^\n]*expired[^\n]*/i);
-    } else console.log('an expired certificate: left out here, faketime is not to be had (the gateway tests have it)');
+    } else skip('an expired certificate', 'faketime is not installed');
 
     // A member that the others deny by its node id.
     const pid = chain.pids()[3];

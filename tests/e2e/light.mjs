@@ -11,7 +11,7 @@ import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { accept, accounts, assert, ethers, hanse, post, rpc } from './harness/chain.mjs';
 
-const { compileToken } = await import('../demo/token.mjs'); // after chain.mjs has installed solc
+const { compileToken } = await import('../demo/token.mjs'); // after chain.mjs has checked that solc is installed
 const { abi, bytecode } = compileToken();
 const [alice, bob, carol] = accounts;
 const hex = ethers.toQuantity;

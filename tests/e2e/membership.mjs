@@ -6,6 +6,7 @@
 // transaction after another all the while and notice nothing.
 //   --blocks 10000 --gap-ms 5000
 import { build, runJavaAgain } from '../conformance/fisco/sdk.mjs';
+import { skip } from './harness/runner.mjs';
 const { accept, accounts, assert, Client, now, option, rpc, until } = await import('./harness/chain.mjs');
 
 const isRaft = option('consensus', 'pbft') === 'raft';
@@ -17,7 +18,7 @@ await accept('membership', { room: 1 }, async chain => {
   const failed = Promise.race(clients.map(client => client.running));
   failed.catch(() => {});                                    // looked at where the clients end
   const missing = build(), id = (await rpc(chain.native(leader), 'getSealerList', 'group0', ''))[leader].nodeID;
-  if (missing) console.log(`without the SDK: ${missing}`);
+  if (missing) skip('a client with the Java SDK', missing);
   const sdk = missing ? true : runJavaAgain(chain, 'Watch', [id], stay);
   const head = () => rpc(chain.native(stay[0]), 'getBlockNumber', 'group0', '');
   await until(`${option('blocks', 10_000)} blocks`, 1_200_000, async () => await head() >= option('blocks', 10_000));

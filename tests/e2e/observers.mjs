@@ -40,6 +40,7 @@ await accept('observers', { room: many }, async chain => {
     await until('every observer has all blocks', 10_000, () => new Set(chain.status().map(node => node.block_number)).size === 1);
     const bytes = (bytesSent(chain) - before) / kSealers / report.committed;
     console.log(`${observers} observers: a sealer sends them ${bytes.toFixed(0)} bytes for each transaction, p99 ${report.latency_ms.p99.toFixed(0)} ms`);
+    assert(bytes > 0, 'the output of ss shows no bytes from sealers to observers');
     return bytes;
   };
   const ofFew = await measure(few), ofMany = await measure(many);

@@ -9,6 +9,7 @@
 //   --gap-ms 5000     how long a client may wait for a receipt
 import { join } from 'node:path';
 import { enterNetwork } from './harness/machines.mjs';
+import { scenario } from './harness/runner.mjs';
 
 enterNetwork();
 const { all, nothingIsShared, Organisation } = await import('./harness/organisation.mjs');
@@ -178,46 +179,46 @@ async function everythingIsThere(told, members) {
   return `${told.length} transfers of which clients had a receipt are with all members, in the same blocks`;
 }
 
-try {
-  for (const name of ['bank-a', 'bank-b', 'bank-c', 'bank-d']) await Organisation.make(name);
-  const [, b, , d] = all, clients = [];
-  let members = [...all];
-  console.log(await begins(members));
-  nothingIsShared();
-  for (const [i, one] of members.entries()) for (const k of [0, 1]) clients.push(new Customer([one, members[(i + 1) % 4]], accounts[2 * i + k]));
-  const stages = {
-    grow: () => grows(members),
-    join: async () => {
-      const said = await joins('bank-e', members);
-      members = [...all];
-      clients.push(new Customer([all[4]], accounts[8]));
-      return said;
-    },
-    renew: () => renewsItsAuthority(b, members.filter(one => one !== b)),
-    remove: () => isRemoved(d, members = members.filter(one => one !== d)),
-  };
-  for (const name of option('stages', 'grow,join,renew,remove').split(',')) {
-    for (const client of clients) client.longest = 0;
-    console.log(await stages[name]());
+await scenario('organisations', async () => {
+  try {
+    for (const name of ['bank-a', 'bank-b', 'bank-c', 'bank-d']) await Organisation.make(name);
+    const [, b, , d] = all, clients = [];
+    let members = [...all];
+    console.log(await begins(members));
     nothingIsShared();
-    await Promise.race([sleep(1000 * option('seconds', 60)), ...clients.map(client => client.running)]);
-    const gap = Math.round(Math.max(...clients.map(client => client.longest)));
-    console.log(`  a client waited ${gap} ms at most`);
-    assert(gap < option('gap-ms', 5000), `a client waited ${gap} ms`);
-  }
-  await Promise.all(clients.map(client => client.end()));
+    for (const [i, one] of members.entries()) for (const k of [0, 1]) clients.push(new Customer([one, members[(i + 1) % 4]], accounts[2 * i + k]));
+    const stages = {
+      grow: () => grows(members),
+      join: async () => {
+        const said = await joins('bank-e', members);
+        members = [...all];
+        clients.push(new Customer([all[4]], accounts[8]));
+        return said;
+      },
+      renew: () => renewsItsAuthority(b, members.filter(one => one !== b)),
+      remove: () => isRemoved(d, members = members.filter(one => one !== d)),
+    };
+    for (const name of option('stages', 'grow,join,renew,remove').split(',')) {
+      for (const client of clients) client.longest = 0;
+      console.log(await stages[name]());
+      nothingIsShared();
+      await Promise.race([sleep(1000 * option('seconds', 60)), ...clients.map(client => client.running)]);
+      const gap = Math.round(Math.max(...clients.map(client => client.longest)));
+      console.log(`  a client waited ${gap} ms at most`);
+      assert(gap < option('gap-ms', 5000), `a client waited ${gap} ms`);
+    }
+    await Promise.all(clients.map(client => client.end()));
 
-  const refusals = clients.flatMap(client => client.refusals);
-  for (const text of new Set(refusals)) console.log(`refused ${refusals.filter(each => each === text).length} times: ${text}`);
-  assert(refusals.length === (members.includes(d) ? 0 : 2), `${refusals.length} were refused`);
-  assert(refusals.every(text => /^bank-d: .*this node is no member of the group/.test(text)), 'others than those of bank-d, or without the reason');
-  await areLevel(members);
-  await nothingIsLeftToMend(members);
-  console.log(await everythingIsThere(clients.flatMap(client => client.told), members));
-  console.log('organisations: holds');
-} catch (error) {
-  console.log(`organisations: FAILED: ${error.stack}`);
-  for (const one of all) try { console.log(`--- ${one.name}\n${one.log().trimEnd().split('\n').slice(-20).join('\n')}`); } catch { /* it never ran */ }
-  process.exitCode = 1;
-}
+    const refusals = clients.flatMap(client => client.refusals);
+    for (const text of new Set(refusals)) console.log(`refused ${refusals.filter(each => each === text).length} times: ${text}`);
+    assert(refusals.length === (members.includes(d) ? 0 : 2), `${refusals.length} were refused`);
+    assert(refusals.every(text => /^bank-d: .*this node is no member of the group/.test(text)), 'others than those of bank-d, or without the reason');
+    await areLevel(members);
+    await nothingIsLeftToMend(members);
+    console.log(await everythingIsThere(clients.flatMap(client => client.told), members));
+  } catch (error) {
+    for (const one of all) try { console.log(`--- ${one.name}\n${one.log().trimEnd().split('\n').slice(-20).join('\n')}`); } catch { /* it never ran */ }
+    throw error;
+  }
+});
 process.exit();

@@ -8,6 +8,7 @@ import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, 
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { scenario } from './harness/runner.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url)), packages = join(root, 'build/packages');
 process.env.SYSTEMD_NSPAWN_TMPFS_TMP = '0';       // /tmp of a system is its own from one command to the next
@@ -162,14 +163,5 @@ const ways = {
   },
 };
 
-try {
-  for (const way of process.argv[2] ? [process.argv[2]] : Object.keys(ways)) {
-    ways[way]();
-    console.log(`${way}: good`);
-  }
-} catch (error) {
-  console.error(error.message);
-  process.exitCode = 1;
-} finally {
-  rmSync(home, { recursive: true, force: true });
-}
+for (const way of process.argv[2] ? [process.argv[2]] : Object.keys(ways)) await scenario(way, () => ways[way]());
+rmSync(home, { recursive: true, force: true });

@@ -14,8 +14,9 @@ import { freePorts, hanse, option, setKey, until } from './harness/chain.mjs';
 import { atEveryKillPoint, requireStrace, runInterrupted } from './harness/interrupt.mjs';
 import { startEtcd } from './harness/site/servers.mjs';
 import { connectTls, served } from './harness/tls-client.mjs';
+import { scenario } from './harness/runner.mjs';
 
-requireStrace();
+await requireStrace();
 const read = file => readFileSync(file, 'utf8');
 const started = [];
 
@@ -247,12 +248,6 @@ process.on('exit', () => {
 });
 for (const name of option('stages', Object.keys(stages).join()).split(',')) {
   process.chdir(mkdtempSync(join(root, name)));
-  try {
-    await stages[name]();
-    console.log(`${name}: passed`);
-  } catch (error) {
-    console.log(`${name}: FAILED: ${error.stack}`);
-    process.exitCode = 1;
-  }
+  await scenario(name, stages[name]);
   stopAll();
 }

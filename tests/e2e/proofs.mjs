@@ -12,9 +12,10 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { accept, accounts, assert, Client, ethers, hanse, option, root, rpc, until } from './harness/chain.mjs';
+import { requirePackages } from './harness/npm.mjs';
 
 const tools = join(root, 'tests/conformance/ethereum/web3');
-if (!existsSync(join(tools, 'node_modules'))) execFileSync('npm', ['ci', '--silent', '--no-audit', '--no-fund'], { cwd: tools, stdio: 'inherit' });
+requirePackages(tools);
 const viem = createRequire(join(tools, 'package.json'))('viem');
 const { foundry } = await import('../conformance/ethereum/web3/programs.mjs');
 const { keccak256, encodeRlp, decodeRlp, toBeArray, toBeHex } = ethers;

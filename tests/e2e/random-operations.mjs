@@ -21,6 +21,7 @@ import { Network } from './operations/network.mjs';
 import { Random } from './operations/random.mjs';
 import { siteProcedures } from './operations/sites.mjs';
 import { storageProcedures } from './operations/storage.mjs';
+import { scenario } from './harness/runner.mjs';
 
 // A procedure has targets(network), which lists what it can be applied to, and run(network, target). It starts from a healthy
 // network and leaves every process running.
@@ -70,9 +71,12 @@ async function testNetwork(seed) {
   for (const load of network.loads) totals['acknowledged transactions'] += load.acknowledged.length;
 }
 
-requireStrace();
+await requireStrace();
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exit(130));
-const deadline = now() + option('minutes', 60) * 60_000;
-while (now() < deadline && totals.networks < option('networks', Infinity)) await testNetwork(option('seed', 1) + totals.networks);
-console.log(Object.entries(totals).map(([name, count]) => `${name}: ${count}`).join(', '));
-if (totals.failures > 0 || totals.procedures === 0) process.exitCode = 1;
+await scenario('random operations', async () => {
+  const deadline = now() + option('minutes', 60) * 60_000;
+  while (now() < deadline && totals.networks < option('networks', Infinity)) await testNetwork(option('seed', 1) + totals.networks);
+  console.log(Object.entries(totals).map(([name, count]) => `${name}: ${count}`).join(', '));
+  if (totals.failures > 0) throw new Error(`${totals.failures} of ${totals.networks} seeds failed`);
+  if (totals.procedures === 0) throw new Error('no procedure ran');
+});

@@ -177,5 +177,5 @@ const stages = {
 };
 
 const chosen = option('stages', Object.keys(stages).join()).split(',');
-if (chosen.includes('kills')) requireStrace();
+if (chosen.includes('kills')) await requireStrace();
 for (const name of chosen) await stages[name]();

@@ -16,7 +16,8 @@ import { goOn } from '../released/go_on.mjs';
 import { neighbours } from '../released/neighbours.mjs';
 import { loseDisk, openStored, startInStep } from '../released/stored_chain.mjs';
 import { compareSurface, surfaceOf } from '../released/surface.mjs';
-import { assert, now, root } from './harness/chain.mjs';
+import { assert, chainScenario, root } from './harness/chain.mjs';
+import { scenario, skip } from './harness/runner.mjs';
 
 const recorded = join(root, 'tests/released'), shared = join(process.env.HANSE_SHARED ?? join(root, '../shared'), 'data/released');
 const foldersIn = folder => (existsSync(folder) ? readdirSync(folder) : []).map(name => join(folder, name)).filter(each => existsSync(join(each, 'chain.tar.xz')));
@@ -25,18 +26,11 @@ const corrections = new Corrections(join(recorded, 'corrections.txt'));
 const isOfOneBlock = ([method, block]) => ['eth_getBlockByNumber', 'eth_getBlockReceipts'].includes(method) && /^0x/.test(block);
 
 // `use` answers the promises that are broken, a line each.
-async function inChain(what, archive, use) {
-  const chain = await openStored(archive), began = now();
-  try {
+function inChain(what, archive, use) {
+  return chainScenario(what, () => openStored(archive), async chain => {
     const breaks = await use(chain) ?? [];
-    if (breaks.length) process.exitCode = 1;
-    console.log(breaks.length ? `${what}: BROKEN. A corrected answer gets its line in tests/released/corrections.txt\n  ${breaks.join('\n  ')}`
-      : `${what}: holds (${((now() - began) / 1000).toFixed(1)} s)`);
-  } catch (error) {
-    console.log(`${what}: FAILED: ${error.stack} ${error.cause ?? ''}`);
-    for (let i = 0; i < chain.count; i++) console.log(`--- node${i}\n${chain.lastLines(i)}`);
-    process.exitCode = 1;
-  } finally { chain.end(); }
+    assert(breaks.length === 0, `BROKEN. A corrected answer gets its line in tests/released/corrections.txt\n  ${breaks.join('\n  ')}`);
+  });
 }
 
 // As FISCO BCOS's SDK comes, with the certificates that the release issued.
@@ -83,10 +77,12 @@ async function stored() {
     assert(archives.length > 0, `no release has recorded ${name}.tar.xz`);
     for (const archive of archives) await inChain(`what ${archive} holds`, archive, chain => check(chain, corrections));
   }
-  for (const line of corrections.unused()) {
-    console.log(`corrections.txt: no answer differs as "${line}" says`);
-    if (existsSync(shared)) process.exitCode = 1;       // else it may be about a chain that is not here
-  }
+  // A correction may be about a chain that is not here.
+  if (!existsSync(shared)) skip('further stored chains, and unused corrections', `${shared} does not exist`);
+  else await scenario('every correction is used', () => {
+    const unused = [...corrections.unused()];
+    assert(unused.length === 0, `no answer differs as these lines of corrections.txt say:\n${unused.join('\n')}`);
+  });
 }
 
 async function inOneChain() {

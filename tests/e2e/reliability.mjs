@@ -9,6 +9,7 @@
 //   --channel 5000                             of a Fabric channel: PBFT, a Byzantine consenter in every seed, Raft, each
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
+import { scenario } from './harness/runner.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const sim = process.env.HANSE_SIM ?? `${root}build/release/hanse-sim`;
@@ -18,10 +19,10 @@ const option = (name, fallback) => {
 };
 const from = option('from', 1);
 const rows = [];
-let failed = false;
+const failed = [];
 
 function row(what, runs, good, note) {
-  failed ||= !good;
+  if (!good) failed.push(`${what}: ${note}`);
   rows.push([what, runs, good ? 'holds' : 'FAILS', note]);
   console.log(rows.at(-1).join('  '));
 }
@@ -45,22 +46,23 @@ function plants(what, ...args) {
   row(what, `${names.length} bugs`, names.length > 0 && missed.length === 0, missed.length ? `not caught: ${missed.join(', ')}` : 'all caught, each within its minute');
 }
 
-seeds('everything', option('seeds', 950_000), '--all-probes');
-seeds('twins and changed fields', option('byzantine', 100_000), '--byzantine-only', '--all-probes');
-seeds('more disks lost than tolerated', option('lost', 100_000), '--lost-quorum');
-seeds('whole hosts', option('whole', 50_000), '--whole');
-for (const kind of ['raft', 'rpbft']) {
-  seeds(kind, option('kind-seeds', 200_000), '--consensus', kind, '--all-probes');
-  seeds(`whole hosts, ${kind}`, option('kind-whole', 7_000), '--whole', '--consensus', kind);
-}
-seeds('a channel', option('channel', 5_000), '--channel');
-seeds('a channel, one consenter Byzantine', option('channel', 5_000), '--channel', '--byzantine-only');
-seeds('a channel, raft', option('channel', 5_000), '--channel', '--consensus', 'raft');
-plants('planted in the cores and their host');
-plants('planted in a channel', '--channel');
-plants('planted in whole hosts', '--whole');
+await scenario('reliability', () => {
+  seeds('everything', option('seeds', 950_000), '--all-probes');
+  seeds('twins and changed fields', option('byzantine', 100_000), '--byzantine-only', '--all-probes');
+  seeds('more disks lost than tolerated', option('lost', 100_000), '--lost-quorum');
+  seeds('whole hosts', option('whole', 50_000), '--whole');
+  for (const kind of ['raft', 'rpbft']) {
+    seeds(kind, option('kind-seeds', 200_000), '--consensus', kind, '--all-probes');
+    seeds(`whole hosts, ${kind}`, option('kind-whole', 7_000), '--whole', '--consensus', kind);
+  }
+  seeds('a channel', option('channel', 5_000), '--channel');
+  seeds('a channel, one consenter Byzantine', option('channel', 5_000), '--channel', '--byzantine-only');
+  seeds('a channel, raft', option('channel', 5_000), '--channel', '--consensus', 'raft');
+  plants('planted in the cores and their host');
+  plants('planted in a channel', '--channel');
+  plants('planted in whole hosts', '--whole');
 
-const widths = [0, 1, 2].map(i => Math.max(...rows.map(one => one[i].length)));
-console.log(`\n${rows.map(one => `| ${one.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join(' | ')} |`).join('\n')}`);
-console.log(failed ? 'reliability: does not hold' : 'reliability: holds');
-process.exit(failed ? 1 : 0);
+  const widths = [0, 1, 2].map(i => Math.max(...rows.map(one => one[i].length)));
+  console.log(`\n${rows.map(one => `| ${one.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join(' | ')} |`).join('\n')}`);
+  if (failed.length > 0) throw new Error(failed.join('\n'));
+});

@@ -5,6 +5,7 @@
 // never ends costs its client the time that it asked for and nobody else anything.
 import { Development } from '../released/development.mjs';
 import { accounts, assert, rpc } from './harness/chain.mjs';
+import { scenario } from './harness/runner.mjs';
 
 const me = accounts[0].address;
 const deploy = code => `0x60${(code.length / 2).toString(16).padStart(2, '0')}80600a5f395ff300${code}`;
@@ -22,7 +23,7 @@ const readStorage = `{ slots: {}, step(log, db) { if (log.op.toString() !== 'SST
   fault() {}, result() { return this.slots } }`;
 
 const development = await Development.start();
-try {
+await scenario('tracers', async () => {
   const ask = (...question) => rpc(development.url, ...question);
   const send = async order => ask('eth_getTransactionReceipt', await ask('eth_sendTransaction', { from: me, gas: '0xf4240', ...order }));
   const { contractAddress: to } = await send({ data: deploy(program) });
@@ -52,6 +53,5 @@ try {
   assert(await ask('eth_blockNumber') === '0x3', 'the node answers meanwhile');
   assert((await ended).includes('execution timeout'), `what never ends: ${await ended}`);
   console.log('tracers in JavaScript agree with those that have names');
-} finally {
-  await development.stop();
-}
+});
+await development.stop();

@@ -8,6 +8,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { assert, option, root } from './harness/chain.mjs';
+import { scenario, skip } from './harness/runner.mjs';
 
 const only = option('only', ''), seed = option('seed', 1), rounds = option('rounds', 300);
 
@@ -18,18 +19,13 @@ function testJava() {
   const missing = run.error ? `there is no Maven (${run.error.message})` : unreachable && "Maven's packages cannot be reached";
   if (missing) {
     assert(only !== 'java', missing);
-    return console.log(`java: left out: ${missing}`);
+    skip('java', missing);
+    return;
   }
   assert(run.status === 0, `mvn test:\n${run.stdout}${run.stderr}`);
   console.log(`java: ${run.stdout.match(/Tests run: [^\n]*/g).at(-1)}`);
 }
 
-try {
-  assert(['', 'java', 'solidity'].includes(only), '--only is java or solidity');
-  if (only !== 'java') await (await import('../../verifiers/solidity/test.mjs')).testSolidity(seed, rounds);
-  if (only !== 'solidity') testJava();
-  console.log('verifiers: holds');
-} catch (error) {
-  console.log(`verifiers: FAILED: ${error.stack}`);
-  process.exitCode = 1;
-}
+assert(['', 'java', 'solidity'].includes(only), '--only is java or solidity');
+if (only !== 'java') await scenario('solidity', async () => (await import('../../verifiers/solidity/test.mjs')).testSolidity(seed, rounds));
+if (only !== 'solidity') await scenario('java', testJava);

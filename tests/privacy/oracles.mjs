@@ -4,10 +4,10 @@
 // answers given cases again with the oracle's own answers.
 import { execFileSync } from 'node:child_process';
 import { randomBytes, randomInt } from 'node:crypto';
-import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { root } from '../e2e/harness/chain.mjs';
+import { requirePackages } from '../e2e/harness/npm.mjs';
 
 const folder = join(root, 'tests/privacy');
 
@@ -25,7 +25,7 @@ export function wedprOracle(scratch) {
 }
 
 export function paillierLibrary() {
-  if (!existsSync(join(folder, 'node_modules'))) execFileSync('npm', ['ci', '--silent'], { cwd: folder, stdio: 'inherit' });
+  requirePackages(folder);
   return createRequire(join(folder, 'package.json'))('paillier-bigint');
 }
 

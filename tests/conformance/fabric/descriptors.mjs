@@ -4,11 +4,11 @@
 // Compares the structs and enums of src/fabric/wire with @hyperledger/fabric-protos: the number, name, type and
 // cardinality of every field. protoc copies each field's declaration into a comment of the generated code.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
+import { requirePackages } from '../../e2e/harness/npm.mjs';
 
 // The messages that a struct encodes. Not listed: structs with Fabric's name, and those reached through a field.
 const kMessages = new Map(Object.entries({
@@ -133,7 +133,7 @@ const kOmitted = `
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 const packages = join(here, 'node_modules');
-if (!existsSync(packages)) execFileSync('npm', ['ci', '--silent', '--no-audit', '--no-fund'], { cwd: here });
+requirePackages(here);
 
 /** @type {(directory: string, suffix: string) => string} */
 const readAll = (directory, suffix) => readdirSync(directory, { withFileTypes: true }).map(entry => {

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // A chain whose nodes are Fabric peers and orderers, as `hanse channel new` makes it.
-import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { accept, freePorts, root } from '../harness/chain.mjs';
+import { requirePackages } from '../harness/npm.mjs';
 
 export const fabricTests = join(root, 'tests/conformance/fabric');
-if (!existsSync(join(fabricTests, 'node_modules'))) execFileSync('npm', ['ci', '--silent', '--no-audit', '--no-fund'], { cwd: fabricTests, stdio: 'inherit' });
+requirePackages(fabricTests);
 export const load = path => import(join(fabricTests, path));
 
 // Each node takes four ports, 2000 above those of the one before. Modulo 16 they are apart from those that the chain has chosen.

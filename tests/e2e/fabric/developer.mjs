@@ -11,6 +11,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { assert, freePorts, hanse, now, option, until } from '../harness/chain.mjs';
 import { fabricTests, freeFabricPort } from './channel.mjs';
+import { scenario } from '../harness/runner.mjs';
 
 const require = createRequire(join(fabricTests, 'package.json')), grpc = require('@grpc/grpc-js'), sdk = require('@hyperledger/fabric-gateway');
 const text = bytes => Buffer.from(bytes).toString();
@@ -86,7 +87,7 @@ async function useShelf(network) {
   same([first, (await ask('Page', query, bookmark))[0]], [['c', 'd'], ['a']]);
 }
 
-export async function run() {
+async function develop() {
   const home = mkdtempSync(join(tmpdir(), 'hanse-')), data = join(home, 'dev'), source = join(home, 'shelf'), port = await freeFabricPort(2), ports = [];
   for (const [name, from] of Object.entries({ p2p: 25000, rpc: 20500, web3: 10100, console: 15000 })) ports.push(`--${name}-port`, String(await freePorts(from, 2)));
   const began = now(), dev = new Program('dev', '--fabric', '--no-open', '--data', data, '--fabric-port', String(port), ...ports);
@@ -112,10 +113,9 @@ export async function run() {
     writeFileSync(join(source, 'index.cjs'), readFileSync(join(source, 'index.cjs'), 'utf8').replace('History(', 'Versions('));
     await runShelf();
     await until('the edit counts', 60_000, async () => text(await network.getContract('shelf').submitTransaction('Versions', 'a')) === '[6,5]');
-    console.log('fabric, developer: holds');
   } catch (error) {
-    console.log(`fabric, developer: FAILED: ${error.stack} ${JSON.stringify(error.details)}\n${dev.said}\n${chaincode?.said}`);
-    process.exitCode = 1;
+    console.log(`${JSON.stringify(error.details)}\n${dev.said}\n${chaincode?.said}`);
+    throw error;
   } finally {
     client?.close();
     await chaincode?.stop();
@@ -123,3 +123,5 @@ export async function run() {
     rmSync(home, { recursive: true, force: true });
   }
 }
+
+export const run = () => scenario('fabric, developer', develop);

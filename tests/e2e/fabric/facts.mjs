@@ -12,7 +12,8 @@ const kOwnAnswers = Object.assign({}, ...Object.values(JSON.parse(readFileSync(n
 
 export const run = () => acceptChannel('fabric, facts', { orderers: 1, args: ['--no-join'] }, async (chain, descriptor) => {
   const { gatherFacts, compare, kAreas } = await load('facts/run.mjs');
-  const answers = await gatherFacts(descriptor, { only: option('only', kAreas.join()) }), differences = compare(answers);
+  const only = option('only', kAreas.join());
+  const answers = await gatherFacts(descriptor, { only }), differences = compare(answers, only);
   const wrong = differences.filter(({ name, got }) => !(name in kOwnAnswers) || !isDeepStrictEqual(got, kOwnAnswers[name]));
   for (const { name, expected, got } of wrong) console.log(`${name}\n  expected ${JSON.stringify(kOwnAnswers[name] ?? expected)}\n  got      ${JSON.stringify(got)}`);
   console.log(`${Object.keys(answers).length} facts, ${differences.length - wrong.length} differ as listed, ${wrong.length} otherwise`);

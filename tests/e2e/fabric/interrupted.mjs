@@ -65,7 +65,7 @@ const test = () => accept('fabric, interrupted', { nodes: 2 }, async chain => {
   await checkRepeatable(chain, ['chaincode', 'deploy', 'sample', '--name', 'basic', '--dir', chain.dir, '--version'], 3);
 });
 
-export function run() {
-  if (!process.exitCode) requireStrace(); // skipping must not hide the failure of an earlier stage
+export async function run() {
+  await requireStrace();
   return test();
 }

@@ -8,6 +8,7 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { hanse, until } from '../harness/chain.mjs';
 import { acceptChannel, editSettings, load, without } from './channel.mjs';
+import { skip } from '../harness/runner.mjs';
 
 const { issue } = await load('wire/certificates.mjs');
 
@@ -141,7 +142,8 @@ async function wrongSettings(operator) {
   assert.match(operator.doctor(3), /has channels.* no .*fabric\.ini/);
   renameSync(`${file}.away`, file);
 
-  if (process.getuid() === 0) {  // root has restored, and the node is nobody's
+  if (process.getuid() !== 0) skip('files of another user', 'changing their owner needs root');
+  else {  // root has restored, and the node is nobody's
     const chown = (...args) => spawnSync('chown', ['-R', ...args]);
     chmodSync(join(operator.chain.dir, '..'), 0o755);
     chown('65534', operator.node(3));

@@ -8,6 +8,7 @@ import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openStored, pack } from '../../released/stored_chain.mjs';
 import { option, until } from '../harness/chain.mjs';
+import { scenario } from '../harness/runner.mjs';
 import { acceptChannel, editSettings, fabricTests, freeFabricPort, load } from './channel.mjs';
 import { withProbe } from './probed.mjs';
 
@@ -112,5 +113,5 @@ export async function run() {
   if (option('record', '')) return record(option('record', ''));
   const names = readdirSync(kFolder);
   assert(names.length > 0, 'no release has stored a channel');
-  for (const name of names) await open(name);
+  for (const name of names) await scenario(`fabric, stored ${name}`, () => open(name));
 }

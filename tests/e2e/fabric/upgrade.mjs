@@ -9,6 +9,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openStored } from '../../released/stored_chain.mjs';
 import { option, root, sleep, until } from '../harness/chain.mjs';
+import { scenario } from '../harness/runner.mjs';
 import { kRsa, replaceOrdererTlsKey, waitUntilReady } from './administration.mjs';
 import { fabricTests, load } from './channel.mjs';
 import { withProbe } from './probed.mjs';
@@ -94,7 +95,7 @@ async function upgradeUnderLoad(chain, networks) {
   console.log(`fabric, upgrade: all peers have the ${writers.flatMap(writer => writer.acknowledged).length} acknowledged transactions`);
 }
 
-export async function run() {
+async function upgradeRelease() {
   const release = option('release', '1303555a');
   const [, old] = execFileSync(join(root, 'tests/released/build'), [release], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim().split(' ');
   const chain = await openStored(join(fabricTests, `stored/${release}.tar.xz`));
@@ -107,3 +108,5 @@ export async function run() {
       withProbe({ ...descriptor, channel: 'raft' }, { definition: kDefinition }, raft => upgradeUnderLoad(chain, [pbft, raft])));
   } finally { chain.end(); }
 }
+
+export const run = () => scenario('fabric, upgrade', upgradeRelease);

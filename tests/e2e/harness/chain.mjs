@@ -2,18 +2,20 @@
 // Copyright the Hanse authors
 // A chain of real processes for the acceptance runs and the demo: made and driven with the hanse command, talked to over JSON-RPC.
 import { execFile, execFileSync, spawn, spawnSync } from 'node:child_process';
-import { closeSync, existsSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { closeSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { requirePackages } from './npm.mjs';
+import { scenario } from './runner.mjs';
 
 export const root = fileURLToPath(new URL('../../..', import.meta.url));
 export const hanse = process.env.HANSE ?? join(root, 'build/release/hanse');
 const demo = join(root, 'tests/demo');
-if (!existsSync(join(demo, 'node_modules'))) execFileSync('npm', ['ci', '--silent', '--no-audit', '--no-fund'], { cwd: demo, stdio: 'inherit' });
+requirePackages(demo);
 export const { ethers } = createRequire(join(demo, 'package.json'))('ethers');
 
 export const sleep = ms => new Promise(done => setTimeout(done, ms));
@@ -69,6 +71,12 @@ function noteEnded(chain) {
 }
 
 export class Chain {
+  /** @type {string} */ form;
+  /** @type {string} */ dir;
+  /** @type {number} */ count;
+  /** @type {Record<string, number>} */ ports;
+  startedServers;
+
   // `room`: for so many nodes that join later, whose ports follow. Without `funded` nobody has coins, and a committee governs.
   // With `--form pro` every program that makes a chain gives each node two RPC services and two gateways, with `--form max`
   // also two executors, a standby and TiKV; `--consensus` is its kind. With `--tlcp` its nodes have SM2 certificates and dial with TLCP.
@@ -140,7 +148,7 @@ export class Chain {
 
   // The same block hash and state root on every node (of those that `which` lets through) at the highest number that all have.
   async agree(ms = 10_000, which = () => true) {
-    let seen;
+    let seen = [];
     await until('all nodes agree', ms, async () => {
       seen = this.status().filter(which);
       return new Set(seen.map(node => `${node.block_number} ${node.block_hash} ${node.state_root}`)).size === 1 && seen[0].block_hash;
@@ -170,20 +178,27 @@ export class Chain {
 // A change of a configuration's text: the first line of that key.
 export const setKey = (key, value) => text => text.replace(new RegExp(`^${key} = .*$`, 'm'), `${key} = ${value}`);
 
-// Runs an acceptance: prints what it measured, ends with exit code 1 when something did not hold, stops the chain always.
-export async function accept(name, options, body) {
-  const chain = await Chain.make(options);
-  try {
-    await body(chain);
-    console.log(`${name}: holds`);
-  } catch (error) {
-    console.log(`${name}: FAILED: ${error.stack}`);
-    for (let i = 0; i < chain.count; i++) console.log(`--- node${i}\n${chain.lastLines(i)}`);
-    process.exitCode = 1;
-  } finally {
-    chain.end();
-  }
+// Runs `body` as a scenario on the chain that `open` returns. Prints the nodes' logs if it fails, and always removes the chain.
+export function chainScenario(name, open, body) {
+  return scenario(name, async () => {
+    const chain = await open();
+    const endIfRunning = () => { if (started.has(chain)) chain.end(); };
+    process.on('exit', endIfRunning);
+    try {
+      await body(chain);
+    } catch (error) {
+      console.log(name, error); // chain.end() may throw another error, which would hide this one
+      for (let i = 0; i < chain.count; i++) console.log(`--- node${i}\n${chain.lastLines(i)}`);
+      throw error;
+    } finally {
+      process.off('exit', endIfRunning);
+      chain.end();
+    }
+  });
 }
+
+// Runs `body` as a scenario on a new chain. `options` are those of Chain.make().
+export const accept = (name, options, body) => chainScenario(name, () => Chain.make(options), body);
 
 export function assert(condition, text) { if (!condition) throw new Error(text); }
 export const option = (name, fallback) => { const at = process.argv.indexOf(`--${name}`); return at < 0 ? fallback : typeof fallback === 'string' ? process.argv[at + 1] : Number(process.argv[at + 1]); };
@@ -198,6 +213,12 @@ export function transfer(account, nonce, to, value = 1n) {
 
 // One that waits for each receipt before it sends the next transfer. `told`: the hashes of those that it has a receipt of.
 export class Client {
+  /** @type {string} */ url;
+  account;
+  /** @type {bigint} */ value;
+  /** @type {number} */ nonce;
+  /** @type {string[]} */ told;
+
   static async resume(url, account) { return new Client(url, account, 1n, Number(await rpc(url, 'eth_getTransactionCount', account.address, 'pending'))); }
   constructor(url, account, value = 1n, nonce = 0) {
     Object.assign(this, { url, account, value, nonce, longest: 0, told: [] });

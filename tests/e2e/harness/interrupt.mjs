@@ -7,16 +7,15 @@ import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { assert, hanse } from './chain.mjs';
+import { skipScript } from './runner.mjs';
 
 // arm64 has only the *at forms. strace counts each system call of a set separately.
 const kVariants = { rename: '?rename,?renameat,renameat2', unlink: '?unlink,unlinkat', mkdir: '?mkdir,mkdirat' };
 
 // Ends the test as skipped (exit code 77) if strace is missing or may not trace. Call it before starting any process.
-export function requireStrace() {
+export async function requireStrace() {
   const { status, error, stderr } = spawnSync('strace', ['-e', 'trace=none', 'true'], { encoding: 'utf8' });
-  if (status === 0) return;
-  console.log(`skipped: strace cannot run: ${error?.message ?? stderr}`);
-  process.exit(77);
+  if (status !== 0) await skipScript(`strace cannot run: ${error?.message ?? stderr}`);
 }
 
 // Runs hanse and sends it SIGKILL as it enters `syscall` for the `count`th time. `killed` is false if it ended before that;

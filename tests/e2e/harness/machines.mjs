@@ -6,6 +6,7 @@ import { execFile, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { readlinkSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { until } from './chain.mjs';
+import { skip } from './runner.mjs';
 
 const inside = 'HANSE_TEST_NETWORK', ip = line => execFileSync('ip', line.split(' '), { stdio: 'inherit' });
 
@@ -13,7 +14,7 @@ const inside = 'HANSE_TEST_NETWORK', ip = line => execFileSync('ip', line.split(
 export function enterNetwork() {
   if (process.env[inside]) return;
   if (spawnSync('unshare', ['--net', 'ip', 'link', 'add', 'bridge0', 'type', 'bridge'], { stdio: 'ignore' }).status !== 0) {
-    console.log('no network namespaces here: each organisation has an address of this machine');
+    skip('separate networks', 'network namespaces are not available, so each organisation has an address of this machine');
     return;
   }
   const { status } = spawnSync('unshare', ['--net', ...process.argv], { stdio: 'inherit', env: { ...process.env, [inside]: '1' } });
@@ -21,6 +22,10 @@ export function enterNetwork() {
 }
 
 export class Machine {
+  /** @type {string} */ host;
+  /** @type {string[]} */ enter;
+  /** @type {import('node:child_process').ChildProcess | undefined} */ holder;
+
   static async make(index) {
     const machine = new Machine();
     machine.host = process.env[inside] ? `10.77.0.${index + 1}` : `127.77.0.${index + 1}`;

@@ -12,6 +12,11 @@ export const all = [];
 
 // What one person does, on one machine, in one folder.
 export class Organisation {
+  /** @type {string} */ name;
+  /** @type {string} */ dir;
+  /** @type {Machine} */ machine;
+  account;
+
   static async make(name) {
     const one = Object.assign(new Organisation(), { name, dir: join(root, name, 'organisation'), machine: await Machine.make(all.length) });
     all.push(one);

@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto';
 import { createRequire } from 'node:module';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import '../../../e2e/harness/chain.mjs'; // installs the packages of tests/demo
+import '../../../e2e/harness/chain.mjs'; // checks that the packages of tests/demo are installed
 import { folder, here } from './programs.mjs';
 
 export const demoPackages = join(here, '../../../demo/node_modules');

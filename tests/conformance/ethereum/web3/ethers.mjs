@@ -321,6 +321,8 @@ async function oldBlocks(check, { provider, wallet, state }) {
   const { probe } = state;
   const first = await (await probe.store(50n, 1n, '')).wait(),
     second = await (await probe.store(50n, 2n, '')).wait();
+  for (const tag of ['safe', 'finalized'])
+    check.equal(`the newest block is ${tag}`, (await provider.getBlock(tag)).number, second.blockNumber);
   check.equal('a call', await probe.values(50n, { blockTag: first.blockNumber }), 1n);
   check.equal('a call at the newer one', await probe.values(50n, { blockTag: second.blockNumber }), 2n);
   check.equal('storage', BigInt(await provider.getStorage(probe, 0, first.blockNumber)), 1n);

@@ -4,27 +4,19 @@
 // Ethereum's own tools, unmodified, against a four-node chain and against anvil: the same scripts for both. Exit code 0
 // only if every fact holds on Hanse and differences.mjs names each difference between the two.
 //   --only ethers,rpc     some of the tools          --against both|hanse|anvil
-import { execFileSync, spawn } from 'node:child_process';
-import { copyFileSync, existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { spawn } from 'node:child_process';
 import { Chain, hanse, option, rpc, until } from '../../../e2e/harness/chain.mjs';
 import { Checks } from './checks.mjs';
 import { compiled } from './contracts.mjs';
 import { isMeant } from './differences.mjs';
 import { foundryPath, here } from './programs.mjs';
+import { requirePackages } from '../../../e2e/harness/npm.mjs';
+import { scenario } from '../../../e2e/harness/runner.mjs';
 
 const kChainId = 20200;
 const tools = option('only', 'ethers,rpc,wallet,openzeppelin,viem,web3py,hardhat,cast,forge,hooks,fixtures,output').split(',');
 const chains = { both: ['hanse', 'anvil'], hanse: ['hanse'], anvil: ['anvil'] }[option('against', 'both')];
 const kFromDemoAlone = ['ethers', 'rpc', 'wallet', 'openzeppelin']; // the packages of tests/demo are enough for these
-
-function install() {
-  const lock = join(here, 'package-lock.json'),
-    installed = join(here, 'node_modules/.installed');
-  if (existsSync(installed) && readFileSync(installed, 'utf8') === readFileSync(lock, 'utf8')) return;
-  execFileSync('npm', ['ci', '--silent'], { cwd: here, stdio: 'inherit' });
-  copyFileSync(lock, installed);
-}
 
 const freePort = () => 16_000 + Math.floor(Math.random() * 4000);
 function alone(program, port, args) {
@@ -127,17 +119,21 @@ function report(found) {
   if (failures.length) console.log(`\nfails on ${chains[0]}:\n  ${failures.join('\n  ')}`);
   if (differences.length)
     console.log(`\ndifferences that tests/conformance/ethereum/web3/differences.mjs does not name:\n  ${differences.join('\n  ')}`);
-  return failures.length === 0 && differences.length === 0;
+  return [...failures, ...differences];
 }
 
-if (chains.includes('anvil') || tools.some(tool => !kFromDemoAlone.includes(tool))) install();
+if (chains.includes('anvil') || tools.some(tool => !kFromDemoAlone.includes(tool))) requirePackages(here);
 const scripts = await Promise.all(tools.map(async tool => [tool, await import(`./${tool}.mjs`)])),
   found = {};
-for (const name of chains) {
-  const onDevelopment = ([, { development }]) => name === 'hanse' && development,
-    real = scripts.filter(each => !onDevelopment(each));
-  found[name] = {};
-  if (real.length) await useTools(name, real, found[name]);
-  if (real.length < scripts.length) await useTools('development', scripts.filter(onDevelopment), found[name]);
-}
-process.exit(report(found) ? 0 : 1);
+await scenario('web3', async () => {
+  for (const name of chains) {
+    const onDevelopment = ([, { development }]) => name === 'hanse' && development,
+      real = scripts.filter(each => !onDevelopment(each));
+    found[name] = {};
+    if (real.length) await useTools(name, real, found[name]);
+    if (real.length < scripts.length) await useTools('development', scripts.filter(onDevelopment), found[name]);
+  }
+  const problems = report(found);
+  if (problems.length > 0) throw new Error(problems.join('\n'));
+});
+process.exit();

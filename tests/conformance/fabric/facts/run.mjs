@@ -5,7 +5,7 @@
 // The network is fresh: two peers, one etcdraft orderer, and nobody has joined the channel. wire/network.mjs describes its descriptor.
 //   node run.mjs DESCRIPTOR.json [--only gateway,deliver] [--record]
 // A recorded text that ends in "…" is compared up to there.
-import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { Suite } from './suite.mjs';
@@ -45,11 +45,10 @@ function matches(expected, got) {
   return Array.isArray(expected) === Array.isArray(got) && keys.length === Object.keys(got).length && keys.every(key => matches(expected[key], got[key]));
 }
 
-// Gives [{name, expected, got}] for the areas that `answers` has anything of; a fact that is missing on either side differs.
-export function compare(answers) {
-  const areas = new Set(Object.keys(answers).map(areaOf));
-  const files = readdirSync(answersFolder).filter(file => areas.has(file.replace('.json', '')));
-  const recorded = Object.assign({}, ...files.map(file => JSON.parse(readFileSync(new URL(file, answersFolder)))));
+// Gives [{name, expected, got}] for the areas in `only`, even those without any answer; a fact that is missing on either side differs.
+export function compare(answers, only = kAreas) {
+  const files = String(only).split(',').map(area => new URL(`${area}.json`, answersFolder));
+  const recorded = Object.assign({}, ...files.map(file => JSON.parse(readFileSync(file))));
   return Object.keys({ ...answers, ...recorded }).filter(name => !matches(recorded[name], answers[name]))
     .map(name => ({ name, expected: recorded[name], got: answers[name] }));
 }
@@ -80,7 +79,7 @@ async function main() {
   if (positionals.length !== 1) throw new Error('usage: run.mjs DESCRIPTOR.json [--only AREA,...] [--record]');
   const answers = await gatherFacts(JSON.parse(readFileSync(positionals[0])), { only: values.only });
   if (values.record) record(answers);
-  const differences = compare(answers);
+  const differences = compare(answers, values.only);
   for (const { name, expected, got } of differences) console.log(`${name}\n  expected ${JSON.stringify(expected)}\n  got      ${JSON.stringify(got)}`);
   console.log(`${Object.keys(answers).length} facts, ${differences.length} differ`);
   process.exitCode = differences.length > 0 ? 1 : 0;

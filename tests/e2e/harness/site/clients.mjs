@@ -13,6 +13,11 @@ export const urlOf = service => `http://127.0.0.1:${service.web3}`;
 // Sends one transfer after the other and waits for its receipt. It turns to its next address after an error or 300 ms.
 // What was acknowledged is never sent again: a transfer that is lost stops it.
 export class RoamingClient {
+  /** @type {string[]} */ urls;
+  account;
+  /** @type {string} */ receiver;
+  /** @type {number} */ count;
+
   constructor(urls, account) {
     Object.assign(this, { urls, account, receiver: ethers.Wallet.createRandom().address, count: 0, longestAnswer: 0, longestReceipt: 0 });
     this.running = this.run();
@@ -50,6 +55,12 @@ export class RoamingClient {
 
 // A WebSocket session that follows the blocks and, if `asks`, sends a request every 5 ms and counts the answers to each.
 export class Session {
+  socket;
+  heads;
+  answers;
+  /** @type {boolean} */ isClosed;
+  /** @type {NodeJS.Timeout} */ timer;
+
   static async open(url, asks = false) {
     const session = Object.assign(new Session(), { socket: new Socket(url.replace('http', 'ws')), heads: [], answers: [], longestPause: 0 });
     session.socket.on('error', () => {}).on('close', () => { session.isClosed = true; }).on('message', text => session.hear(JSON.parse(text)));

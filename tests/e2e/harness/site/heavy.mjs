@@ -14,7 +14,7 @@ export const signHeavy = (to, rounds) => sign(stranger(), { to, data: roundsAsDa
 
 export async function deployHeavy(url) {
   const hash = await rpc(url, 'eth_sendRawTransaction', await sign(stranger(), { data: `0x6f${code}60005260106010f3`, gasLimit: 200_000 }));
-  let receipt;
+  /** @type {Record<string, any>} */ let receipt;
   await until('the heavy contract is deployed', 60_000, async () => (receipt = await rpc(url, 'eth_getTransactionReceipt', hash)));
   return receipt.contractAddress;
 }

@@ -17,6 +17,10 @@ export function expectOutput(status, pattern, ...args) {
 }
 
 export class Pair {
+  /** @type {import('../chain.mjs').Chain} */ chain;
+  node;
+  receipts;
+
   // Starts etcd and chooses ports. The node stays as it is until the commands `split` and `addStandby` run.
   static async prepare(chain) {
     const etcd = await startEtcd(join(chain.dir, '../etcd'));

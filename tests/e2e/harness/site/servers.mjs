@@ -9,6 +9,11 @@ import { dirname, join } from 'node:path';
 import { freePorts, hanse, option, post, root, until } from '../chain.mjs';
 
 export class Server {
+  /** @type {string[]} */ words;
+  /** @type {string} */ address;
+  output;
+  answers;
+
   constructor(folder, address, words, answers) {
     mkdirSync(folder, { recursive: true });
     Object.assign(this, { address, words, answers, output: openSync(`${folder}.log`, 'a') });

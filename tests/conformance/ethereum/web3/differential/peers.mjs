@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // The two chains that are compared: Hanse with one node, and anvil, which mines what it has when it is told to.
-import { execFileSync, spawn } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { freePorts, post, root, rpc, until } from '../../../../e2e/harness/chain.mjs';
+import { requirePackages } from '../../../../e2e/harness/npm.mjs';
 
 const batchMax = 500;
 
 export async function startAnvil() {
   const port = await freePorts(13500, 1);
   const bench = join(root, 'bench');
-  if (!existsSync(join(bench, 'node_modules/@foundry-rs/anvil'))) execFileSync('npm', ['ci', '--silent', '--no-audit', '--no-fund'], { cwd: bench, stdio: 'inherit' });
+  requirePackages(bench, 'accept differential');
   const options = `--host 127.0.0.1 --port ${port} --chain-id 20200 --hardfork osaka --gas-limit 1000000000 --base-fee 0 --no-mining --order fifo ` +
     '--prune-history --silent';
   const anvil = spawn(join(bench, 'node_modules/.bin/anvil'), options.split(' '), { stdio: ['ignore', 'ignore', 'inherit'], detached: true });

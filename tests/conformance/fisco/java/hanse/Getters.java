@@ -89,12 +89,15 @@ final class Getters {
 
     private static void numbers(Checks checks, Client client) {
         long number = client.getBlockNumber().getBlockNumber().longValue();
-        checks.that("a block number", number >= 0, number);
+        checks.equal("the block number of a new chain", 0L, number);
         checks.that("a block limit beyond it", client.getBlockLimit().longValue() > number, client.getBlockLimit());
-        checks.that("a view", client.getPbftView().getPbftView().signum() >= 0, client.getPbftView().getPbftView());
-        checks.that("a pool size", client.getPendingTxSize().getPendingTxSize().signum() >= 0, client.getPendingTxSize().getPendingTxSize());
+        long before = client.getPbftView("node0").getPbftView().longValue();
+        long view = Long.parseLong(String.valueOf(client.getConsensusStatus("node0").getConsensusStatus().getView()));
+        long after = client.getPbftView("node0").getPbftView().longValue();
+        checks.that("the view is that of the consensus status", before <= view && view <= after, List.of(before, view, after));
+        checks.equal("the pool of a new chain is empty", ZERO, client.getPendingTxSize().getPendingTxSize());
         var count = client.getTotalTransactionCount().getTotalTransactionCount();
-        checks.that("a transaction count", Long.parseLong(count.getTransactionCount()) >= 0, count);
+        checks.equal("a new chain has no transactions", 0L, Long.parseLong(count.getTransactionCount()));
         for (String key : List.of("tx_count_limit", "tx_gas_limit", "consensus_leader_period"))
             checks.that("the setting " + key, new BigInteger(client.getSystemConfigByKey(key).getSystemConfig().getValue()).signum() > 0,
                     client.getSystemConfigByKey(key).getSystemConfig());

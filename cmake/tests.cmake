@@ -1,0 +1,122 @@
+# SPDX-License-Identifier: Apache-2.0
+# Copyright the Hanse authors
+# The tests that CTest runs in addition to the unit tests of each module (module.cmake). Exit code 77 means skipped.
+
+# What a script can check of the project itself.
+add_test(NAME tools/modules COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/modules)
+add_test(NAME tools/tidy COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/tidy)
+add_test(NAME tools COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/tools/tools_test)
+add_test(NAME tools/test_runner COMMAND node ${CMAKE_SOURCE_DIR}/tests/e2e/harness/runner_test.mjs)
+
+# Fabric's messages in src/fabric/wire, compared with the published ones.
+add_test(NAME fabric/wire/descriptors COMMAND ${CMAKE_SOURCE_DIR}/tests/conformance/fabric/descriptors.mjs)
+
+# Every test of the façades once more, with the codec of a site between them and the node.
+add_test(NAME access/rpc/encoded COMMAND access_rpc_test)
+set_tests_properties(access/rpc/encoded PROPERTIES ENVIRONMENT HANSE_PORT=encoded)
+
+# The simulator: some hundred seeds of each size, and proof that it can see.
+if(TARGET hanse-sim AND TARGET hanse)
+  add_test(NAME sim/seeds COMMAND hanse-sim --seeds 3000 --twice-every 50)
+  add_test(NAME sim/seven COMMAND hanse-sim --seeds 500 --nodes 7)
+  add_test(NAME sim/byzantine COMMAND hanse-sim --byzantine-only --seeds 1500)
+  add_test(NAME sim/lost_quorum COMMAND hanse-sim --lost-quorum --seeds 1000 --twice-every 50)
+  add_test(NAME sim/raft COMMAND hanse-sim --consensus raft --seeds 3000 --twice-every 50 --all-probes)
+  add_test(NAME sim/rpbft COMMAND hanse-sim --consensus rpbft --seeds 1000 --twice-every 50)
+  add_test(NAME sim/whole_raft COMMAND hanse-sim --whole --consensus raft --seeds 300 --threads 1 --twice-every 50)
+  add_test(NAME sim/channel COMMAND hanse-sim --channel --seeds 150 --threads 1 --twice-every 20)
+  add_test(NAME sim/channel_byzantine COMMAND hanse-sim --channel --byzantine-only --seeds 100 --threads 1 --twice-every 20)
+  add_test(NAME sim/channel_raft COMMAND hanse-sim --channel --consensus raft --seeds 160 --threads 1 --twice-every 20)
+  add_test(NAME sim/channel_of_three COMMAND hanse-sim --channel --consensus raft --nodes 3 --seeds 100 --threads 1)
+  foreach(plant commit_not_durable no_ancestor_rule mix_views run_twice left_out_forgotten raft_vote_twice raft_half_is_majority
+          lost_disk_votes epoch_end_ignored epoch_end_not_durable nested_unchecked prepare_without_parent sync_unchecked
+          any_view_prepared votes_below_base strangers_count raft_any_log_wins raft_old_vote_counts)
+    add_test(NAME sim/channel_${plant} COMMAND hanse-sim --channel --plant ${plant} --threads 1)
+  endforeach()
+  add_test(NAME sim/restored_nonce COMMAND hanse-sim --seed 717062)   # a leader seals upon proposals that it restored
+  add_test(NAME sim/clocks_set_right COMMAND hanse-sim --seed 535865)   # most clocks jumped ahead and back
+  add_test(NAME sim/plants COMMAND ${CMAKE_SOURCE_DIR}/tests/sim/plants $<TARGET_FILE:hanse-sim> $<TARGET_FILE:hanse>)
+  add_test(NAME sim/whole COMMAND hanse-sim --whole --seeds 600 --threads 1 --twice-every 50)
+  add_test(NAME sim/whole_standbys COMMAND hanse-sim --whole --standbys --seeds 300 --threads 1 --twice-every 50 --all-probes)
+  add_test(NAME sim/whole_rotation COMMAND hanse-sim --whole --consensus rpbft --seeds 60 --threads 1 --twice-every 20)
+  add_test(NAME sim/lost_body COMMAND hanse-sim --whole --seed 700109)   # a body is dropped while it arrives once more
+  add_test(NAME sim/needed_clock COMMAND hanse-sim --whole --standbys --seed 9938)   # every quorum needs a sealer that is a day behind
+  add_test(NAME sim/removed_behind COMMAND hanse-sim --whole --seed 7969)   # a group stands still after a removal
+  add_test(NAME sim/old_statuses COMMAND hanse-sim --whole --seed 43020)   # a site sends them again and again
+  add_test(NAME sim/observers_backlog COMMAND hanse-sim --consensus rpbft --seed 34795)   # which no sealer knows
+  add_test(NAME sim/whole_plants COMMAND ${CMAKE_SOURCE_DIR}/tests/sim/plants $<TARGET_FILE:hanse-sim> $<TARGET_FILE:hanse> --whole)
+  set_tests_properties(sim/seeds sim/seven sim/byzantine sim/lost_quorum sim/plants sim/whole_plants PROPERTIES RUN_SERIAL ON TIMEOUT 1200)   # on all cores
+  set_tests_properties(sim/whole sim/lost_body PROPERTIES COST 1000 TIMEOUT 1200)
+endif()
+
+set_tests_properties(storage/ledger PROPERTIES COST 1000)   # the longest begins first, beside the others
+
+# Without the archive of tests it is skipped.
+add_test(NAME system/statetests COMMAND ${CMAKE_SOURCE_DIR}/tests/e2e/statetests.mjs --sample)
+set_tests_properties(system/statetests PROPERTIES ENVIRONMENT HANSE_STATETEST=$<TARGET_FILE:hanse-statetest> TIMEOUT 1200 SKIP_RETURN_CODE 77)
+
+# Short whole-system runs: real processes, a real client. The long ones are `./dev accept NAME`. Their bounds on time are
+# for people with a quiet machine; here they only catch what hangs, so one runs beside unit tests.
+if(TARGET hanse)
+  function(hanse_acceptance_test name)
+    add_test(NAME system/${name} COMMAND ${CMAKE_SOURCE_DIR}/tests/e2e/${name}.mjs ${ARGN})
+    set_tests_properties(system/${name} PROPERTIES ENVIRONMENT HANSE=$<TARGET_FILE:hanse> RESOURCE_LOCK chains TIMEOUT 600 SKIP_RETURN_CODE 77)
+  endfunction()
+  hanse_acceptance_test(crash --rounds 3 --start-up-ms 60000)
+  hanse_acceptance_test(failover --rounds 1 --gap-ms 60000)
+  hanse_acceptance_test(raft)
+  hanse_acceptance_test(recovery --syscalls rename --stride 19)
+  hanse_acceptance_test(groups)
+  hanse_acceptance_test(usage)
+  hanse_acceptance_test(proofs)
+  hanse_acceptance_test(privacy --sample)
+  hanse_acceptance_test(snapshot)
+  hanse_acceptance_test(archive)
+  hanse_acceptance_test(encryption --quick 1)
+  hanse_acceptance_test(lifecycle --groups 3)
+  hanse_acceptance_test(tracers)
+  hanse_acceptance_test(calls --form pro)
+  hanse_acceptance_test(intruders)
+  hanse_acceptance_test(abuse)
+  hanse_acceptance_test(histories --runs 2)
+  hanse_acceptance_test(admission)
+  hanse_acceptance_test(pool)
+  hanse_acceptance_test(released --stored)
+  hanse_acceptance_test(fisco --sample)
+  hanse_acceptance_test(sm)
+  hanse_acceptance_test(rules)
+  hanse_acceptance_test(operations --kills 4)
+  hanse_acceptance_test(random-operations --networks 1 --steps 6)
+  hanse_acceptance_test(quorum-checks)
+  hanse_acceptance_test(governance)
+  hanse_acceptance_test(certificates --rounds 1)
+  hanse_acceptance_test(pki --stride 3)
+  hanse_acceptance_test(organisations --stages grow,join,remove --seconds 0 --gap-ms 60000)
+  hanse_acceptance_test(committee)
+  hanse_acceptance_test(wrong-pin --device $<TARGET_FILE:test-device>)
+  hanse_acceptance_test(hardware-keys --quick --device $<TARGET_FILE:test-device>)
+  hanse_acceptance_test(topics)
+  hanse_acceptance_test(light)
+  hanse_acceptance_test(origins)
+  hanse_acceptance_test(couchdb --seeds 3 --queries 200)
+  hanse_acceptance_test(fabric --kills 2 --ready-ms 60000 --skip timeouts,upgrade)
+  hanse_acceptance_test(services --stages sessions,nodes,mistakes,mixed --txs 6000 --wait-ms 60000)
+  hanse_acceptance_test(max --stages kills,growing,disasters,mistakes,members --rounds 12 --txs 3000)
+  hanse_acceptance_test(standby)
+  hanse_acceptance_test(interrupted-sites --stages forms,standby --stride 7)
+  hanse_acceptance_test(rotation --rounds 8 --gap-ms 60000)
+  hanse_acceptance_test(membership --blocks 200 --gap-ms 60000)
+  hanse_acceptance_test(web3 --only ethers,rpc --against hanse)
+  hanse_acceptance_test(verifiers --rounds 100)
+  hanse_acceptance_test(console --first-block-ms 60000)
+  add_test(NAME system/templates COMMAND ${CMAKE_SOURCE_DIR}/tests/console/templates.mjs)
+  add_test(NAME system/projects COMMAND ${CMAKE_SOURCE_DIR}/tests/console/projects.mjs)
+  set_tests_properties(system/templates system/projects PROPERTIES ENVIRONMENT HANSE=$<TARGET_FILE:hanse> RESOURCE_LOCK chains TIMEOUT 600)
+  set_tests_properties(system/console system/fabric system/recovery PROPERTIES TIMEOUT 1200)
+  add_test(NAME system/packaging COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/packaging/packaging_test)
+  set_tests_properties(system/packaging PROPERTIES ENVIRONMENT HANSE=$<TARGET_FILE:hanse> RESOURCE_LOCK chains TIMEOUT 600)
+  add_test(NAME system/demo COMMAND ${CMAKE_SOURCE_DIR}/tests/demo/run)
+  set_tests_properties(system/demo PROPERTIES ENVIRONMENT HANSE=$<TARGET_FILE:hanse> RESOURCE_LOCK chains TIMEOUT 600)
+endif()
+
+include(${CMAKE_CURRENT_LIST_DIR}/verifiers.cmake)
