@@ -147,6 +147,7 @@ TEST(KeyFile, AFlippedBitNeverGivesAnotherKey) {
 }
 
 TEST(CertificateFiles, AMissingFileIsAnIoError) {
+  EXPECT_EQ(x509::load_revocation_lists("/nowhere/crl.pem").error().code, Code::io);
   EXPECT_EQ(x509::load_certificate("/nowhere/ca.crt").error().code, Code::io);
 }
 

@@ -77,7 +77,6 @@ TEST(Revocation, RubbishIsRefused) {
   EXPECT_EQ(revoke(authority.own, "rubbish", {}, Validity::days(1)).error().code, Code::bad_certificate);
   const std::string list = authority.revoke("", {});
   EXPECT_FALSE(parse_revocation_lists(list + list.substr(0, list.size() / 2)));
-  EXPECT_EQ(load_revocation_lists("/nowhere/crl.pem").error().code, Code::io);
 }
 
 }  // namespace

@@ -30,20 +30,6 @@ std::atomic<Clock::time_point> last_failure_at{Clock::time_point()};
 // No message of the ledger has this hash.
 Hash probe_digest() { return sha256(as_bytes("hanse asks whether the device still signs")); }
 
-struct Request {
-  Hash digest;
-  DeviceKey::Done done;  // empty: a probe
-  Clock::time_point deadline;
-};
-
-struct Worker {
-  std::thread thread;
-  std::optional<Clock::time_point> deadline;  // set: it is in the library
-  DeviceKey::Done done;                       // of that call
-  bool is_stuck = false;                      // that deadline has passed
-  bool has_ended = false;
-};
-
 // Callbacks that are collected under the lock and run without it.
 class Completions {
  public:
@@ -65,6 +51,20 @@ class Completions {
 }  // namespace
 
 struct DeviceKey::Impl : std::enable_shared_from_this<Impl> {
+  struct Request {
+    Hash digest;
+    DeviceKey::Done done;  // empty: a probe
+    Clock::time_point deadline;
+  };
+
+  struct Worker {
+    std::thread thread;
+    std::optional<Clock::time_point> deadline;  // set: it is in the library
+    DeviceKey::Done done;                       // of that call
+    bool is_stuck = false;                      // that deadline has passed
+    bool has_ended = false;
+  };
+
   Impl(DeviceReference given, std::optional<Error> refused)
       : reference(std::move(given)), refusal(std::move(refused)), status{refusal} {}
 
@@ -264,12 +264,12 @@ DeviceKey::~DeviceKey() {
   Completions completions;
   const Error error = impl.with_key_name({Code::unreachable, "it is being closed"});
   impl.begin_outage(error, completions);
-  for (Worker& worker : impl.workers) completions.add(worker.done, std::unexpected(error));
+  for (Impl::Worker& worker : impl.workers) completions.add(worker.done, std::unexpected(error));
   impl.has_work.notify_all();
   impl.changed.notify_all();
   completions.run(lock);
   impl.changed.wait_for(lock, impl.reference.uri.timeout, [&] { return impl.usable() == 0; });
-  for (Worker& worker : impl.workers) leave(worker.thread, worker.has_ended);
+  for (Impl::Worker& worker : impl.workers) leave(worker.thread, worker.has_ended);
   lock.unlock();
   leave(impl.watchdog, true);
 }
