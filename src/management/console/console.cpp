@@ -18,13 +18,13 @@ constexpr std::size_t kRequestBytesMax = 2 * kTransactionBytesMax + (64u << 10);
 constexpr std::chrono::seconds kTraceKeptFor{60};
 
 // The group that wallets reach on the Web3 port. The page takes "-" for the first group that runs.
-std::string wallet_group(const Surroundings& node) {
+std::string wallet_group(const NodeContext& node) {
   for (const Ledger& ledger : node.ledgers())
     if (ledger.endpoint.suite == Suite::standard) return ledger.id();
   return "-";
 }
 
-net::HttpResponse page_or_redirect(const Surroundings& node, const net::HttpRequest& request, std::string_view path) {
+net::HttpResponse page_or_redirect(const NodeContext& node, const net::HttpRequest& request, std::string_view path) {
   const auto location = explorer_location(path, wallet_group(node));
   if (!location) return page_file(request, path);
   net::HttpResponse response = plain_response(302, *location);
@@ -32,7 +32,7 @@ net::HttpResponse page_or_redirect(const Surroundings& node, const net::HttpRequ
   return response;
 }
 
-std::unique_ptr<Database> open_database(const Surroundings& node, std::vector<Finding>& troubles) {
+std::unique_ptr<Database> open_database(const NodeContext& node, std::vector<Finding>& troubles) {
   const std::string folder = node::console_folder(node.config.folder);
   ::mkdir(folder.c_str(), S_IRWXU);  // what is wrong with it shows below
   auto opened = Database::open(node.config.storage == node::StorageEngine::memory ? "" : folder + "/console.db");
@@ -44,7 +44,7 @@ std::unique_ptr<Database> open_database(const Surroundings& node, std::vector<Fi
   return std::move(Database::open("").value());
 }
 
-std::string write_owner_token(const Surroundings& node) {
+std::string write_owner_token(const NodeContext& node) {
   const std::string token = new_token();
   if (const auto written =
           write_small_file(node::console_token_file(node.config.folder), token + "\n", kSecretMode, false);
@@ -61,14 +61,14 @@ Result<std::shared_ptr<const net::TlsContext>> tls_of(const node::NodeConfig& co
 }  // namespace
 
 struct Console::Impl {
-  Impl(Surroundings surroundings, std::shared_ptr<const net::TlsContext> tls)
-      : node(std::move(surroundings)), tls(std::move(tls)) {}
+  Impl(NodeContext node_context, std::shared_ptr<const net::TlsContext> tls)
+      : node(std::move(node_context)), tls(std::move(tls)) {}
   ~Impl() { stop.request_stop(); }
 
   void handle(net::HttpRequest request, net::HttpReply reply);
   void forget_old();
 
-  const Surroundings node;
+  const NodeContext node;
   const std::shared_ptr<const net::TlsContext> tls;  // second owner: the server
   const std::vector<net::HttpField> fields = security_fields(node.config.console.signers);
   std::stop_source stop;
@@ -77,7 +77,7 @@ struct Console::Impl {
   const std::string owner_token = write_owner_token(node);
   Users users{*database};
   AmopTester amop{node.amop};
-  Kept kept;
+  HandlerState kept;
   Watch watch{node, *database, troubles, [this] { forget_old(); }, stop.get_token()};
   const Services services{node, *database, users, watch, amop, kept, stop.get_token()};
   Workers workers{kWorkerCount};
@@ -117,7 +117,7 @@ void Console::Impl::handle(net::HttpRequest request, net::HttpReply reply) {
 Console::Console(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
 Console::~Console() = default;
 
-Result<std::unique_ptr<Console>> Console::start(Surroundings node) {
+Result<std::unique_ptr<Console>> Console::start(NodeContext node) {
   auto tls = tls_of(node.config);
   if (!tls) return pass(tls);
   return std::unique_ptr<Console>(new Console(std::make_unique<Impl>(std::move(node), std::move(*tls))));

@@ -11,7 +11,7 @@ namespace hanse::console {
 class Console {
  public:
   // Errors: those of its certificate. A database that does not open is an alert, and one in memory stands in.
-  static Result<std::unique_ptr<Console>> start(Surroundings node);
+  static Result<std::unique_ptr<Console>> start(NodeContext node);
   ~Console();
 
   rpc::Pages pages();  // for a server that stops before the console does

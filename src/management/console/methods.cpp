@@ -96,7 +96,7 @@ std::span<const Method> own_methods() {
 
 }  // namespace
 
-std::vector<const Method*> methods_of(const Surroundings& node) {
+std::vector<const Method*> methods_of(const NodeContext& node) {
   std::vector<const Method*> all;
   for (const std::span<const Method> some : {own_methods(), node.more_methods})
     for (const Method& one : some) all.push_back(&one);

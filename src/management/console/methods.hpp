@@ -17,7 +17,7 @@
 namespace hanse::console {
 
 // What handlers keep between requests.
-struct Kept {
+struct HandlerState {
   const TimeMs started_ms = wall_ms();
   std::mutex mutex;                          // of what follows
   Registry unseen_metrics;                   // of the façades: the console's questions are no client's
@@ -29,12 +29,12 @@ struct Kept {
 };
 
 struct Services {
-  const Surroundings& node;
+  const NodeContext& node;
   Database& database;
   Users& users;
   Watch& watch;
   AmopTester& amop;
-  Kept& kept;
+  HandlerState& kept;
   std::stop_token stop;
 };
 
@@ -68,7 +68,7 @@ struct Method {
   std::string_view answer = "{}";  // its shape, as answer_schema.hpp writes one
 };
 
-std::vector<const Method*> methods_of(const Surroundings& node);  // the console's own, and those of other parts
+std::vector<const Method*> methods_of(const NodeContext& node);  // the console's own, and those of other parts
 
 // chain_methods.cpp
 Handler status, quorum, blocks, block, account, search, rebuild_index, web3, send;

@@ -21,7 +21,7 @@ struct Ledger {
 
 struct Method;
 
-struct Surroundings {
+struct NodeContext {
   node::NodeConfig config;  // as the node started
   std::function<std::vector<Ledger>()> ledgers;
   rpc::Neighbours neighbours;

@@ -47,7 +47,7 @@ bool pause_for(std::chrono::milliseconds time, const std::stop_token& stop) {
 
 }  // namespace
 
-Watch::Watch(const Surroundings& node, Database& database, std::vector<Finding> standing, std::function<void()> on_look,
+Watch::Watch(const NodeContext& node, Database& database, std::vector<Finding> standing, std::function<void()> on_look,
              std::stop_token stop)
     : node_(node),
       database_(database),

@@ -23,7 +23,7 @@ struct Pace {
 class Watch {
  public:
   // `standing`: findings that hold for the life of the process. `stop` is requested before the watch goes.
-  Watch(const Surroundings& node, Database& database, std::vector<Finding> standing, std::function<void()> on_look,
+  Watch(const NodeContext& node, Database& database, std::vector<Finding> standing, std::function<void()> on_look,
         std::stop_token stop);
 
   // Any thread.
@@ -46,7 +46,7 @@ class Watch {
   void record(const std::vector<Alert>& changes);
   void tell(const std::vector<Alert>& changes);
 
-  const Surroundings& node_;
+  const NodeContext& node_;
   Database& database_;
   const std::vector<Finding> standing_;
   const std::function<void()> on_look_;
