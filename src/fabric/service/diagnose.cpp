@@ -12,7 +12,7 @@ namespace hanse::fabric {
 namespace {
 
 namespace fs = std::filesystem;
-using node::ChannelExamination;
+using node::ChannelDiagnosis;
 using port::ProblemKind;
 using port::Severity;
 
@@ -21,13 +21,13 @@ constexpr const char* kPutRight = "put that file right, or its path in fabric.in
 
 std::string at(std::int64_t time_s) { return fmt::format("{:%FT%TZ}", fmt::gmtime(static_cast<std::time_t>(time_s))); }
 
-void add(const port::Problem& problem, const char* subject, ChannelExamination& out) {
+void add(const port::Problem& problem, const char* subject, ChannelDiagnosis& out) {
   out.findings.push_back({problem.severity >= Severity::error, subject, problem.text, problem.fix});
 }
 
 // `lacking` names what would have to be there for the role's channels to be served.
 void check_unserved(const node::ChannelFiles& files, std::string_view role, const std::string& lacking,
-                      ChannelExamination& out) {
+                      ChannelDiagnosis& out) {
   if (std::ranges::count(files.stores(), role, &node::ChannelStore::role) == 0) return;
   out.findings.push_back(
       {false, "config",
@@ -36,7 +36,7 @@ void check_unserved(const node::ChannelFiles& files, std::string_view role, cons
                    files.marks_folder(), role)});
 }
 
-void check_role(const RoleSettings& role, const auto& credentials, ChannelExamination& out) {
+void check_role(const RoleSettings& role, const auto& credentials, ChannelDiagnosis& out) {
   if (!credentials) out.findings.push_back({true, "certificate", credentials.error().text, kPutRight});
   out.key_files.push_back(role.tls_key_file);
   std::error_code absent;
@@ -44,7 +44,7 @@ void check_role(const RoleSettings& role, const auto& credentials, ChannelExamin
     out.key_files.push_back(entry.path());
 }
 
-void check_settings(const Settings& settings, TimeMs now_ms, ChannelExamination& out) {
+void check_settings(const Settings& settings, TimeMs now_ms, ChannelDiagnosis& out) {
   const auto lacks = [&](std::string_view role) {
     check_unserved(settings.files, role, fmt::format("[{}] in {}", role, settings.files.settings_file()), out);
   };
@@ -66,7 +66,7 @@ void check_settings(const Settings& settings, TimeMs now_ms, ChannelExamination&
     if (const auto problem = expiry_problem(one, now_ms)) add(*problem, "certificate", out);
 }
 
-void find_unfinished_setup(const fs::path& folder, ChannelExamination& out) {
+void find_unfinished_setup(const fs::path& folder, ChannelDiagnosis& out) {
   constexpr const char* kFix = "run the same `hanse channel new` command again";
   std::error_code absent;
   if (fs::exists(folder / "organizations" / kStagedSettings, absent))
@@ -106,8 +106,8 @@ port::Problem lost_store_problem(const node::ChannelFiles& files, const node::Ch
                       files.mark_of(store))};
 }
 
-ChannelExamination diagnose_files(const node::ChannelFiles& files, TimeMs now_ms) {
-  ChannelExamination out;
+ChannelDiagnosis diagnose_files(const node::ChannelFiles& files, TimeMs now_ms) {
+  ChannelDiagnosis out;
   if (!files.has_settings())
     for (const std::string_view role : node::kChannelRoles) check_unserved(files, role, files.settings_file(), out);
   else if (const auto settings = load_settings(files.folder)) check_settings(*settings, now_ms, out);

@@ -11,6 +11,6 @@ namespace hanse::fabric {
 std::optional<port::Problem> expiry_problem(const CertificateValidity& certificate, TimeMs now_ms);
 port::Problem lost_store_problem(const node::ChannelFiles& files, const node::ChannelStore& store);
 
-node::ChannelExamination diagnose_files(const node::ChannelFiles& files, TimeMs now_ms);
+node::ChannelDiagnosis diagnose_files(const node::ChannelFiles& files, TimeMs now_ms);
 
 }  // namespace hanse::fabric

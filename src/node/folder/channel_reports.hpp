@@ -21,7 +21,7 @@ struct BackedUpChannel {
 using BackedUpChannels = std::vector<BackedUpChannel>;
 
 // Of the files alone, whether or not the node runs.
-struct ChannelExamination {
+struct ChannelDiagnosis {
   struct Finding {
     bool is_error = true;
     std::string subject, text, fix;  // as in `hanse doctor`

@@ -27,7 +27,7 @@ void answer_channels_copy_request(const ChannelFiles& files, const fabric::Servi
     log.error("no copy of the channels for a backup: {}", answered.error().text);
 }
 
-ChannelExamination examine_channels(const std::string& node_folder, TimeMs now_ms) {
+ChannelDiagnosis diagnose_node_channels(const std::string& node_folder, TimeMs now_ms) {
   return fabric::diagnose_files({node_folder}, now_ms);
 }
 

@@ -17,7 +17,7 @@ Result<void> check_channels_have_no_standby(const NodeConfig& config);  // Error
 // For the node, from time to time. `running` is null where it has no fabric.ini.
 void answer_channels_copy_request(const ChannelFiles& files, const fabric::Service* running, const Log& log);
 
-ChannelExamination examine_channels(const std::string& node_folder, TimeMs now_ms);
+ChannelDiagnosis diagnose_node_channels(const std::string& node_folder, TimeMs now_ms);
 
 struct BackedUp {
   BackedUpGroups groups;

@@ -109,7 +109,7 @@ Result<std::vector<Examined>> examine_folder(const std::string& folder) {
     patients[i].stopped_peers = stopped;
     examinations.push_back(std::async(std::launch::async, [&patient = patients[i], &examined = out[i]] {
       const auto now = std::chrono::floor<std::chrono::milliseconds>(std::chrono::system_clock::now());
-      patient.channels = node::examine_channels(patient.config.folder, now.time_since_epoch().count());
+      patient.channels = node::diagnose_node_channels(patient.config.folder, now.time_since_epoch().count());
       examined.findings = examine(patient);
       examined.notes =
           open_groups(patient.config, is_node_running({process_at(patient.config.folder, Role::node), patient.config}));

@@ -31,7 +31,7 @@ struct Patient {
   node::NodeConfig config;
   std::optional<pid_t> pid;                  // set: a node runs in the folder
   std::vector<std::string> stopped_peers;    // host:port of nodes of the same chain folder that do not run
-  node::ChannelExamination channels = {};
+  node::ChannelDiagnosis channels = {};
 };
 
 constexpr std::uint64_t kFreeBytesMin = 1ull << 30, kFreeBytesLow = 5ull << 30;
