@@ -32,13 +32,13 @@ net::HttpResponse page_or_redirect(const NodeContext& node, const net::HttpReque
   return response;
 }
 
-std::unique_ptr<Database> open_database(const NodeContext& node, std::vector<Finding>& troubles) {
+std::unique_ptr<Database> open_database(const NodeContext& node, std::vector<Finding>& startup_findings) {
   const std::string folder = node::console_folder(node.config.folder);
   ::mkdir(folder.c_str(), S_IRWXU);  // what is wrong with it shows below
   auto opened = Database::open(node.config.storage == node::StorageEngine::memory ? "" : folder + "/console.db");
   if (opened) return std::move(*opened);
   node.log.error("users, labels and receivers are missing: {}", opened.error().text);
-  troubles.push_back({"database", "console", true, "",
+  startup_findings.push_back({"database", "console", true, "",
                       "users, labels and receivers are missing, and new ones are not kept: " + opened.error().text,
                       "put that file right or move it away, and restart the node"});
   return std::move(Database::open("").value());
@@ -72,13 +72,13 @@ struct Console::Impl {
   const std::shared_ptr<const net::TlsContext> tls;  // second owner: the server
   const std::vector<net::HttpField> fields = security_fields(node.config.console.signers);
   std::stop_source stop;
-  std::vector<Finding> troubles;
-  const std::unique_ptr<Database> database = open_database(node, troubles);
+  std::vector<Finding> startup_findings;
+  const std::unique_ptr<Database> database = open_database(node, startup_findings);
   const std::string owner_token = write_owner_token(node);
   Users users{*database};
   AmopTester amop{node.amop};
   HandlerState kept;
-  Watch watch{node, *database, troubles, [this] { forget_old(); }, stop.get_token()};
+  Watch watch{node, *database, startup_findings, [this] { forget_old(); }, stop.get_token()};
   const Services services{node, *database, users, watch, amop, kept, stop.get_token()};
   Workers workers{kWorkerCount};
 };

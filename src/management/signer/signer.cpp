@@ -114,7 +114,7 @@ struct Signer::Impl {
   std::mutex callers_mutex;
   std::vector<Caller> callers;
   int log = -1;
-  std::set<Address> in_trouble;  // of `io`
+  std::set<Address> failing_keys;  // of `io`
   std::atomic<std::size_t> at_devices = 0;
   std::atomic<bool> is_stopping = false;
   net::IoPool io{1};                          // it waits for the disk, and for no device
@@ -155,8 +155,8 @@ rpc::Outcome Signer::Impl::answer(const Caller& caller, const std::string& peer,
 void Signer::Impl::look_at_devices() {
   for (const auto& [address, key] : keys) {
     const auto trouble = key.device ? key.device->status().trouble : std::nullopt;
-    if (trouble && in_trouble.insert(address).second) fmt::print(stderr, "{}: {}\n", to_hex0x(address), trouble->text);
-    if (!trouble && in_trouble.erase(address) > 0)
+    if (trouble && failing_keys.insert(address).second) fmt::print(stderr, "{}: {}\n", to_hex0x(address), trouble->text);
+    if (!trouble && failing_keys.erase(address) > 0)
       fmt::print(stderr, "{}: its device signs again\n", to_hex0x(address));
   }
   io.at(0).after(kLookAtDevicesEvery, [this] { look_at_devices(); });
@@ -164,8 +164,8 @@ void Signer::Impl::look_at_devices() {
 
 void Signer::Impl::handle(net::HttpRequest request, net::HttpReply reply) {
   if (request.method == "GET" && request.target == "/healthz")
-    return reply({.status = in_trouble.empty() ? 200 : 503,
-                  .body = fmt::format(R"({{"keys":{},"keys_in_trouble":{}}})", keys.size(), in_trouble.size())});
+    return reply({.status = failing_keys.empty() ? 200 : 503,
+                  .body = fmt::format(R"({{"keys":{},"keys_in_trouble":{}}})", keys.size(), failing_keys.size())});
   if (request.method == "OPTIONS") return reply({.status = 204, .content_type = "", .fields = kCrossOrigin});
   auto caller = caller_of(request);
   if (!caller)

@@ -199,7 +199,7 @@ void Executors::record(Link& link, JobKind kind, JobOutcome outcome) {
   if (outcome == JobOutcome::late) return rest(link, kind, "it is late");
   if (outcome == JobOutcome::malformed) return rest(link, kind, "its answer is malformed");
   const std::lock_guard lock(mutex_);
-  if (outcome == JobOutcome::done && link.loads[kind].troubles > 0) --link.loads[kind].troubles;
+  if (outcome == JobOutcome::done && link.loads[kind].failures_in_a_row > 0) --link.loads[kind].failures_in_a_row;
   if (outcome != JobOutcome::wrong || std::exchange(link.was_wrong, true)) return;
   log_.error("{} gave a wrong result for a job of kind {}, and gets no more work", link.name, name_of(kind));
   link.threads = 0;
@@ -211,9 +211,9 @@ void Executors::rest(Link& link, JobKind kind, std::string_view why) {
   const std::lock_guard lock(mutex_);
   Link::Load& load = link.loads[kind];
   if (now < load.rests_until) return;  // all jobs that it had meet the same trouble
-  const auto time = thresholds.rest * (1 << load.troubles);
+  const auto time = thresholds.rest * (1 << load.failures_in_a_row);
   load.rests_until = now + time;
-  load.troubles = std::min(load.troubles + 1, kRestDoublingsMax);
+  load.failures_in_a_row = std::min(load.failures_in_a_row + 1, kRestDoublingsMax);
   log_.warn("{} gets no job of kind {} for {} ms: {}", link.name, name_of(kind), time.count(), why.substr(0, 200));
 }
 

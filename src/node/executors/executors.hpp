@@ -37,7 +37,7 @@ struct Thresholds {
 struct Link {
   struct Load {
     std::size_t jobs = 0;  // without a reply
-    int troubles = 0;
+    int failures_in_a_row = 0;
     Clock::time_point rests_until;
   };
   const std::shared_ptr<port::Channel> channel;

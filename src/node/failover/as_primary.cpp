@@ -46,14 +46,14 @@ void Pair::Impl::keep_row() {
   if (standby && standby->is_lost) {
     if (is_true || PLANTED(dropped_without_etcd)) {
       replicator->release();
-      ReplicationWire::notify(*standby->channel, End{{standby->copy}, trouble});
+      ReplicationWire::notify(*standby->channel, End{{standby->copy}, failure_reason});
       standby.reset();
     } else if (now_ms - standby->since_ms > kSilencesUntilResigning * config.silence_ms) {
       // The standby may lead by now, and needs the services that are linked here.
       return resign("it reaches neither its standby nor etcd");
     }
   }
-  if (!may_ask(is_true ? config.silence_ms : etcd_trouble.empty() ? 0 : tick_ms())) return;
+  if (!may_ask(is_true ? config.silence_ms : etcd_error.empty() ? 0 : tick_ms())) return;
   PairRow next = *known.row;
   next.standby = in_step;
   ask_etcd(is_true ? std::nullopt : std::optional(std::move(next)));
@@ -67,8 +67,8 @@ void Pair::Impl::take(Asked& asked) {
   };
   if (role != Role::primary || follow.primary != candidate.life) return refuse("it does not lead");
   if (follow.identity != config.identity) {
-    trouble = "the two run different groups, or have different node keys, stores or stored forms";
-    return refuse(trouble);
+    failure_reason = "the two run different groups, or have different node keys, stores or stored forms";
+    return refuse(failure_reason);
   }
   if (standby) lose_standby("the standby begins again");
   if (standby || follow.copy == 0) return refuse("it is still taking the last copy out of etcd");
@@ -81,7 +81,7 @@ void Pair::Impl::lose_standby(const std::string& why) {
   if (standby->is_lost) return;
   log.warn("goes on without its standby once etcd knows: {}", why);
   replicator->end();
-  trouble = why;
+  failure_reason = why;
   standby->is_lost = true;
   standby->since_ms = now_ms;
 }

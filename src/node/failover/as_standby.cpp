@@ -19,7 +19,7 @@ void Pair::Impl::stand_by() {
   if (is_asking) return;
   if (std::exchange(freshness, Freshness::stale) == Freshness::fresh) {
     const auto noted = note_parting();
-    return act_on(noted ? decide(candidate, known.row) : Decision{.trouble = noted.error().text});
+    return act_on(noted ? decide(candidate, known.row) : Decision{.failure_reason = noted.error().text});
   }
   if (may_ask(tick_ms())) ask_etcd(std::nullopt);
 }
@@ -47,18 +47,18 @@ Result<void> Pair::Impl::note_parting() {
 
 void Pair::Impl::act_on(Decision decision) {
   const auto wait = [this](const std::string& why) {
-    if (std::exchange(trouble, why) != why) log.warn("neither leads nor follows: {}", why);
+    if (std::exchange(failure_reason, why) != why) log.warn("neither leads nor follows: {}", why);
     Role starting = Role::starting;
     role.compare_exchange_strong(starting, Role::standby);
   };
   switch (decision.kind) {
     case Decision::Kind::wait:
-      return wait(decision.trouble);
+      return wait(decision.failure_reason);
     case Decision::Kind::follow: {
       candidate.lost_copy = 0;
       Role starting = Role::starting;
       role.compare_exchange_strong(starting, Role::standby);
-      if (!dialed) return static_cast<void>(trouble = fmt::format("no link to {}, which led last", known.row->primary));
+      if (!dialed) return static_cast<void>(failure_reason = fmt::format("no link to {}, which led last", known.row->primary));
       following = {.copy = prng.next() | 1, .heard_ms = now_ms};
       return ReplicationWire::notify(*dialed, Follow{{following->copy}, known.row->life, config.identity});
     }
@@ -72,7 +72,7 @@ void Pair::Impl::act_on(Decision decision) {
       if (const auto marked = write_marks(StoreMark::State::own, known.row->term); !marked)
         return wait(marked.error().text);
       log.info("is the primary in term {}", known.row->term);
-      trouble.clear();
+      failure_reason.clear();
       if (Role before = role; before != Role::resigned) role.compare_exchange_strong(before, Role::primary);
     }
   }
@@ -108,7 +108,7 @@ Result<void> Pair::Impl::apply(const ReceivedRows& received) {
 
 // From here on nothing of this copy is acknowledged, so its primary can send nothing new that needs a record.
 void Pair::Impl::lose_primary(const std::string& why, bool may_take_over) {
-  if (std::exchange(trouble, why) != why || following->sequence > 0) log.warn("does not follow: {}", why);
+  if (std::exchange(failure_reason, why) != why || following->sequence > 0) log.warn("does not follow: {}", why);
   if (may_take_over && following->is_complete) {
     candidate.lost_copy = following->copy;
     asked_ms = now_ms - tick_ms();

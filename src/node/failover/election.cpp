@@ -22,7 +22,7 @@ Decision claim(const Candidate& candidate, PairRow row, std::uint64_t known_term
   return {.kind = Decision::Kind::put, .row = std::move(row)};
 }
 
-Decision wait_because(std::string trouble) { return {.trouble = std::move(trouble)}; }
+Decision wait_because(std::string failure_reason) { return {.failure_reason = std::move(failure_reason)}; }
 
 }  // namespace
 

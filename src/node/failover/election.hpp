@@ -45,7 +45,7 @@ struct Decision {
   enum class Kind : std::uint8_t { wait, follow, put, lead };
   Kind kind = Kind::wait;
   PairRow row = {};          // to put
-  std::string trouble = {};  // why it has to wait
+  std::string failure_reason = {};  // why it has to wait
 };
 
 // `row` was read after the candidate had lost its copy.

@@ -25,7 +25,7 @@ TEST(Election, OnlyTheFounderBeginsAPairAndOnlyOnce) {
   candidate.founds = true;
   EXPECT_EQ(decide(candidate, {}).row, (PairRow{1, "b", 22, 0, {{"g", 1}}, 22}));
   candidate.stores["g"].term = 1;
-  EXPECT_TRUE(decide(candidate, {}).trouble.contains("etcd has lost its data"));
+  EXPECT_TRUE(decide(candidate, {}).failure_reason.contains("etcd has lost its data"));
 }
 
 TEST(Election, AStandbyTakesOverOnlyWithTheCopyThatTheRowNames) {
@@ -56,7 +56,7 @@ TEST(Election, APromotionLapsesWhenAnotherProcessHasLedSince) {
 
 TEST(Election, APairThatWasFoundedAgainDoesNotOverwriteTheOldOne) {
   Candidate candidate = candidate_with({{"g", {.id = 5, .term = 1, .pair = 8}}});
-  EXPECT_TRUE(decide(candidate, row_of_other()).trouble.contains("do not descend"));
+  EXPECT_TRUE(decide(candidate, row_of_other()).failure_reason.contains("do not descend"));
   candidate.promoted_over = 11;
   EXPECT_EQ(decide(candidate, row_of_other()).row.pair, 8u);
 }
@@ -65,7 +65,7 @@ TEST(Election, AGroupThatWasStoppedAtAFailoverKeepsItsHolder) {
   EXPECT_EQ(decide(candidate_with({{"g", {.id = 1}}, {"new", {.id = 9}}}), row_of_other()).row.holders.size(), 3u);
   const Decision split = decide(candidate_with({{"g", {.id = 1}}, {"h", {.id = 9}}}), row_of_other());
   EXPECT_EQ(split.kind, Kind::wait);
-  EXPECT_TRUE(split.trouble.ends_with("those of h"));
+  EXPECT_TRUE(split.failure_reason.ends_with("those of h"));
 }
 
 // As etcd 3.4.23 answers.

@@ -110,8 +110,8 @@ void Pair::Impl::take(Result<Revision>& answer) {
   std::string why;
   if (!answer) why = "etcd does not answer: " + answer.error().text;
   if (etcd_went_back) why = fmt::format("{} or was restored", released::kEtcdLostData);
-  if (why != etcd_trouble) why.empty() ? log.info("etcd answers again") : log.warn("{}", why);
-  etcd_trouble = why;
+  if (why != etcd_error) why.empty() ? log.info("etcd answers again") : log.warn("{}", why);
+  etcd_error = why;
   if (freshness == Freshness::asked) freshness = why.empty() ? Freshness::fresh : Freshness::stale;
   if (!why.empty()) return;
   known = std::move(*answer);
@@ -138,17 +138,17 @@ void Pair::Impl::publish() {
 
   using port::Severity;
   std::vector<port::Problem> found;
-  if (!etcd_trouble.empty())
+  if (!etcd_error.empty())
     found.push_back(
-        {port::ProblemKind::failover, Severity::error, etcd_trouble,
+        {port::ProblemKind::failover, Severity::error, etcd_error,
          etcd_went_back
              ? "nobody can take over: stop both processes, and `hanse site promote --votes` this one"
              : "bring etcd back: without it nobody can take over, and a primary that loses its standby stops"});
   if (!is_in_step) {
     const bool copies = following ? following->sequence > 0 : copy != 0;
     const std::string why = copies            ? "it is still copying, or etcd has not noted that it is done"
-                            : trouble.empty() ? "it does not follow the primary"
-                                              : trouble;
+                            : failure_reason.empty() ? "it does not follow the primary"
+                                              : failure_reason;
     found.push_back({port::ProblemKind::failover, leads ? Severity::warning : Severity::not_ready,
                      "the standby could not take over: " + why,
                      copies  ? "wait"

@@ -78,7 +78,7 @@ struct Pair::Impl {
   bool is_asking = false;
   Revision known;                        // the newest row that was read
   std::optional<std::int64_t> doubtful;  // the revision at which a put was tried: while it stands, that may still land
-  std::string etcd_trouble, trouble;
+  std::string etcd_error, failure_reason;
   bool etcd_went_back = false;  // etcd's last response had a lower revision than this primary knew.
 
   struct Following {

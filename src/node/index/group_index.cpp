@@ -209,10 +209,10 @@ void GroupIndex::run() {
     do is_current = follow();
     while (is_current == false && !jobs.empty() && std::chrono::steady_clock::now() < until);
     lock.lock();
-    const std::string trouble = is_current ? "" : is_current.error().text;
-    if (!trouble.empty() && trouble != progress_.trouble && is_open_)
-      log_.warn("the index does not go on: {}", trouble);
-    if (is_open_) progress_.number = head_ ? head_->number : 0, progress_.trouble = trouble;
+    const std::string stall_reason = is_current ? "" : is_current.error().text;
+    if (!stall_reason.empty() && stall_reason != progress_.stall_reason && is_open_)
+      log_.warn("the index does not go on: {}", stall_reason);
+    if (is_open_) progress_.number = head_ ? head_->number : 0, progress_.stall_reason = stall_reason;
     lock.unlock();
     serve(std::move(jobs), is_current);
     lock.lock();

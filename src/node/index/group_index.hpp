@@ -28,7 +28,7 @@ struct IndexConfig {
 struct IndexProgress {
   IndexDepth depth = IndexDepth::off;
   BlockNumber number = 0;
-  std::string trouble;  // why it does not go on; empty: it does
+  std::string stall_reason;  // why it does not go on; empty: it does
 };
 
 class GroupIndex {

@@ -113,8 +113,8 @@ void Watch::look_at(const Ledger& ledger, Moment& now, std::vector<Finding>& fou
                  std::move(*problems), knows_earlier ? numbers.front() : 0},
                 found);
   if (knows_earlier) numbers.pop_front();
-  if (const std::string trouble = ledger.index->progress().trouble; !trouble.empty())
-    found.push_back({ledger.id() + "/index", "console", false, ledger.id(), "the index does not go on: " + trouble,
+  if (const std::string stall_reason = ledger.index->progress().stall_reason; !stall_reason.empty())
+    found.push_back({ledger.id() + "/index", "console", false, ledger.id(), "the index does not go on: " + stall_reason,
                      "it tries again by itself; the ledger does not depend on it", kBehindAfterMs});
 }
 
