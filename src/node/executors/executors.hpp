@@ -28,7 +28,7 @@ struct Thresholds {
   std::uint64_t share_gas_min = 50'000'000;  // of a part, where a thread gets several in turn
   std::size_t signers_min = 32;              // of one job
   std::size_t large_batch = 256;             // goes out although admission is not saturated
-  std::chrono::milliseconds patience{50};    // beyond twice the time of the others
+  std::chrono::milliseconds grace_period{50};    // beyond twice the time of the others
   std::chrono::milliseconds rest{1'000};     // doubles with each trouble in a row, up to 64 times
   bool backs_off = true;                     // when executors mostly wait for rows
 };

@@ -93,7 +93,7 @@ TEST(RemoteSigners, ExecutorsFindThemInBothSuites) {
 }
 
 TEST(RemoteSigners, ANodeThatExecutesKeepsItsShareAndAsksOnlyOtherMachines) {
-  TestSite site({site::ExecutorSettings::Check::once, true}, {.signers_min = 2, .patience = kSendEverything.patience});
+  TestSite site({site::ExecutorSettings::Check::once, true}, {.signers_min = 2, .grace_period = kSendEverything.grace_period});
   site.add({}, {.machine = this_machine()});
   EXPECT_FALSE(RemoteSigners::pay_off(&site.node, 1'000, true));
   site.add({}, {.machine = "another"});
@@ -112,7 +112,7 @@ TEST(RemoteSigners, AFalseSignerIsFound) {
 }
 
 TEST(RemoteSigners, AShortOrMissingAnswerLeavesThemToTheNode) {
-  TestSite short_answer(kOnce), silent(kOnce, {.signers_min = 1, .patience = {}});
+  TestSite short_answer(kOnce), silent(kOnce, {.signers_min = 1, .grace_period = {}});
   short_answer.add(changing<Bytes>([](Bytes& signers) { signers.pop_back(); }));
   silent.add([](Bytes&) { return false; });
   const std::vector<std::optional<Address>> none(12);

@@ -15,7 +15,7 @@ using executor::PartResult;
 using executor::SerialReason;
 using Lie = std::function<void(PartResult&)>;
 
-constexpr Thresholds kUsual{.patience = kSendEverything.patience, .backs_off = false};
+constexpr Thresholds kUsual{.grace_period = kSendEverything.grace_period, .backs_off = false};
 constexpr std::uint64_t kHeavySteps = 100'000;  // 2.3 million gas
 
 bool lose_answer(Bytes&) { return false; }
@@ -156,7 +156,7 @@ TEST(RemoteBlocks, TheNodeRunsThePartOfAnExecutorThatDies) {
 TEST(RemoteBlocks, ASilentExecutorIsOvertakenAndRests) {
   for (const auto& settings : {kOnce, kTwice}) {
     Thresholds thresholds = kSendEverything;
-    thresholds.patience = std::chrono::milliseconds(10), thresholds.rest = std::chrono::hours(1);
+    thresholds.grace_period = std::chrono::milliseconds(10), thresholds.rest = std::chrono::hours(1);
     TestBlocks site(settings, thresholds);
     TestExecutor& silent = site.add(lose_answer);
     if (settings == kTwice) site.add();

@@ -13,7 +13,7 @@ using std::chrono::milliseconds;
 
 constexpr std::uint64_t kSlowGasPerMs = 30'000;
 constexpr std::uint64_t kEstimateRuns = 4;             // of the whole gas limit; most runs take a small part of it
-constexpr int kQueryPatience = 20;                     // times Thresholds::patience, because queries yield to blocks
+constexpr int kQueryGraceFactor = 20;                     // times Thresholds::patience, because queries yield to blocks
 constexpr std::size_t kShortResultBytes = 256u << 10;  // a longer one would hold up the link's thread
 
 milliseconds time_for(const GroupConfig& config, const Query& query) {
@@ -155,7 +155,7 @@ class RemoteQueries::Queue : public std::enable_shared_from_this<Queue> {
       sent_.emplace(request.token, std::move(sent));
     }
     job->send(request, state,
-              kQueryPatience * executors.thresholds.patience + time_for(request.context.config, request.query),
+              kQueryGraceFactor * executors.thresholds.grace_period + time_for(request.context.config, request.query),
               [self = shared_from_this(), token = request.token] { self->on_settled(token); });
   }
 

@@ -14,7 +14,7 @@ constexpr auto kLookEvery =
     std::chrono::milliseconds(5);  // whether the block is still wanted, and whether a part is late
 constexpr auto kPartTimeout = std::chrono::seconds(120);  // an executor that never answers has its thread back then
 constexpr double kSlowNsPerGas = 20;                      // plain code takes 1 or 2
-constexpr int kPatienceAlone = 5;                         // times as much where no other part has ended to compare with
+constexpr int kLoneGraceFactor = 5;                         // times as much where no other part has ended to compare with
 
 // Shared with the jobs, whose replies may come after the round.
 struct Wakeup {
@@ -152,11 +152,11 @@ class Round {
   bool is_late(const Task& task, const Slowest& others) const {
     const auto at = [&](double ns_per_gas) { return Nanoseconds(ns_per_gas * static_cast<double>(task.gas)); };
     const auto waited = Clock::now() - task.job->sent_at();
-    const auto patience = executors_.thresholds.patience;
-    if (const auto twin = task.job->answered_after()) return waited > patience + 2 * std::max(*twin, others.took);
+    const auto grace_period = executors_.thresholds.grace_period;
+    if (const auto twin = task.job->answered_after()) return waited > grace_period + 2 * std::max(*twin, others.took);
     if (others.ns_per_gas > 0)
-      return waited > patience + 2 * others.took && waited > patience + 2 * at(others.ns_per_gas);
-    return waited > kPatienceAlone * patience + at(std::max(kSlowNsPerGas, 4 * block_.ns_per_gas));
+      return waited > grace_period + 2 * others.took && waited > grace_period + 2 * at(others.ns_per_gas);
+    return waited > kLoneGraceFactor * grace_period + at(std::max(kSlowNsPerGas, 4 * block_.ns_per_gas));
   }
 
   std::vector<Task*> tasks_to_run_here() {

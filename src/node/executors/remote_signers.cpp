@@ -77,7 +77,7 @@ std::vector<std::optional<Address>> RemoteSigners::wait() {
 Bytes RemoteSigners::signers_of(Piece& piece) const {
   const auto job = std::exchange(piece.job, nullptr);
   const std::size_t count = piece.request.transactions.size();
-  job->wait_until(job->sent_at() + executors_.thresholds.patience + static_cast<int>(count) * kSlowSigner);
+  job->wait_until(job->sent_at() + executors_.thresholds.grace_period + static_cast<int>(count) * kSlowSigner);
   const RemoteJob::State state = job->state();
   Bytes signers;
   if (state == RemoteJob::State::disputed) {

@@ -20,7 +20,7 @@ inline constexpr Thresholds kSendEverything{.block_gas_min = 0,
                                             .part_gas_min = 0,
                                             .signers_min = 1,
                                             .large_batch = 1,
-                                            .patience = std::chrono::minutes(10),
+                                            .grace_period = std::chrono::minutes(10),
                                             .rest = {},
                                             .backs_off = false};
 

@@ -31,7 +31,7 @@ void Pair::Impl::watch_standby() {
   if (status.unacknowledged_bytes > kLagBytesMax) return lose_standby("the standby is too slow");
   if (now_ms - standby->since_ms < tick_ms()) return;
   if (status.acknowledged < standby->awaited) {
-    if (now_ms - standby->since_ms > patience_ms(status.counts)) lose_standby("the standby is silent or too slow");
+    if (now_ms - standby->since_ms > peer_timeout_ms(status.counts)) lose_standby("the standby is silent or too slow");
     return;
   }
   replicator->send_heartbeat();

@@ -7,7 +7,7 @@
 namespace hanse::failover {
 
 void Pair::Impl::stand_by() {
-  if (following && now_ms - following->heard_ms > patience_ms(following->is_complete || following->sequence == 0))
+  if (following && now_ms - following->heard_ms > peer_timeout_ms(following->is_complete || following->sequence == 0))
     lose_primary("the primary is silent", true);
   if (following) {
     if (std::exchange(following->acknowledged, following->sequence) < following->sequence)

@@ -44,7 +44,7 @@ struct Pair::Impl {
   void publish();
   TimeMs tick_ms() const { return config.silence_ms / 8; }
   // While it copies, a standby reads as much as it writes, and nothing waits for it.
-  TimeMs patience_ms(bool is_complete) const { return config.silence_ms * (is_complete ? 1 : 10); }
+  TimeMs peer_timeout_ms(bool is_complete) const { return config.silence_ms * (is_complete ? 1 : 10); }
 
   // ---- as_standby.cpp
   void stand_by();
