@@ -41,8 +41,8 @@ void Pair::Impl::watch_standby() {
 
 void Pair::Impl::keep_row() {
   const Replicator::Status status = replicator->status();
-  const std::uint64_t in_step = status.is_in_step ? status.copy : 0;
-  const bool is_true = known.row->standby == in_step && (!doubtful || PLANTED(doubtful_put_forgotten));
+  const std::uint64_t synced_copy = status.is_in_sync ? status.copy : 0;
+  const bool is_true = known.row->standby == synced_copy && (!doubtful || PLANTED(doubtful_put_forgotten));
   if (standby && standby->is_lost) {
     if (is_true || PLANTED(dropped_without_etcd)) {
       replicator->release();
@@ -55,7 +55,7 @@ void Pair::Impl::keep_row() {
   }
   if (!may_ask(is_true ? config.silence_ms : etcd_error.empty() ? 0 : tick_ms())) return;
   PairRow next = *known.row;
-  next.standby = in_step;
+  next.standby = synced_copy;
   ask_etcd(is_true ? std::nullopt : std::optional(std::move(next)));
 }
 

@@ -26,9 +26,9 @@ class PairEnd final : public site::Endpoint {
   }
   // On this thread, because votes wait for it.
   void handle(const Stored& stored) {
-    const bool was_in_step = replicator_->status().is_in_step;
+    const bool was_in_sync = replicator_->status().is_in_sync;
     replicator_->acknowledge(stored);
-    if (!was_in_step) push(Acknowledged());
+    if (!was_in_sync) push(Acknowledged());
   }
 
  private:
@@ -55,7 +55,7 @@ Pair::Impl::Impl(PairConfig given, Stores opened, Etcd door, node::Runtime& thre
       log(std::move(lines)),
       term_metric(metrics.gauge("hanse_failover_term", "How many primaries this node has had, as etcd says.")),
       primary_metric(metrics.gauge("hanse_failover_primary", "1 while this process is its node's primary.")),
-      in_step_metric(metrics.gauge("hanse_standby_in_step", "1 while the standby could take over.")),
+      in_sync_metric(metrics.gauge("hanse_standby_in_step", "1 while the standby could take over.")),
       lag_metric(metrics.gauge("hanse_standby_lag_bytes", "Rows that the standby has not acknowledged.")),
       replicator(std::make_shared<Replicator>(stores, config.range_bytes)),
       inbox(std::make_shared<Inbox>(kInboxMax)),
@@ -130,10 +130,10 @@ Result<void> Pair::Impl::write_marks(StoreMark::State state, std::uint64_t term)
 void Pair::Impl::publish() {
   const Replicator::Status sent = replicator->status();
   const std::uint64_t copy = following ? following->copy : sent.copy;
-  const bool is_in_step = copy != 0 && known.row && known.row->standby == copy, leads = role == Role::primary;
+  const bool is_in_sync = copy != 0 && known.row && known.row->standby == copy, leads = role == Role::primary;
   term_metric.set(known.row ? static_cast<double>(known.row->term) : 0);
   primary_metric.set(leads ? 1 : 0);
-  in_step_metric.set(is_in_step ? 1 : 0);
+  in_sync_metric.set(is_in_sync ? 1 : 0);
   lag_metric.set(static_cast<double>(sent.unacknowledged_bytes));
 
   using port::Severity;
@@ -144,7 +144,7 @@ void Pair::Impl::publish() {
          etcd_went_back
              ? "nobody can take over: stop both processes, and `hanse site promote --votes` this one"
              : "bring etcd back: without it nobody can take over, and a primary that loses its standby stops"});
-  if (!is_in_step) {
+  if (!is_in_sync) {
     const bool copies = following ? following->sequence > 0 : copy != 0;
     const std::string why = copies            ? "it is still copying, or etcd has not noted that it is done"
                             : failure_reason.empty() ? "it does not follow the primary"
@@ -204,7 +204,7 @@ std::unique_ptr<kv::KvStore> Pair::store(const std::string& group) {
 
 bool Pair::has_unsent_rows() const {
   const Replicator::Status status = impl_->replicator->status();
-  return status.is_in_step && status.unacknowledged_bytes > 0;
+  return status.is_in_sync && status.unacknowledged_bytes > 0;
 }
 
 std::vector<port::Problem> Pair::problems() const {

@@ -67,7 +67,7 @@ struct Pair::Impl {
   const Etcd etcd;
   node::Runtime& runtime;
   const Log log;
-  Gauge &term_metric, &primary_metric, &in_step_metric, &lag_metric;
+  Gauge &term_metric, &primary_metric, &in_sync_metric, &lag_metric;
   const std::shared_ptr<Replicator> replicator;
   const std::shared_ptr<Inbox> inbox;  // shared with the links' ends and with etcd's answers
 

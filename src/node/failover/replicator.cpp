@@ -120,8 +120,8 @@ void Replicator::acknowledge(const Stored& stored) {
     for (; status_.acknowledged < stored.sequence; ++status_.acknowledged, sizes_.pop_front())
       status_.unacknowledged_bytes -= sizes_.front();
     if (!status_.counts && complete_at_ && status_.acknowledged >= *complete_at_)
-      status_.counts = true, in_step_at_ = status_.sent;
-    status_.is_in_step = status_.counts && (status_.acknowledged >= in_step_at_ || PLANTED(in_step_too_early));
+      status_.counts = true, in_sync_at_ = status_.sent;
+    status_.is_in_sync = status_.counts && (status_.acknowledged >= in_sync_at_ || PLANTED(in_step_too_early));
   }
   call_waiters();
 }
@@ -154,7 +154,7 @@ void Replicator::end() {
   const std::lock_guard lock(mutex_);
   channel_.reset();
   status_.copy = 0;
-  status_.is_in_step = false;
+  status_.is_in_sync = false;
   status_.unacknowledged_bytes = 0;
 }
 

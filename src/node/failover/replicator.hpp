@@ -37,7 +37,7 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
     std::uint64_t sent = 0, acknowledged = 0;
     std::size_t unacknowledged_bytes = 0;
     bool counts = false;
-    bool is_in_step = false;  // it has all that any message of this node rests on
+    bool is_in_sync = false;  // it has all that any message of this node rests on
   };
   Status status() const;
 
@@ -67,7 +67,7 @@ class Replicator : public std::enable_shared_from_this<Replicator> {
   // Batches that are newer than the range being read, which would undo them if it came later.
   std::optional<std::vector<std::pair<std::size_t, kv::WriteBatch>>> held_;
   std::optional<std::uint64_t> complete_at_;
-  std::uint64_t in_step_at_ = 0;  // the last sequence that nobody waited for
+  std::uint64_t in_sync_at_ = 0;  // the last sequence that nobody waited for
   std::deque<Waiter> waiters_;
 };
 

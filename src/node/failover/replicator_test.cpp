@@ -69,7 +69,7 @@ TEST_F(Replicated, ACopyBesideWritersEndsWithTheSameRows) {
       const std::jthread first(keep_writing, 0), second(keep_writing, 1);
       sequence = 0;
       replicator->begin(channel, 1);
-      for (; !replicator->status().is_in_step; acknowledge()) ASSERT_TRUE(replicator->send_range());
+      for (; !replicator->status().is_in_sync; acknowledge()) ASSERT_TRUE(replicator->send_range());
     }
     for (std::size_t index = 0; index < 2; ++index) ASSERT_EQ(rows_in(*copies[index]), rows_in(*stores[index]));
     replicator->end();

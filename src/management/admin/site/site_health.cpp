@@ -67,7 +67,7 @@ void ask_process(ProcessHealth& health) {
   for (const auto& [to, count] : samples_in(*page, "hanse_link_up")) health.links[to] = count > 0;
   if (const auto primary = samples_in(*page, "hanse_failover_primary"); !primary.empty())
     health.leads = primary.begin()->second > 0;
-  health.is_in_step = samples_in(*page, "hanse_standby_in_step")[""] > 0;
+  health.is_in_sync = samples_in(*page, "hanse_standby_in_step")[""] > 0;
   if (const auto blocks = samples_in(*page, "hanse_block_number"); !blocks.empty())
     health.block_number = blocks.begin()->second;
   const auto peers = samples_in(*page, is_node(health.process.role) ? "hanse_peers" : "hanse_gateway_sessions");

@@ -17,7 +17,7 @@ struct ProcessHealth {
   std::string build;     // empty: it does not answer
   bool is_ready = false;
   std::optional<bool> leads;                // of the two processes of a pair
-  bool is_in_step = false;                  // their standby
+  bool is_in_sync = false;                  // their standby
   std::optional<BlockNumber> block_number;  // of a node, in the group whose id sorts first
   std::uint64_t peer_count = 0;             // of a node in that group; a gateway's sessions
   std::map<std::string, bool> links;        // whether each is up

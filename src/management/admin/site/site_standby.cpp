@@ -223,7 +223,7 @@ Result<void> take_out_standby(const LocalNode& home, SiteChange& change) {
   if (auto current = check_may_remove_standby(home); !current) return current;
   change.stops = standbys_in(home.folder);
   const bool runs_here = !change.stops.empty() && change.stops.front().pid != 0;
-  if (!runs_here && (health.is_in_step || health.links.contains(kStandbyName)))
+  if (!runs_here && (health.is_in_sync || health.links.contains(kStandbyName)))
     return fail(Code::refused, "the standby runs on another machine, and would take over: stop it there first");
   change.files.write(node::promotion_file(home.folder), "0\n", kPublicMode);
   change.removes_standby = true;

@@ -38,7 +38,7 @@ Result<void> hand_over(LocalProcess& old, const Processes& both, const StartOpti
 // Waits until the member reports that the pair's standby is in sync, so that the roles are settled.
 void await_standby(const LocalProcess& member, unsigned within_s) {
   const auto until = std::chrono::steady_clock::now() + std::chrono::seconds(within_s);
-  while (member.pid != 0 && !health_of({member}).front().is_in_step && std::chrono::steady_clock::now() < until)
+  while (member.pid != 0 && !health_of({member}).front().is_in_sync && std::chrono::steady_clock::now() < until)
     std::this_thread::sleep_for(std::chrono::milliseconds(50));
 }
 
@@ -92,7 +92,7 @@ Result<CertificateReport> site_switch(const std::string& folder, const StartOpti
                 "{} is no site in which the primary of a pair runs; `hanse site status` says what does", home);
   if (const auto could = check_could_start(primary->process); !could) return pass(could);
   if (const auto synced = check_is_synced(both.back()); !synced) return pass(synced);
-  if (!primary->is_in_step)
+  if (!primary->is_in_sync)
     return fail(Code::refused, "the standby of {} is not in step; `hanse site status {}` says why",
                 primary->process.name, home);
   LocalProcess old = primary->process;

@@ -25,7 +25,7 @@ void write_health(JsonWriter& json, const ProcessHealth& health) {
   for (const auto& [to, is_up] : health.links)
     json.begin_object().key("to").text(to).key("up").boolean(is_up).end_object();
   json.end_array();
-  if (health.leads) json.key("primary").boolean(*health.leads).key("in_step").boolean(health.is_in_step);
+  if (health.leads) json.key("primary").boolean(*health.leads).key("in_step").boolean(health.is_in_sync);
   write_optional(json, "block_number", health.block_number);
   write_optional(json, "web3", health.config.rpc.web3_port);
   write_optional(json, "rpc", health.config.rpc.native_port);
@@ -43,7 +43,7 @@ std::string health_line(const ProcessHealth& health) {
   line += fmt::format("{}  {:<9}", health.build, health.is_ready ? "ready" : "not ready");
   const auto up = std::ranges::count_if(health.links, [](const auto& link) { return link.second; });
   if (health.config.link) line += fmt::format("  links {}/{}", up, health.links.size());
-  if (health.leads) line += *health.leads ? "  primary" : health.is_in_step ? "  stands by, in step" : "  stands by";
+  if (health.leads) line += *health.leads ? "  primary" : health.is_in_sync ? "  stands by, in step" : "  stands by";
   if (process.role == Role::gateway || (is_node(process.role) && health.leads != false))
     line += fmt::format("  peers {}", health.peer_count);
   if (health.block_number) line += fmt::format("  block {}", *health.block_number);
