@@ -15,7 +15,7 @@ FUZZ_TARGET(proof_file, .per_byte = 256, .fixed = 8u << 20) {
   CHECK(to_json(parse_proof(again).value()) == again);
   const auto genesis = Genesis::parse(proof->genesis);
   if (!genesis) return;
-  if (const auto proven = verify(*genesis, *proof)) CHECK(!in_words(*proven).empty() && !facts_json(*proven).empty());
+  if (const auto proven = verify(*genesis, *proof)) CHECK(!describe_proven(*proven).empty() && !facts_json(*proven).empty());
 }
 
 // Behind the signatures, which a fuzzer cannot make: the first node is the root of all three tries.

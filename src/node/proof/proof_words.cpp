@@ -125,7 +125,7 @@ void write_fact(JsonWriter& json, const ProvenTransaction& fact) {
 
 }  // namespace
 
-std::string in_words(const Proven& proven) {
+std::string describe_proven(const Proven& proven) {
   const auto& [config, block, fact] = proven;
   std::string words = std::visit([&](const auto& one) { return words_of(one, proven); }, fact);
   constexpr TimeMs kYear10000 = 253'402'300'800'000;

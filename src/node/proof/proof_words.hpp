@@ -7,7 +7,7 @@
 
 namespace hanse::proof {
 
-std::string in_words(const Proven& proven);    // paragraphs for a person
+std::string describe_proven(const Proven& proven);    // paragraphs for a person
 std::string facts_json(const Proven& proven);  // one object
 
 // What members compare to see that they have the same genesis: the first 40 hex digits of its SHA-256.

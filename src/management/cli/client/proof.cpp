@@ -33,7 +33,7 @@ void add_subject_options(Command& app, ProofRequest& options) {
 Result<Answer> render_proof(const Result<VerifiedProof>& verified, const std::string& written_file) {
   if (!verified) return pass(verified);
   const auto& [proven, fingerprint] = *verified;
-  std::string text = fmt::format("{}\nThe genesis has the fingerprint {}.", proof::in_words(proven), fingerprint);
+  std::string text = fmt::format("{}\nThe genesis has the fingerprint {}.", proof::describe_proven(proven), fingerprint);
   if (!written_file.empty())
     text += fmt::format(
         "\n\nThe proof is in {}. Whoever has the group's genesis checks it without a node:\n"
