@@ -105,7 +105,7 @@ struct Signer::Impl {
   void handle(net::HttpRequest request, net::HttpReply reply);
   void serve(const Caller& caller, const net::HttpRequest& request, net::HttpReply reply) const;
   void serve_beside(Caller caller, net::HttpRequest request, net::HttpReply reply);
-  void look_at_devices();
+  void check_devices();
   std::optional<Caller> caller_of(const net::HttpRequest& request);
   rpc::Outcome answer(const Caller& caller, const std::string& peer, std::string_view method,
                       rpc::Params& params) const;
@@ -152,14 +152,14 @@ rpc::Outcome Signer::Impl::answer(const Caller& caller, const std::string& peer,
   return JsonWriter().hex(*signed_bytes).take();
 }
 
-void Signer::Impl::look_at_devices() {
+void Signer::Impl::check_devices() {
   for (const auto& [address, key] : keys) {
     const auto trouble = key.device ? key.device->status().trouble : std::nullopt;
     if (trouble && failing_keys.insert(address).second) fmt::print(stderr, "{}: {}\n", to_hex0x(address), trouble->text);
     if (!trouble && failing_keys.erase(address) > 0)
       fmt::print(stderr, "{}: its device signs again\n", to_hex0x(address));
   }
-  io.at(0).after(kLookAtDevicesEvery, [this] { look_at_devices(); });
+  io.at(0).after(kLookAtDevicesEvery, [this] { check_devices(); });
 }
 
 void Signer::Impl::handle(net::HttpRequest request, net::HttpReply reply) {
@@ -229,7 +229,7 @@ Result<std::unique_ptr<Signer>> Signer::start(SignerConfig config, std::map<Addr
     key.device->watch();
     if (impl.device_threads) continue;
     impl.device_threads.emplace(kDeviceThreads);
-    impl.io.at(0).post([&impl] { impl.look_at_devices(); });
+    impl.io.at(0).post([&impl] { impl.check_devices(); });
   }
   auto started = net::HttpServer::start(impl.io, std::move(http), std::bind_front(&Impl::handle, &impl));
   if (!started) return pass(started);

@@ -7,7 +7,7 @@
 
 namespace hanse::node {
 
-void CertificatesInUse::look_at(const NodeConfig& settings, Registry& metrics) {
+void CertificatesInUse::refresh(const NodeConfig& settings, Registry& metrics) {
   auto read = certificates_of(settings);
   if (!read) return;
   using Kind = NetworkFacts::Certificate::Kind;

@@ -13,7 +13,7 @@ namespace hanse::node {
 class CertificatesInUse {
  public:
   // Nothing changes where one cannot be read: that keeps the gateway from starting.
-  void look_at(const NodeConfig& settings, Registry& metrics);
+  void refresh(const NodeConfig& settings, Registry& metrics);
   void set_refusal(std::string why);  // of the newest files; empty: they were taken
   std::pair<std::vector<NetworkFacts::Certificate>, std::string> now() const;
 

@@ -359,7 +359,7 @@ Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
   if (auto good = check_encryption(config, log); !good) return good;
   if (is_encrypted(config)) key_service.emplace(keys_file_in(config.folder));
   site_ports.emplace(settings, metrics, log);
-  if (!development) certificates.look_at(settings, metrics);
+  if (!development) certificates.refresh(settings, metrics);
   if (config.site.executor_port && !development) executors.emplace(config.executors, metrics, log.with("executors"));
   if (auto alone = check_channels_have_no_standby(config); !alone) return alone;
   auto channels = fabric::Service::start(config.folder, threads, metrics, log.with("fabric"));
@@ -382,7 +382,7 @@ Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
 // Lists and certificates may have changed since the settings were read, and a standby does not look at them.
 Result<void> NodeProcess::Impl::lead() {
   if (const auto read = load_node_config(settings.folder)) settings.gateway = read->gateway;
-  certificates.look_at(settings, metrics);
+  certificates.refresh(settings, metrics);
   const auto begun = failover->begin_to_lead();
   return begun ? serve(settings) : begun;
 }
@@ -451,7 +451,7 @@ void NodeProcess::Impl::reload_certificates() {
   }
   certificates.set_refusal(taken ? "" : taken.error().text);
   if (!taken) return log.error("the certificates stay as they are: {}", taken.error().text);
-  certificates.look_at(settings, metrics);
+  certificates.refresh(settings, metrics);
   log.info("certificates, authorities and revocation lists read again");
 }
 
@@ -473,7 +473,7 @@ Result<void> NodeProcess::follow_role() {
   return served;
 }
 
-std::chrono::milliseconds NodeProcess::look_every() const {
+std::chrono::milliseconds NodeProcess::poll_interval() const {
   return std::chrono::milliseconds(impl_->stands_by() ? 5 : impl_->failover ? 50 : 500);
 }
 

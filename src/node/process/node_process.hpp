@@ -34,9 +34,9 @@ class NodeProcess {
   bool must_begin_again();
 
   // Of a process with [failover]: starts its groups and ports once it leads; until then the rest of this class does
-  // nothing. Errors: those of start(). To be called every look_every().
+  // nothing. Errors: those of start(). To be called every poll_interval().
   Result<void> follow_role();
-  std::chrono::milliseconds look_every() const;
+  std::chrono::milliseconds poll_interval() const;
   // Copies stores for who asked for it (copy_request.hpp). From time to time.
   void answer_copy_requests();
 

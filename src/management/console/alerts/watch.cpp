@@ -13,7 +13,7 @@
 namespace hanse::console {
 namespace {
 
-constexpr std::chrono::milliseconds kLookEvery{2'000};
+constexpr std::chrono::milliseconds kWatchInterval{2'000};
 constexpr char kCpuSeries[] = "process_cpu_seconds_total", kMemorySeries[] = "process_resident_memory_bytes";
 
 std::string of_group(std::string_view metric, const std::string& group) {
@@ -47,12 +47,12 @@ bool pause_for(std::chrono::milliseconds time, const std::stop_token& stop) {
 
 }  // namespace
 
-Watch::Watch(const NodeContext& node, Database& database, std::vector<Finding> standing, std::function<void()> on_look,
+Watch::Watch(const NodeContext& node, Database& database, std::vector<Finding> standing, std::function<void()> on_poll,
              std::stop_token stop)
     : node_(node),
       database_(database),
       standing_(std::move(standing)),
-      on_look_(std::move(on_look)),
+      on_poll_(std::move(on_poll)),
       stop_(std::move(stop)),
       sender_(node.config.name),
       thread_([this] { run(); }) {}
@@ -61,22 +61,22 @@ void Watch::run() {
   ::pthread_setname_np(::pthread_self(), "hanse-watch");
   // What was raised when the node stopped is raised again if it still holds.
   keep("UPDATE alerts SET until_ms = ?1 WHERE until_ms IS NULL", {wall_ms()});
-  do look(), on_look_();
-  while (pause_for(kLookEvery, stop_));
+  do poll_node(), on_poll_();
+  while (pause_for(kWatchInterval, stop_));
 }
 
-void Watch::look() {
+void Watch::poll_node() {
   Moment now{.series = parse_series(node_.metrics.render())};
   add_process(now.series);
   std::vector<Finding> found = standing_;
   const std::vector<Ledger> ledgers = node_.ledgers();
-  for (const Ledger& ledger : ledgers) look_at(ledger, now, found);
+  for (const Ledger& ledger : ledgers) poll_group(ledger, now, found);
   if (node_.more_health)
     if (const auto problems = port::ask(node_.more_health, port::GetProblems{})) find_in_problems("", *problems, found);
   const auto rates_since = [&](const Moment& then) {
     return with_rates(now.series, then.series, std::chrono::duration<double>(now.at - then.at).count());
   };
-  const Series rates = rates_since(last_look_);
+  const Series rates = rates_since(last_poll_);
   apply_rules(rates, found);
 
   std::unique_lock lock(mutex_);
@@ -96,10 +96,10 @@ void Watch::look() {
     for (const Ledger& ledger : ledgers) keep_sample(ledger.id(), means);
     last_sample_ = now;
   }
-  last_look_ = std::move(now);
+  last_poll_ = std::move(now);
 }
 
-void Watch::look_at(const Ledger& ledger, Moment& now, std::vector<Finding>& found) {
+void Watch::poll_group(const Ledger& ledger, Moment& now, std::vector<Finding>& found) {
   auto status = port::ask(ledger.endpoint.node, port::GetStatus{});
   auto info = port::ask(ledger.endpoint.node, port::GetGroupInfo{});
   auto problems = port::ask(ledger.endpoint.health, port::GetProblems{});
@@ -108,7 +108,7 @@ void Watch::look_at(const Ledger& ledger, Moment& now, std::vector<Finding>& fou
   now.series[of_group("hanse_transactions_total", ledger.id())] = static_cast<double>(status->transaction_count);
   std::deque<BlockNumber>& numbers = numbers_[ledger.id()];
   numbers.push_back(status->number);
-  const bool knows_earlier = std::ssize(numbers) > kBehindAfterMs / kLookEvery.count();
+  const bool knows_earlier = std::ssize(numbers) > kBehindAfterMs / kWatchInterval.count();
   find_in_group({std::move(info->config), info->self, std::move(status->peers), ledger.network().names,
                  std::move(*problems), knows_earlier ? numbers.front() : 0},
                 found);

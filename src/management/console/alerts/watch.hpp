@@ -23,7 +23,7 @@ struct Pace {
 class Watch {
  public:
   // `standing`: findings that hold for the life of the process. `stop` is requested before the watch goes.
-  Watch(const NodeContext& node, Database& database, std::vector<Finding> standing, std::function<void()> on_look,
+  Watch(const NodeContext& node, Database& database, std::vector<Finding> standing, std::function<void()> on_poll,
         std::stop_token stop);
 
   // Any thread.
@@ -37,8 +37,8 @@ class Watch {
     Series series;  // with the transactions of each group, and the process's CPU time
   };
   void run();
-  void look();
-  void look_at(const Ledger& ledger, Moment& now, std::vector<Finding>& found);
+  void poll_node();
+  void poll_group(const Ledger& ledger, Moment& now, std::vector<Finding>& found);
   void apply_rules(const Series& rates, std::vector<Finding>& found);
   void keep(std::string_view statement, std::initializer_list<Json> values);
   Result<void> for_each_row(std::string_view statement, const std::function<void(const Json& row)>& use);
@@ -49,11 +49,11 @@ class Watch {
   const NodeContext& node_;
   Database& database_;
   const std::vector<Finding> standing_;
-  const std::function<void()> on_look_;
+  const std::function<void()> on_poll_;
   const std::stop_token stop_;
 
   // Of the thread.
-  Moment last_look_, last_sample_;
+  Moment last_poll_, last_sample_;
   std::map<std::string, std::deque<BlockNumber>> numbers_;  // of each group at the last looks
 
   mutable std::mutex mutex_;  // of the next two
