@@ -243,7 +243,7 @@ Result<void> GroupIndex::open_store() {
   return {};
 }
 
-Result<void> GroupIndex::begin_anew() {
+Result<void> GroupIndex::reset_index() {
   const auto genesis = port::ask(node_, port::GetBlock{BlockNumber{0}});
   if (!genesis) return pass(genesis);
   store_.reset();
@@ -271,7 +271,7 @@ Result<bool> GroupIndex::follow() {
   const auto known = head_ ? port::ask(node_, port::GetBlock{head_->number}) : port::BlockView();
   if (!known && known.error().code != Code::not_found && known.error().code != Code::not_supported) return pass(known);
   if (!known || head_ != index::Head{config_.depth, known->header.number, known->hash})
-    if (const auto begun = begin_anew(); !begun) return pass(begun);
+    if (const auto begun = reset_index(); !begun) return pass(begun);
   if (const auto added = add_blocks(chain->number); !added) return pass(added);
   return head_->number >= chain->number;
 }

@@ -59,7 +59,7 @@ class GroupIndex {
   void serve(std::deque<Job> jobs, const Result<bool>& is_current);
   Result<bool> follow();  // one batch; true: it has reached the ledger's head
   Result<void> open_store();
-  Result<void> begin_anew();
+  Result<void> reset_index();
   Result<void> add_blocks(BlockNumber last);
 
   // Of the thread.

@@ -136,13 +136,13 @@ Result<void> Failover::serve_console(std::function<std::vector<port::Problem>()>
   });
 }
 
-Result<void> Failover::begin_to_lead() {
+Result<void> Failover::start_leading() {
   impl_->console.close();
   return remove_promotion(impl_->config.folder);
 }
 
 // A primary's groups look after their stores themselves.
-bool Failover::must_begin_again() {
+bool Failover::must_restart() {
   if (pair().role() >= Pair::Role::primary) return pair().role() == Pair::Role::resigned;
   return std::ranges::any_of(impl_->stores, [this](const auto& one) {
     const auto broken = one.second->broken();

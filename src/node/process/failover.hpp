@@ -20,8 +20,8 @@ class Failover {
 
   failover::Pair& pair();
   Result<void> serve_console(std::function<std::vector<port::Problem>()> other_problems);
-  Result<void> begin_to_lead();  // frees the console port
-  bool must_begin_again();       // it has resigned, or a store is broken
+  Result<void> start_leading();  // frees the console port
+  bool must_restart();       // it has resigned, or a store is broken
   Result<void> reload_certificates();
 
  private:

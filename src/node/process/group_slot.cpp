@@ -177,7 +177,7 @@ void GroupSlot::stop() {
   release_free_memory();
 }
 
-bool GroupSlot::must_begin_again() {
+bool GroupSlot::must_restart() {
   if (!running_) return false;
   Running& group = *running_;
   group.snapshots.expire();

@@ -32,7 +32,7 @@ class GroupSlot {
   void dismiss_clients();   // as the process ends
   void close();             // likewise
   void stop();              // its threads, files and memory go, and waiting clients hear why
-  bool must_begin_again();  // node_process.hpp
+  bool must_restart();  // node_process.hpp
   void answer_copy_request();
   const MemoryShare& memory() const { return memory_; }
 

@@ -383,7 +383,7 @@ Result<void> NodeProcess::Impl::open_all(const NodeConfig& config) {
 Result<void> NodeProcess::Impl::lead() {
   if (const auto read = load_node_config(settings.folder)) settings.gateway = read->gateway;
   certificates.refresh(settings, metrics);
-  const auto begun = failover->begin_to_lead();
+  const auto begun = failover->start_leading();
   return begun ? serve(settings) : begun;
 }
 
@@ -477,9 +477,9 @@ std::chrono::milliseconds NodeProcess::poll_interval() const {
   return std::chrono::milliseconds(impl_->stands_by() ? 5 : impl_->failover ? 50 : 500);
 }
 
-bool NodeProcess::must_begin_again() {
-  bool must = impl_->failover && impl_->failover->must_begin_again();
-  for (GroupSlot& group : impl_->groups) must |= group.must_begin_again();
+bool NodeProcess::must_restart() {
+  bool must = impl_->failover && impl_->failover->must_restart();
+  for (GroupSlot& group : impl_->groups) must |= group.must_restart();
   return must;
 }
 

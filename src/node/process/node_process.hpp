@@ -31,7 +31,7 @@ class NodeProcess {
   // True when a store cannot go on as it is and can once the node begins again, in this process: one that turned out
   // damaged and that the other members can replace, or one whose disk takes writes again. Asked from time to time; what
   // a start needs to know of the group when its store cannot be read is kept on the way (open_store.hpp).
-  bool must_begin_again();
+  bool must_restart();
 
   // Of a process with [failover]: starts its groups and ports once it leads; until then the rest of this class does
   // nothing. Errors: those of start(). To be called every poll_interval().

@@ -55,7 +55,7 @@ Result<bool> run_once(node::NodeConfig& config, const StopSignals& stop, NodeLoc
     if (!followed) return std::optional<std::chrono::milliseconds>();
     (*process)->answer_group_request();
     (*process)->answer_copy_requests();
-    return (*process)->must_begin_again() ? std::nullopt : std::optional((*process)->poll_interval());
+    return (*process)->must_restart() ? std::nullopt : std::optional((*process)->poll_interval());
   };
   auto ended = serve_until_stopped(stop, lock, notify, [&] { (*process)->reload(); }, goes_on);
   config = (*process)->config();
