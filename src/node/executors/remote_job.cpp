@@ -17,12 +17,12 @@ void RemoteJob::send(const port::Head& head, const port::SharedBytes& body, cons
     if (state) executors_.serve(*attempt.link, token_, state);
     attempt.link->channel->call(
         head, body, timeout.count(),
-        [self = shared_from_this(), &attempt](const Result<port::EncodedReply>& reply) { self->take(attempt, reply); });
+        [self = shared_from_this(), &attempt](const Result<port::EncodedReply>& reply) { self->handle_reply(attempt, reply); });
   }
 }
 
 // The seat is free before the owner hears of the answer, because it may want the seat for its next job.
-void RemoteJob::take(Attempt& attempt, const Result<port::EncodedReply>& reply) {
+void RemoteJob::handle_reply(Attempt& attempt, const Result<port::EncodedReply>& reply) {
   auto done = reply ? tars::decode<Done>(reply->body) : pass(reply);
   const bool timed_out = !reply && reply.error().code == Code::timeout;
   if (timed_out) ToExecutor::notify(*attempt.link->channel, Cancel{token_});

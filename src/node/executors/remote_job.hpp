@@ -48,7 +48,7 @@ class RemoteJob : public std::enable_shared_from_this<RemoteJob> {
   };
   void send(const port::Head& head, const port::SharedBytes& body, const std::shared_ptr<ServedState>& state,
             std::chrono::milliseconds timeout, std::function<void()> on_settled);
-  void take(Attempt& attempt, const Result<port::EncodedReply>& reply);
+  void handle_reply(Attempt& attempt, const Result<port::EncodedReply>& reply);
   State state_by_attempts() const;
   void end(JobOutcome how, const std::optional<BytesView>& truth);
   JobOutcome outcome_of(const Attempt& attempt, JobOutcome how, const std::optional<BytesView>& truth) const;

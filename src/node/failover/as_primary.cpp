@@ -60,7 +60,7 @@ void Pair::Impl::keep_row() {
 }
 
 // A copy begins only while the row names no standby and no put is under way: the asker cannot be taking over then.
-void Pair::Impl::take(Asked& asked) {
+void Pair::Impl::handle_input(Asked& asked) {
   const Follow& follow = asked.follow;
   const auto refuse = [&](std::string why) {
     ReplicationWire::notify(*asked.channel, End{{follow.copy}, std::move(why)});

@@ -78,7 +78,7 @@ void Pair::Impl::act_on(Decision decision) {
   }
 }
 
-void Pair::Impl::take(ReceivedRows& received) {
+void Pair::Impl::handle_input(ReceivedRows& received) {
   if (!following || received.head.copy != following->copy) {
     if (PLANTED(acknowledges_after_takeover) && dialed)
       ReplicationWire::notify(*dialed, Stored{{received.head.copy}, received.head.sequence});

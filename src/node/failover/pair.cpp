@@ -70,26 +70,26 @@ std::chrono::milliseconds Pair::Impl::turn() {
   inbox->take_all(inputs);
   now_ms = runtime.steady_ms();
   if (role == Role::resigned) return node::kUntilWoken;
-  for (Input& input : inputs) std::visit([this](auto& one) { take(one); }, input);
+  for (Input& input : inputs) std::visit([this](auto& one) { handle_input(one); }, input);
   if (role < Role::primary) stand_by();
   const bool has_more = role == Role::primary && lead();
   publish();
   return has_more ? node::kAtOnce : std::chrono::milliseconds(tick_ms());
 }
 
-void Pair::Impl::take(Dialed& made) {
+void Pair::Impl::handle_input(Dialed& made) {
   if (following) lose_primary("the link has ended", true);
   dialed = std::move(made.channel);
 }
 
-void Pair::Impl::take(Unlinked& unlinked) {
+void Pair::Impl::handle_input(Unlinked& unlinked) {
   if (standby && unlinked.channel == standby->channel) lose_standby("the link has ended");
   if (unlinked.channel != dialed) return;
   if (following) lose_primary("the link has ended", true);
   dialed.reset();
 }
 
-void Pair::Impl::take(End& end) {
+void Pair::Impl::handle_input(End& end) {
   const std::string why = "it says: " + end.reason.substr(0, 500);
   if (standby && end.copy == standby->copy) lose_standby(why);
   if (following && end.copy == following->copy) lose_primary(why, false);
@@ -104,7 +104,7 @@ void Pair::Impl::ask_etcd(std::optional<PairRow> put) {
        [inbox = inbox](Result<Revision> answer) { inbox->push_answer(std::move(answer)); });
 }
 
-void Pair::Impl::take(Result<Revision>& answer) {
+void Pair::Impl::handle_input(Result<Revision>& answer) {
   is_asking = false;
   etcd_went_back = answer && role == Role::primary && answer->number < known.number;
   std::string why;

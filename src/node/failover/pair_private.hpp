@@ -33,11 +33,11 @@ struct Pair::Impl {
 
   // ---- pair.cpp
   std::chrono::milliseconds turn();
-  void take(Dialed& dialed);
-  void take(Unlinked& unlinked);
-  void take(Acknowledged&) {}
-  void take(End& end);
-  void take(Result<Revision>& answer);
+  void handle_input(Dialed& dialed);
+  void handle_input(Unlinked& unlinked);
+  void handle_input(Acknowledged&) {}
+  void handle_input(End& end);
+  void handle_input(Result<Revision>& answer);
   void ask_etcd(std::optional<PairRow> put);
   bool may_ask(TimeMs every_ms) const { return !is_asking && now_ms - asked_ms >= every_ms; }
   Result<void> write_marks(StoreMark::State state, std::uint64_t term);
@@ -50,13 +50,13 @@ struct Pair::Impl {
   void stand_by();
   Result<void> note_parting();
   void act_on(Decision decision);
-  void take(ReceivedRows& received);
+  void handle_input(ReceivedRows& received);
   Result<void> apply(const ReceivedRows& received);
   void lose_primary(const std::string& why, bool may_take_over);
 
   // ---- as_primary.cpp
   bool lead();  // true: there is more to do at once
-  void take(Asked& asked);
+  void handle_input(Asked& asked);
   void watch_standby();
   void keep_row();
   void lose_standby(const std::string& why);

@@ -114,7 +114,7 @@ GroupSlot::~GroupSlot() { close(); }
 // A pair's store is open still, so there the next start replaces it.
 Result<std::unique_ptr<GroupHost>> GroupSlot::open_host(const StorePlace& place, const GroupHostConfig& config,
                                                         failover::Pair* pair) {
-  if (const auto taken = take_fetched_store(place.folder); !taken) return pass(taken);
+  if (const auto taken = install_fetched_store(place.folder); !taken) return pass(taken);
   for (bool again = false;; again = true) {
     auto store = pair ? pair->store(name_.id) : open_unpaired(place, log_);
     if (!store) return pass(store);

@@ -126,7 +126,7 @@ void Fetch::on_answer(const NodeId& from, const Answer& answer) {
   if (found == asked_.end() || found->second.peer != from || failure_) return;
   Asked asked = std::move(asked_.extract(found).mapped());
   answered_last_ = from;
-  const auto taken = answer.refusal.empty() ? std::visit([&](auto& question) { return take(question, asked, answer); },
+  const auto taken = answer.refusal.empty() ? std::visit([&](auto& question) { return handle_answer(question, asked, answer); },
                                                          asked.question.what)
                                             : wrong("it says: " + answer.refusal);
   if (!taken) drop(from, taken.error().text);
@@ -135,7 +135,7 @@ void Fetch::on_answer(const NodeId& from, const Answer& answer) {
   if (!taken || !is_over) ask_again(std::move(asked));
 }
 
-Result<void> Fetch::take(const AskOffer&, Asked&, const Answer& answer) {
+Result<void> Fetch::handle_answer(const AskOffer&, Asked&, const Answer& answer) {
   if (!answer.offer) return wrong("it offers nothing");
   Chosen chosen{*answer.offer};
   proof::Members members(genesis_.config);
@@ -159,7 +159,7 @@ Result<void> Fetch::take(const AskOffer&, Asked&, const Answer& answer) {
   return {};
 }
 
-Result<void> Fetch::take(const AskParts&, Asked& asked, const Answer& answer) {
+Result<void> Fetch::handle_answer(const AskParts&, Asked& asked, const Answer& answer) {
   if (answer.parts.empty() || answer.parts.size() > asked.parts.size())
     return wrong("it sends other parts than were asked for");
   std::ranges::reverse(asked.parts);
@@ -176,7 +176,7 @@ Result<void> Fetch::take(const AskParts&, Asked& asked, const Answer& answer) {
   return {};
 }
 
-Result<void> Fetch::take(AskCodes& question, Asked&, const Answer& answer) {
+Result<void> Fetch::handle_answer(AskCodes& question, Asked&, const Answer& answer) {
   if (answer.codes.empty() || answer.codes.size() > question.hashes.size())
     return wrong("it sends other code than was asked for");
   for (const Bytes& code : answer.codes) {
@@ -188,7 +188,7 @@ Result<void> Fetch::take(AskCodes& question, Asked&, const Answer& answer) {
   return {};
 }
 
-Result<void> Fetch::take(AskBlocks& question, Asked&, const Answer& answer) {
+Result<void> Fetch::handle_answer(AskBlocks& question, Asked&, const Answer& answer) {
   if (answer.blocks.empty() || answer.blocks.size() > question.count)
     return wrong("it sends other blocks than were asked for");
   for (const RecentBlock& block : answer.blocks) {
@@ -201,7 +201,7 @@ Result<void> Fetch::take(AskBlocks& question, Asked&, const Answer& answer) {
   return store({}), Result<void>();
 }
 
-Result<void> Fetch::take(AskRefused& question, Asked&, const Answer& answer) {
+Result<void> Fetch::handle_answer(AskRefused& question, Asked&, const Answer& answer) {
   if (answer.refused.empty()) return {};
   const std::size_t count = answer.refused.size() / ledger::kRefusedBytes;
   if (answer.refused.size() % ledger::kRefusedBytes != 0 || refused_count_ + count > kRefusedMax)

@@ -64,11 +64,11 @@ class Fetch {
   void drop(const NodeId& peer, const std::string& why);
 
   // An error is the peer's fault; the disk's goes into failure_.
-  Result<void> take(const AskOffer& question, Asked& asked, const Answer& answer);
-  Result<void> take(const AskParts& question, Asked& asked, const Answer& answer);
-  Result<void> take(AskCodes& question, Asked& asked, const Answer& answer);
-  Result<void> take(AskBlocks& question, Asked& asked, const Answer& answer);
-  Result<void> take(AskRefused& question, Asked& asked, const Answer& answer);
+  Result<void> handle_answer(const AskOffer& question, Asked& asked, const Answer& answer);
+  Result<void> handle_answer(const AskParts& question, Asked& asked, const Answer& answer);
+  Result<void> handle_answer(AskCodes& question, Asked& asked, const Answer& answer);
+  Result<void> handle_answer(AskBlocks& question, Asked& asked, const Answer& answer);
+  Result<void> handle_answer(AskRefused& question, Asked& asked, const Answer& answer);
   void store(const state::StateDiff& rows);
 
   const Genesis genesis_;

@@ -73,7 +73,7 @@ bool has_recovered_claims(const kv::Snapshot& store) {
 
 }  // namespace
 
-Result<void> take_fetched_store(const std::string& data_folder) {
+Result<void> install_fetched_store(const std::string& data_folder) {
   if (auto removed = remove_folder(partial(data_folder)); !removed) return removed;
   if (std::error_code ignored; !fs::exists(fetched(data_folder), ignored)) return {};
   if (is_own_volume(data_folder)) return move_to_volume(data_folder);
@@ -148,7 +148,7 @@ void Snapshots::begin_fetch() {
   for (const NodeId& peer : connected_) fetch_->on_peer(peer, true);
 }
 
-void Snapshots::take(const Input& input) {
+void Snapshots::handle_input(const Input& input) {
   if (const bool* is_connected = std::get_if<bool>(&input.what)) {
     if (*is_connected) connected_.insert(input.peer);
     else connected_.erase(input.peer);
@@ -163,7 +163,7 @@ std::chrono::milliseconds Snapshots::turn() {
   inputs_.take_all(inputs);
   if (!fetch_) return kUntilWoken;
   const TimeMs now_ms = runtime_.steady_ms();  // before the work: it makes no peer late
-  for (const Input& input : inputs) take(input), fetch_->advance(now_ms);
+  for (const Input& input : inputs) handle_input(input), fetch_->advance(now_ms);
   fetch_->advance(now_ms);
   if (fetch_->number() > 0 && told_ms_ > 0 && now_ms - told_ms_ > kTellEveryMs) {
     told_ms_ = now_ms;

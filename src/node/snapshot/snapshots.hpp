@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // Snapshots between a group's network and its host. Every node answers the questions of members. A node that joins by
 // snapshot keeps all other messages from its host, which so stays at block 0, and fills a second store. When that is
-// complete the group has to start again, and take_fetched_store() puts it in the place of the first. A start before
+// complete the group has to start again, and install_fetched_store() puts it in the place of the first. A start before
 // that begins the snapshot anew.
 #pragma once
 
@@ -16,7 +16,7 @@
 namespace hanse::node {
 
 // Before the store is opened.
-Result<void> take_fetched_store(const std::string& data_folder);
+Result<void> install_fetched_store(const std::string& data_folder);
 
 struct SnapshotJoin {
   std::string data_folder;
@@ -43,7 +43,7 @@ class Snapshots {
   void serve(const NodeId& from, BytesView message);
   void begin_fetch();
   std::chrono::milliseconds turn();
-  void take(const Input& input);
+  void handle_input(const Input& input);
   Result<void> finish();
 
   GroupHost& host_;
