@@ -20,12 +20,12 @@ SharedBytes message_of(std::uint8_t kind, BytesView body) {
 
 }  // namespace
 
-GenesisCheck::GenesisCheck(const Genesis& genesis, Send send, OnPeer tell_group)
+GenesisCheck::GenesisCheck(const Genesis& genesis, Send send, OnPeer notify_group)
     : consensus_(name_of(consensus_of(genesis.config.features))),
       text_(message_of(kText, as_bytes(genesis.to_text()))),
       digest_(message_of(kDigest, hash_of(genesis.config.suite, as_bytes(genesis.to_text())))),
       send_(std::move(send)),
-      tell_group_(std::move(tell_group)) {}
+      notify_group_(std::move(notify_group)) {}
 
 // The peer's digest may have come before there was a way to answer it.
 void GenesisCheck::on_peer(const NodeId& peer, bool is_connected) {
@@ -63,11 +63,11 @@ void GenesisCheck::compare(const NodeId& from, BytesView message) {
 }
 
 void GenesisCheck::update_group(const NodeId& peer) {
-  const std::lock_guard in_order(telling_mutex_);
+  const std::lock_guard in_order(notify_mutex_);
   std::unique_lock lock(mutex_);
   const bool is_heard = connected_.contains(peer) && !differences_.contains(peer);
   lock.unlock();
-  if (is_heard ? heard_.insert(peer).second : heard_.erase(peer) != 0) tell_group_(peer, is_heard);
+  if (is_heard ? heard_.insert(peer).second : heard_.erase(peer) != 0) notify_group_(peer, is_heard);
 }
 
 std::string GenesisCheck::difference_to(std::string_view theirs) const {

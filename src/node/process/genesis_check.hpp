@@ -17,7 +17,7 @@ class GenesisCheck {
  public:
   using Send = decltype(Network::send);
   using OnPeer = std::function<void(const NodeId& peer, bool is_connected)>;
-  GenesisCheck(const Genesis& genesis, Send send, OnPeer tell_group);
+  GenesisCheck(const Genesis& genesis, Send send, OnPeer notify_group);
 
   void on_peer(const NodeId& peer, bool is_connected);
   // False: the message is not for the group, because it is part of this check or its sender has another genesis.
@@ -32,11 +32,11 @@ class GenesisCheck {
   const std::string_view consensus_;
   const SharedBytes text_, digest_;  // as messages
   const Send send_;
-  const OnPeer tell_group_;
+  const OnPeer notify_group_;
   mutable std::mutex mutex_;  // of the next two
   std::set<NodeId> connected_;
   std::map<NodeId, std::string> differences_;
-  std::mutex telling_mutex_;  // of the next one; held while the group is told, which may ask for differences()
+  std::mutex notify_mutex_;  // of the next one; held while the group is told, which may ask for differences()
   std::set<NodeId> heard_;
 };
 

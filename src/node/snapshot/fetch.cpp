@@ -85,7 +85,7 @@ Result<void> Fetch::begin() {
   blocks_ = {number(), static_cast<std::uint32_t>(std::min(number(), recent_block_count(next_config)))};
   next_block_hash_ = block.hash;
   refused_.emplace();
-  routes_.tell(fmt::format("the state of block {} is fetched from the other members", number()));
+  routes_.log_message(fmt::format("the state of block {} is fetched from the other members", number()));
   return {};
 }
 
@@ -118,7 +118,7 @@ void Fetch::drop(const NodeId& peer, const std::string& why) {
   peers_[peer].is_dropped = true;
   last_refusal_ =
       fmt::format("{:.16} is not asked for the snapshot any more: {}", to_hex(peer), printable(why.substr(0, 300)));
-  routes_.tell(last_refusal_);
+  routes_.log_message(last_refusal_);
 }
 
 void Fetch::on_answer(const NodeId& from, const Answer& answer) {

@@ -18,7 +18,7 @@ namespace hanse::node::snapshot {
 struct FetchRoutes {
   std::function<void(const NodeId& to, const Question& question)> ask;
   std::function<Result<std::unique_ptr<kv::KvStore>>()> new_store;  // an empty one
-  std::function<void(const std::string& text)> tell;                // the operator
+  std::function<void(const std::string& text)> log_message;                // the operator
 };
 
 class Fetch {

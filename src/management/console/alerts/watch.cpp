@@ -87,7 +87,7 @@ void Watch::poll_node() {
     if (const auto latency_ms = latency_ms_of(rates, ledger.id())) pace.latency_ms = latency_ms;
   }
   lock.unlock();
-  tell(changes);
+  send_alerts(changes);
   if (!changes.empty()) record(changes);
 
   if (last_sample_.series.empty()) last_sample_ = now;
@@ -162,7 +162,7 @@ void Watch::record(const std::vector<Alert>& changes) {
   keep("DELETE FROM alerts WHERE id <= (SELECT max(id) FROM alerts) - ?1", {kKeptMax});
 }
 
-void Watch::tell(const std::vector<Alert>& changes) {
+void Watch::send_alerts(const std::vector<Alert>& changes) {
   AlertSender::Subscriptions subscriptions;
   std::map<std::string, std::string> last_errors;
   const auto read = for_each_row(kSelectReceivers, [&](const Json& row) {

@@ -44,7 +44,7 @@ class Watch {
   Result<void> for_each_row(std::string_view statement, const std::function<void(const Json& row)>& use);
   void keep_sample(const std::string& group, const Series& rates);
   void record(const std::vector<Alert>& changes);
-  void tell(const std::vector<Alert>& changes);
+  void send_alerts(const std::vector<Alert>& changes);
 
   const NodeContext& node_;
   Database& database_;
