@@ -97,6 +97,6 @@ std::map<std::string, site::ServiceConfig> services_in(const node::NodeConfig& c
 
 bool is_relayed(std::string_view web3_method);  // those that only read
 // The whole answer of the group's web3 façade.
-std::string ask_web3(const Call& call, const std::string& method, const Json& params);
+std::string call_web3(const Call& call, const std::string& method, const Json& params);
 
 }  // namespace hanse::console

@@ -107,7 +107,7 @@ Result<proof::Proof> ProvenChain::parse(std::string_view text) const {
 }
 
 // Each page must certify another epoch, so an upstream cannot keep this going.
-Result<proof::Proof> ProvenChain::ask_proof(Upstream& upstream, std::string_view subject, std::string_view block) {
+Result<proof::Proof> ProvenChain::fetch_proof(Upstream& upstream, std::string_view subject, std::string_view block) {
   for (;;) {
     const Epoch known = present_epoch();
     const auto text = upstream.ask(proof_request(subject, block, known));
@@ -141,8 +141,8 @@ Result<BlockPtr> ProvenChain::certify(const proof::Proof& proof) {
   return block;
 }
 
-Result<BlockPtr> ProvenChain::ask_block(Upstream& upstream, std::string_view block) {
-  const auto proof = ask_proof(upstream, kBlockSubject, block);
+Result<BlockPtr> ProvenChain::fetch_block(Upstream& upstream, std::string_view block) {
+  const auto proof = fetch_proof(upstream, kBlockSubject, block);
   return proof ? certify(*proof) : pass(proof);
 }
 
@@ -155,10 +155,10 @@ Result<BlockPtr> ProvenChain::latest() {
     }
     const Error error = error_of(outcome.error());
     if (error.cause == Cause::chain_at_genesis) return genesis_block_;
-    if (error.cause == Cause::too_many_epochs) return ask_block(upstream, kLatest);
+    if (error.cause == Cause::too_many_epochs) return fetch_block(upstream, kLatest);
     return std::unexpected(error);
   };
-  const auto asked = upstreams_.ask_all(
+  const auto asked = upstreams_.query_all(
       proof_request(kBlockSubject, kLatest, present_epoch()),
       [&](Upstream& upstream, const rpc::Outcome& outcome) -> Result<void> {
         const auto shown = head_of(upstream, outcome);
@@ -193,7 +193,7 @@ Result<BlockPtr> ProvenChain::block_by_number(BlockNumber number) {
     if (const auto known = headers_.find(number); known != headers_.end()) return known->second;
   }
   return upstreams_.first<BlockPtr>([&](Upstream& upstream) -> Result<BlockPtr> {
-    auto shown = ask_block(upstream, number_param(number));
+    auto shown = fetch_block(upstream, number_param(number));
     if (shown && (*shown)->header.number != number) return not_asked_for("block");
     return shown;
   });
@@ -205,7 +205,7 @@ Result<BlockPtr> ProvenChain::block_by_hash(const Hash& hash) {
   };
   if (has_it(*genesis_block_)) return genesis_block_;
   return upstreams_.first<BlockPtr>([&](Upstream& upstream) -> Result<BlockPtr> {
-    auto shown = ask_block(upstream, hex_param(hash));
+    auto shown = fetch_block(upstream, hex_param(hash));
     if (shown && !has_it(**shown)) return not_asked_for("block");
     return shown;
   });
@@ -235,7 +235,7 @@ Result<AccountProof> ProvenChain::account(const Block& block, const Address& add
   for (const Hash& slot : slots) json.hex(slot);
   const std::string subject = json.end_array().end_object().take();
   return upstreams_.first<AccountProof>([&](Upstream& upstream) -> Result<AccountProof> {
-    auto proof = ask_proof(upstream, subject, number_param(block.header.number));
+    auto proof = fetch_proof(upstream, subject, number_param(block.header.number));
     auto fact = proof ? fact_of<proof::ProvenAccount>(block, proof->claim) : pass(proof);
     if (!fact) return pass(fact);
     if (fact->address != address) return not_asked_for("account");
@@ -257,7 +257,7 @@ Result<std::optional<Bytes>> ProvenChain::row(const Block& block, std::string_vi
                                   .end_object()
                                   .take();
   return upstreams_.first<std::optional<Bytes>>([&](Upstream& upstream) -> Result<std::optional<Bytes>> {
-    const auto proof = ask_proof(upstream, subject, number_param(block.header.number));
+    const auto proof = fetch_proof(upstream, subject, number_param(block.header.number));
     auto fact = proof ? fact_of<proof::ProvenRow>(block, proof->claim) : pass(proof);
     if (!fact) return pass(fact);
     if (fact->table != table || !equal(fact->row, key)) return not_asked_for("row");
@@ -280,12 +280,12 @@ Result<Bytes> ProvenChain::code(const Block& block, const Address& address, cons
   });
 }
 
-Result<Body> ProvenChain::ask_web3_body(Upstream& upstream, const Block& block) {
+Result<Body> ProvenChain::fetch_web3_body(Upstream& upstream, const Block& block) {
   const auto listed = upstream.ask({"eth_getBlockReceipts", fmt::format("[{}]", number_param(block.header.number))});
   auto claimed = listed ? read_receipts(*listed) : pass(listed);
   if (!claimed) return pass(claimed);
   Body body{{}, std::move(claimed->receipts)};
-  const auto asked = upstream.ask_many(
+  const auto asked = upstream.query_many(
       body.receipts.size(),
       [&](std::size_t i) {
         return Request{"eth_getRawTransactionByHash", fmt::format("[{}]", hex_param(claimed->transactions[i]))};
@@ -302,14 +302,14 @@ Result<Body> ProvenChain::ask_web3_body(Upstream& upstream, const Block& block) 
 }
 
 // The native port has no call for a block's receipts or for a transaction as it was signed, but their proofs hold both.
-Result<Body> ProvenChain::ask_native_body(Upstream& upstream, const Block& block) {
+Result<Body> ProvenChain::fetch_native_body(Upstream& upstream, const Block& block) {
   JsonWriter params;
   params.begin_array().text(block.config.group_id).text("").number(block.header.number).boolean(false).boolean(true);
   const auto listed = upstream.ask({"getBlockByNumber", params.end_array().take()});
   const auto hashes = listed ? read_transaction_hashes(*listed) : pass(listed);
   if (!hashes) return pass(hashes);
   Body body;
-  const auto asked = upstream.ask_many(
+  const auto asked = upstream.query_many(
       hashes->size(),
       [&](std::size_t i) { return proof_request(receipt_subject((*hashes)[i]), kLatest, block.config.epoch); },
       [&](const std::string& text) -> Result<void> {
@@ -333,7 +333,7 @@ Result<std::shared_ptr<const Body>> ProvenChain::body(const Block& block) {
       if (hash == block.hash) return known;
   }
   auto checked = upstreams_.first<Body>([&](Upstream& upstream) -> Result<Body> {
-    auto claimed = is_native_ ? ask_native_body(upstream, block) : ask_web3_body(upstream, block);
+    auto claimed = is_native_ ? fetch_native_body(upstream, block) : fetch_web3_body(upstream, block);
     return claimed ? check_body(block, std::move(*claimed)) : pass(claimed);
   });
   if (!checked) return fail(Code::unreachable, "{}", checked.error().text);  // never not_found: the block is there
@@ -345,7 +345,7 @@ Result<std::shared_ptr<const Body>> ProvenChain::body(const Block& block) {
 Result<Included> ProvenChain::transaction(const Hash& hash) {
   using Shown = std::pair<BlockPtr, proof::ProvenTransaction>;
   auto shown = upstreams_.first<Shown>([&](Upstream& upstream) -> Result<Shown> {
-    const auto proof = ask_proof(upstream, receipt_subject(hash), kLatest);
+    const auto proof = fetch_proof(upstream, receipt_subject(hash), kLatest);
     const auto block = proof ? certify(*proof) : pass(proof);
     auto fact = block ? receipt_fact_of(**block, proof->claim, hash) : pass(block);
     if (!fact) return pass(fact);

@@ -54,13 +54,13 @@ class ProvenChain {
  private:
   Request proof_request(std::string_view subject, std::string_view block, Epoch first_epoch) const;
   Result<proof::Proof> parse(std::string_view text) const;
-  Result<proof::Proof> ask_proof(Upstream& upstream, std::string_view subject, std::string_view block);
+  Result<proof::Proof> fetch_proof(Upstream& upstream, std::string_view subject, std::string_view block);
   Result<BlockPtr> certify(const proof::Proof& proof);
-  Result<BlockPtr> ask_block(Upstream& upstream, std::string_view block);
+  Result<BlockPtr> fetch_block(Upstream& upstream, std::string_view block);
   Result<BlockPtr> block_by_number(BlockNumber number);
   Result<BlockPtr> block_by_hash(const Hash& hash);
-  Result<Body> ask_web3_body(Upstream& upstream, const Block& block);
-  Result<Body> ask_native_body(Upstream& upstream, const Block& block);
+  Result<Body> fetch_web3_body(Upstream& upstream, const Block& block);
+  Result<Body> fetch_native_body(Upstream& upstream, const Block& block);
   void keep(const BlockPtr& block);  // under the lock
   BlockPtr head();
   Epoch present_epoch();

@@ -16,8 +16,8 @@ namespace {
 using Time = std::chrono::steady_clock::time_point;
 
 constexpr std::uint32_t kAnswerMsMax = 10'000;      // a node may take two seconds to rebuild the tries of an old block
-constexpr std::size_t kAnswerBytesMax = 64u << 20;  // of one answer, and of all answers of ask_many together
-constexpr std::size_t kWindow = 32;                 // requests of ask_many that are under way
+constexpr std::size_t kAnswerBytesMax = 64u << 20;  // of one answer, and of all answers of query_many together
+constexpr std::size_t kWindow = 32;                 // requests of query_many that are under way
 constexpr std::chrono::seconds kManyTimeMax{30}, kGrace{1}, kLastInLine{30}, kRepeatAfter{10};
 
 net::HttpClientConfig client_config(const net::HttpUrl& url) {
@@ -86,13 +86,13 @@ void Upstream::post(const Request& request, net::HttpClient::Callback callback) 
 
 Result<std::string> Upstream::ask(const Request& request) {
   std::string result;
-  const auto asked = ask_many(
+  const auto asked = query_many(
       1, [&](std::size_t) { return request; }, [&](const std::string& text) { return result = text, Result<void>(); });
   if (!asked) return pass(asked);
   return result;
 }
 
-Result<void> Upstream::ask_many(std::size_t count, const std::function<Request(std::size_t)>& request,
+Result<void> Upstream::query_many(std::size_t count, const std::function<Request(std::size_t)>& request,
                                 const std::function<Result<void>(const std::string&)>& take) {
   const auto mailbox = std::make_shared<Mailbox>(kAnswerBytesMax);
   const Time end = Clock::now() + kManyTimeMax;
@@ -141,7 +141,7 @@ Result<Upstreams> Upstreams::of(net::IoPool& io, std::span<const std::string> ur
   return upstreams;
 }
 
-Result<void> Upstreams::ask_all(const Request& request,
+Result<void> Upstreams::query_all(const Request& request,
                                 const std::function<Result<void>(Upstream&, const rpc::Outcome&)>& take) const {
   const auto mailbox = std::make_shared<Mailbox>(all_.size() * kAnswerBytesMax);
   std::vector<bool> is_awaited;

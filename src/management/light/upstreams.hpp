@@ -29,7 +29,7 @@ class Upstream {
   // The JSON text of the result. Errors: timeout, unreachable, bad_encoding, and those of error_of.
   Result<std::string> ask(const Request& request);
   // Asks `count` requests, several at a time, and gives the results to `take` in order, up to the first error.
-  Result<void> ask_many(std::size_t count, const std::function<Request(std::size_t)>& request,
+  Result<void> query_many(std::size_t count, const std::function<Request(std::size_t)>& request,
                         const std::function<Result<void>(const std::string&)>& take);
 
   // Logs what went wrong. A refusal may be the client's fault; anything else also costs the upstream its turn.
@@ -72,7 +72,7 @@ class Upstreams {
 
   // Asks all at once and gives each answer to `take`. After the first that it accepts the others have a second more,
   // but for those that were silent the last time. Errors: as `first`, when it accepts none.
-  Result<void> ask_all(const Request& request,
+  Result<void> query_all(const Request& request,
                        const std::function<Result<void>(Upstream&, const rpc::Outcome&)>& take) const;
 
  private:

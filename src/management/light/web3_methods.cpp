@@ -310,7 +310,7 @@ std::unexpected<rpc::RpcError> refusal_of(const Error& error) {
 
 Outcome pass_on(const Context& context, const Request& request) {
   std::optional<rpc::RpcError> refusal;
-  const auto sent = context.chain.upstreams().ask_all(request, [&](Upstream&, const Outcome& outcome) -> Result<void> {
+  const auto sent = context.chain.upstreams().query_all(request, [&](Upstream&, const Outcome& outcome) -> Result<void> {
     if (outcome) return {};
     if (!refusal) refusal = outcome.error();
     return std::unexpected(error_of(outcome.error()));

@@ -53,10 +53,10 @@ void Pair::Impl::keep_row() {
       return resign("it reaches neither its standby nor etcd");
     }
   }
-  if (!may_ask(is_true ? config.silence_ms : etcd_error.empty() ? 0 : tick_ms())) return;
+  if (!may_query_etcd(is_true ? config.silence_ms : etcd_error.empty() ? 0 : tick_ms())) return;
   PairRow next = *known.row;
   next.standby = synced_copy;
-  ask_etcd(is_true ? std::nullopt : std::optional(std::move(next)));
+  query_etcd(is_true ? std::nullopt : std::optional(std::move(next)));
 }
 
 // A copy begins only while the row names no standby and no put is under way: the asker cannot be taking over then.

@@ -13,7 +13,7 @@ void Pair::Impl::stand_by() {
     if (std::exchange(following->acknowledged, following->sequence) < following->sequence)
       ReplicationWire::notify(*dialed, Stored{{following->copy}, following->sequence});
     const bool is_named = known.row && known.row->standby == following->copy;
-    if (may_ask(is_named || !following->is_complete ? config.silence_ms : tick_ms())) ask_etcd(std::nullopt);
+    if (may_query_etcd(is_named || !following->is_complete ? config.silence_ms : tick_ms())) query_etcd(std::nullopt);
     return;
   }
   if (is_asking) return;
@@ -21,7 +21,7 @@ void Pair::Impl::stand_by() {
     const auto noted = note_parting();
     return act_on(noted ? decide(candidate, known.row) : Decision{.failure_reason = noted.error().text});
   }
-  if (may_ask(tick_ms())) ask_etcd(std::nullopt);
+  if (may_query_etcd(tick_ms())) query_etcd(std::nullopt);
 }
 
 // A term has one primary. Where the row gives that in which a store has led to another store, etcd was restored and the
@@ -67,7 +67,7 @@ void Pair::Impl::act_on(Decision decision) {
       for (const SharedStore& store : stores)
         if (const auto synced = PLANTED(takeover_before_sync) ? Result<void>() : store->write({}, true); !synced)
           return wait(synced.error().text);
-      return ask_etcd(std::move(decision.row));
+      return query_etcd(std::move(decision.row));
     case Decision::Kind::lead: {
       if (const auto marked = write_marks(StoreMark::State::own, known.row->term); !marked)
         return wait(marked.error().text);

@@ -95,7 +95,7 @@ void Pair::Impl::handle_input(End& end) {
   if (following && end.copy == following->copy) lose_primary(why, false);
 }
 
-void Pair::Impl::ask_etcd(std::optional<PairRow> put) {
+void Pair::Impl::query_etcd(std::optional<PairRow> put) {
   is_asking = true;
   asked_ms = now_ms;
   if (freshness == Freshness::stale) freshness = Freshness::asked;

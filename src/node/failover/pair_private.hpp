@@ -38,8 +38,8 @@ struct Pair::Impl {
   void handle_input(Acknowledged&) {}
   void handle_input(End& end);
   void handle_input(Result<Revision>& answer);
-  void ask_etcd(std::optional<PairRow> put);
-  bool may_ask(TimeMs every_ms) const { return !is_asking && now_ms - asked_ms >= every_ms; }
+  void query_etcd(std::optional<PairRow> put);
+  bool may_query_etcd(TimeMs every_ms) const { return !is_asking && now_ms - asked_ms >= every_ms; }
   Result<void> write_marks(StoreMark::State state, std::uint64_t term);
   void publish();
   TimeMs tick_ms() const { return config.silence_ms / 8; }

@@ -240,7 +240,7 @@ bool is_relayed(std::string_view method) {
   return !method.starts_with("eth_send") && !method.contains("Filter") && !method.contains("subscribe");
 }
 
-std::string ask_web3(const Call& call, const std::string& method, const Json& params) {
+std::string call_web3(const Call& call, const std::string& method, const Json& params) {
   std::unique_lock lock(call.kept.mutex);
   auto facade = call.kept.web3.find(call.ledger.id());
   if (facade == call.kept.web3.end()) {
@@ -265,7 +265,7 @@ Result<Json> web3(const Call& call) {
   const std::string method = call.arguments.text("method");
   if (!is_relayed(method))
     return fail(Code::not_supported, "{} is for the web3 port; here `send` takes transactions", method);
-  return ask_web3(call, method, call.arguments["params"]);
+  return call_web3(call, method, call.arguments["params"]);
 }
 
 Result<Json> send(const Call& call) {
