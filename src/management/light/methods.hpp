@@ -23,7 +23,7 @@ std::span<const Method> native_methods();
 
 // Sends to all upstreams, since one may take a transaction and drop it. It fails with a node's own refusal where there
 // is one, because clients go by its code and words.
-rpc::Outcome pass_on(const Context& context, const Request& request);
+rpc::Outcome forward_to_all(const Context& context, const Request& request);
 
 // Our own errors, in the codes of the Web3 port.
 std::unexpected<rpc::RpcError> refusal_of(const Error& error);

@@ -104,7 +104,7 @@ Outcome native_send_transaction(const Context& context, Params& params) {
   const auto tx = decode_transaction(config.suite, TransactionKind::native, bytes);
   if (!tx) return native_refusal(tx.error());
   const Outcome sent =
-      pass_on(context, {"sendTransaction",
+      forward_to_all(context, {"sendTransaction",
                         JsonWriter().begin_array().text(config.group_id).text("").hex(bytes).end_array().take(), true});
   return sent ? native_receipt(context, tx->hash) : sent;
 }

@@ -115,7 +115,7 @@ void Upstream::report(const Error& error) {
   if (error.code == Code::not_found || is_ending_) return;
   const std::lock_guard lock(mutex_);
   const Time now = Clock::now();
-  if (error.code != Code::refused) last_in_line_until_ = now + kLastInLine;
+  if (error.code != Code::refused) demoted_until_ = now + kLastInLine;
   if (error.text == reported_ && now < quiet_until_) return;
   reported_ = error.text, quiet_until_ = now + kRepeatAfter;
   if (error.code == Code::refused) return log_.info("upstream {} refuses: {}", name_, error.text);
@@ -127,7 +127,7 @@ void Upstream::report(const Error& error) {
 
 bool Upstream::has_failed_lately() const {
   const std::lock_guard lock(mutex_);
-  return Clock::now() < last_in_line_until_;
+  return Clock::now() < demoted_until_;
 }
 
 Result<Upstreams> Upstreams::of(net::IoPool& io, std::span<const std::string> urls, const Log& log) {
@@ -173,7 +173,7 @@ Result<void> Upstreams::query_all(const Request& request,
   return {};
 }
 
-std::vector<Upstream*> Upstreams::in_line() const {
+std::vector<Upstream*> Upstreams::by_priority() const {
   std::vector<Upstream*> line, failed;
   for (const auto& upstream : all_) (upstream->has_failed_lately() ? failed : line).push_back(upstream.get());
   line.insert(line.end(), failed.begin(), failed.end());

@@ -47,7 +47,7 @@ class Upstream {
   std::atomic<bool> is_silent_ = false;  // the last request that ended got no answer
   std::atomic<bool> is_ending_ = false;  // the requests that this cuts off are not its fault
   mutable std::mutex mutex_;
-  Clock::time_point last_in_line_until_, quiet_until_;
+  Clock::time_point demoted_until_, quiet_until_;
   std::string reported_;
   net::HttpClient http_, held_http_;  // last: their ends call back into the members above
 };
@@ -62,7 +62,7 @@ class Upstreams {
   template <class T>
   Result<T> first(const std::function<Result<T>(Upstream&)>& attempt) const {
     std::vector<Error> errors;
-    for (Upstream* upstream : in_line()) {
+    for (Upstream* upstream : by_priority()) {
       auto value = attempt(*upstream);
       if (value) return value;
       errors.push_back(reported(*upstream, value.error()));
@@ -76,7 +76,7 @@ class Upstreams {
                        const std::function<Result<void>(Upstream&, const rpc::Outcome&)>& take) const;
 
  private:
-  std::vector<Upstream*> in_line() const;
+  std::vector<Upstream*> by_priority() const;
   static Error reported(Upstream& upstream, const Error& error);
   static Error summary_of(std::span<const Error> errors);
 

@@ -270,7 +270,7 @@ Outcome send_raw_transaction(const Context& context, Params& params) {
   if (!params.ok()) return params.refusal();
   if (context.chain.is_native())
     return rpc::refuse(web3::kServerError, "the upstreams are native ports, which take only sendTransaction");
-  const Outcome sent = pass_on(context, {"eth_sendRawTransaction", fmt::format("[{}]", hex_json(bytes))});
+  const Outcome sent = forward_to_all(context, {"eth_sendRawTransaction", fmt::format("[{}]", hex_json(bytes))});
   return sent ? hex_json(keccak256(bytes)) : sent;
 }
 
@@ -308,7 +308,7 @@ std::unexpected<rpc::RpcError> refusal_of(const Error& error) {
   return std::unexpected(std::move(refusal));
 }
 
-Outcome pass_on(const Context& context, const Request& request) {
+Outcome forward_to_all(const Context& context, const Request& request) {
   std::optional<rpc::RpcError> refusal;
   const auto sent = context.chain.upstreams().query_all(request, [&](Upstream&, const Outcome& outcome) -> Result<void> {
     if (outcome) return {};
