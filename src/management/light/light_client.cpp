@@ -75,7 +75,7 @@ Result<std::unique_ptr<LightClient>> LightClient::start(const LightConfig& confi
   if (!upstreams) return pass(upstreams);
   impl->chain.emplace(config.genesis, std::move(*upstreams), config.is_native, log);
   if (!config.folder.empty())
-    if (const auto opened = impl->chain->remember_in(config.folder); !opened) return pass(opened);
+    if (const auto opened = impl->chain->open_epoch_file(config.folder); !opened) return pass(opened);
   net::HttpServerConfig http{.host = config.host, .port = config.port, .origin_policy = config.allowed};
   http.limits.body_bytes_max = 3 * kTransactionBytesMax;
   auto server = net::HttpServer::start(impl->io, std::move(http), std::bind_front(&Impl::handle, impl.get()));

@@ -66,7 +66,7 @@ ProvenChain::ProvenChain(const Genesis& genesis, Upstreams upstreams, bool is_na
   genesis_state_ = std::move(first.diff);
 }
 
-Result<void> ProvenChain::remember_in(const std::string& folder) {
+Result<void> ProvenChain::open_epoch_file(const std::string& folder) {
   auto file = EpochFile::open(fmt::format("{}/epochs-{}", folder, proof::fingerprint_of(genesis_text_)), epochs_, log_);
   if (!file) return pass(file);
   file_ = std::move(*file);

@@ -32,7 +32,7 @@ class ProvenChain {
  public:
   // `is_native`: the upstreams are native ports.
   ProvenChain(const Genesis& genesis, Upstreams upstreams, bool is_native, Log log);
-  Result<void> remember_in(const std::string& folder);  // before anything is asked. Errors: those of EpochFile
+  Result<void> open_epoch_file(const std::string& folder);  // before anything is asked. Errors: those of EpochFile
 
   const GroupConfig& first_config() const { return genesis_block_->config; }
   const state::StateDiff& genesis_state() const { return genesis_state_; }
