@@ -84,7 +84,7 @@ Handler samples, alerts, rules, save_rule, remove_rule, receivers, save_receiver
 // open_api.cpp
 Handler open_api;
 
-constexpr std::int64_t kPageCountUsual = 25, kPageCountMax = 1'000;
+constexpr std::int64_t kPageCountDefault = 25, kPageCountMax = 1'000;
 std::int64_t page_count(const Call& call);                                // of the argument `count`
 Result<Json> page_of_rows(const Call& call, std::string_view selection);  // by falling id
 Result<Json> remove_named(const Call& call, std::string_view table);

@@ -22,7 +22,7 @@ Json schema_of(const Field& field) {
     case Kind::number:
       return {{"type", "integer"}, {"minimum", 0}};
     case Kind::count:
-      return {{"type", "integer"}, {"minimum", 1}, {"maximum", kPageCountMax}, {"default", kPageCountUsual}};
+      return {{"type", "integer"}, {"minimum", 1}, {"maximum", kPageCountMax}, {"default", kPageCountDefault}};
     case Kind::decimal:
       return {{"type", "number"}};
     case Kind::flag:

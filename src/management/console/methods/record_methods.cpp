@@ -55,7 +55,7 @@ std::optional<Address> implementation_of(const Call& call, const Address& proxy,
 }  // namespace
 
 std::int64_t page_count(const Call& call) {
-  return std::clamp<std::int64_t>(call.arguments.number_or("count", kPageCountUsual), 1, kPageCountMax);
+  return std::clamp<std::int64_t>(call.arguments.number_or("count", kPageCountDefault), 1, kPageCountMax);
 }
 
 Result<Json> page_of_rows(const Call& call, std::string_view selection) {
