@@ -4,7 +4,7 @@
 #include "fabric/endorser/statement.hpp"
 #include "fabric/endorser/system_chaincodes.hpp"
 #include "node/proof/proof_file.hpp"
-#include "node/proof/proof_words.hpp"
+#include "node/proof/describe_proof.hpp"
 
 namespace hanse::fabric {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <future>
 
-#include "management/console/surroundings.hpp"
+#include "management/console/node_context.hpp"
 
 namespace hanse::console {
 namespace {

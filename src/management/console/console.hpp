@@ -1,21 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The console of a node (docs/CONSOLE.md): the page and /api/v1, for the console port. Files of the page are answered
-// on the io thread that read the request, all else on a few workers of its own. It stops before the groups do.
+// A node's web console (docs/CONSOLE.md): serves the page and /api/v1 on the console port. Page files are served on the
+// I/O thread that read the request, and everything else on worker threads. It must stop before the groups.
 #pragma once
 
-#include "management/console/surroundings.hpp"
+#include "management/console/node_context.hpp"
 
 namespace hanse::console {
 
 class Console {
  public:
-  // Errors: those of its certificate. A database that does not open is an alert, and one in memory stands in.
+  // Fails if the certificate cannot be loaded. If the database cannot be opened, the console raises an alert and uses
+  // an in-memory database.
   static Result<std::unique_ptr<Console>> start(NodeContext node);
   ~Console();
 
-  rpc::Pages pages();  // for a server that stops before the console does
-  // Reads the certificate for browsers again; null: there is none.
+  rpc::Pages pages();  // The server that uses the result must stop before the console.
+  // Reloads the certificate for browsers. Returns null if none is configured.
   Result<std::shared_ptr<const net::TlsContext>> read_tls() const;
 
  private:

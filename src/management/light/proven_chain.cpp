@@ -7,7 +7,7 @@
 #include "codec/tars.hpp"
 #include "management/light/upstream_answer.hpp"
 #include "node/proof/proof_file.hpp"
-#include "node/proof/proof_words.hpp"
+#include "node/proof/describe_proof.hpp"
 #include "protocol/ethereum_header.hpp"
 #include "storage/ledger/genesis_block.hpp"
 

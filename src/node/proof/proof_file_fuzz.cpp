@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 #include "base/fuzz_target.hpp"
 #include "node/proof/proof_file.hpp"
-#include "node/proof/proof_words.hpp"
+#include "node/proof/describe_proof.hpp"
 
 namespace hanse::proof {
 namespace {

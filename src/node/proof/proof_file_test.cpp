@@ -9,7 +9,7 @@
 
 #include "base/prng.hpp"
 #include "base/source_dir.hpp"
-#include "node/proof/proof_words.hpp"
+#include "node/proof/describe_proof.hpp"
 
 namespace hanse::proof {
 namespace {

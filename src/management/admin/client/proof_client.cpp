@@ -13,7 +13,7 @@
 #include "base/text_encoding.hpp"
 #include "management/admin/client/abi_text.hpp"
 #include "node/proof/proof_file.hpp"
-#include "node/proof/proof_words.hpp"
+#include "node/proof/describe_proof.hpp"
 #include "os/files.hpp"
 #include "protocol/checksum_address.hpp"
 

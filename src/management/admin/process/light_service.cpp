@@ -8,7 +8,7 @@
 #include "base/text_encoding.hpp"
 #include "management/admin/process/node_process.hpp"
 #include "management/light/light_client.hpp"
-#include "node/proof/proof_words.hpp"
+#include "node/proof/describe_proof.hpp"
 
 namespace hanse::admin {
 namespace {

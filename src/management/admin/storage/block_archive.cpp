@@ -9,7 +9,7 @@
 #include "node/archive/files.hpp"
 #include "node/archive/prove.hpp"
 #include "node/folder/pending_operation.hpp"
-#include "node/proof/proof_words.hpp"
+#include "node/proof/describe_proof.hpp"
 #include "os/files.hpp"
 
 namespace hanse::admin {

@@ -2,7 +2,7 @@
 // Copyright the Hanse authors
 // hanse proof make, check.
 #include "management/cli/client/proof.hpp"
-#include "node/proof/proof_words.hpp"
+#include "node/proof/describe_proof.hpp"
 
 namespace hanse::cli {
 namespace {

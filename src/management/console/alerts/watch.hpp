@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Looks at the node every two seconds, whether or not a page is open: raises and ends alerts, has receivers told of
-// them, and keeps a sample of each group every ten seconds, for a day. Raised alerts are held in memory, so they are
-// seen and sent while the disk takes no writes.
+// Polls the node every two seconds on its own thread, whether or not a page is open. It raises and ends alerts,
+// notifies receivers, and samples each group every ten seconds, keeping a day of samples. Raised alerts are held in
+// memory, so they are shown and sent even when the disk is unwritable.
 #pragma once
 
 #include "management/console/alerts/alert_sender.hpp"
 #include "management/console/database.hpp"
 #include "management/console/alerts/notify.hpp"
-#include "management/console/surroundings.hpp"
+#include "management/console/node_context.hpp"
 #include "management/console/workers.hpp"
 
 namespace hanse::console {
@@ -16,20 +16,20 @@ namespace hanse::console {
 inline constexpr std::int64_t kSampleSeconds = 10, kSamplesKeptSeconds = 86'400;
 
 struct Pace {
-  double rate = 0;                   // transactions a second
-  std::optional<double> latency_ms;  // from a proposal to its block, when there last were some
+  double rate = 0;                   // tx/s
+  std::optional<double> latency_ms;  // The latest measured time from proposal to block.
 };
 
 class Watch {
  public:
-  // `standing`: findings that hold for the life of the process. `stop` is requested before the watch goes.
+  // `standing` lists findings that last as long as the process. Request `stop` before destroying the Watch.
   Watch(const NodeContext& node, Database& database, std::vector<Finding> standing, std::function<void()> on_poll,
         std::stop_token stop);
 
-  // Any thread.
+  // These functions are thread-safe.
   std::vector<Alert> raised() const;
   Pace pace(const std::string& group) const;
-  bool knows(std::string_view selector) const;  // whether a rule finds a series by it
+  bool knows(std::string_view selector) const;  // Returns true if the selector matches a series.
 
  private:
   struct Moment {
@@ -52,11 +52,11 @@ class Watch {
   const std::function<void()> on_poll_;
   const std::stop_token stop_;
 
-  // Of the thread.
+  // Used only by the polling thread.
   Moment last_poll_, last_sample_;
-  std::map<std::string, std::deque<BlockNumber>> numbers_;  // of each group at the last looks
+  std::map<std::string, std::deque<BlockNumber>> numbers_;  // Each group's block number at recent polls.
 
-  mutable std::mutex mutex_;  // of the next two
+  mutable std::mutex mutex_;  // Guards the next two members.
   Alerts alerts_;
   std::map<std::string, Pace> paces_;
 

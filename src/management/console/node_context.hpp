@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a console is given of its node. All of it outlives the console, and may be used from any thread.
+// The parts of a node that the console uses. All of them outlive the console and are thread-safe.
 #pragma once
 
 #include "access/rpc/server.hpp"
@@ -22,14 +22,14 @@ struct Ledger {
 struct Method;
 
 struct NodeContext {
-  node::NodeConfig config;  // as the node started
+  node::NodeConfig config;  // The configuration at startup.
   std::function<std::vector<Ledger>()> ledgers;
   rpc::Neighbours neighbours;
   amop::Broker& amop;
   Registry& metrics;
   Log log;
-  std::span<const Method> more_methods;             // of another part of the node, for pages of its own
-  port::Caller<port::HealthPort> more_health = {};  // of that part; null: there is none
+  std::span<const Method> more_methods;             // Methods that another component adds for its own pages.
+  port::Caller<port::HealthPort> more_health = {};  // That component's health. May be null.
 };
 
 inline TimeMs wall_ms() {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-#include "node/proof/proof_words.hpp"
+#include "node/proof/describe_proof.hpp"
 
 #include <fmt/chrono.h>
 
