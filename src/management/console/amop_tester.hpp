@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The console as a client of AMOP: one for all its users. It listens to a topic for as long as somebody asks for what
-// has come. Any thread.
+// The console's AMOP client, shared by all users. It stays subscribed to a topic while a user polls it. Thread-safe.
 #pragma once
 
 #include <deque>
@@ -16,11 +15,11 @@ class AmopTester {
  public:
   explicit AmopTester(amop::Broker& broker) : broker_(broker) {}
 
-  // The last messages of the topic. Errors: rate_limited (too many topics).
+  // Subscribes if necessary, and returns the topic's latest messages. Errors: rate_limited (too many topics).
   Result<Json> listen(const std::string& topic);
-  // Waits for the answer, unless it goes to all. Errors: unreachable, with AMOP's text.
+  // Publishes the message and, unless it is a broadcast, waits for the reply. Errors: unreachable, with AMOP's text.
   Result<Json> publish(amop::Message message, bool to_all);
-  void forget_old_topics();  // from time to time
+  void forget_old_topics();  // Call it periodically.
 
  private:
   struct Topic {
@@ -39,7 +38,7 @@ class AmopTester {
 
   amop::Broker& broker_;
   const std::shared_ptr<Inbox> inbox_ = std::make_shared<Inbox>();
-  std::mutex mutex_;  // of the next one, and for changing the topics
+  std::mutex mutex_;  // Guards client_, and serialises changes to the set of topics.
   std::shared_ptr<amop::Broker::Client> client_;
 };
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// From a request below /api/v1/ to its answer: who asks, whether the role suffices, the arguments, the handler, the
-// audit trail. An error is {"error": {"code", "text"}}, as the commands write it.
+// Handles a request under /api/v1/: authenticates the user, checks the role and arguments, runs the handler and writes
+// the audit trail. Errors have the same format as the CLI's: {"error": {"code", "text"}}.
 #pragma once
 
 #include "management/console/methods.hpp"
@@ -10,7 +10,7 @@ namespace hanse::console {
 
 inline constexpr std::string_view kApiPath = "/api/v1/";
 
-// `owner_token` makes an administrator; empty: none does.
+// A request that presents `owner_token` has the admin role. An empty `owner_token` disables this.
 net::HttpResponse answer_api(const Services& services, const std::string& owner_token, const net::HttpRequest& request);
 
 }  // namespace hanse::console

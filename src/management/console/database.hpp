@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What people write in the console, and what it remembers of the node: one file of SQLite (docs/STORAGE.md, "The
-// console's database"). Any thread. In an encrypted node SQLite has it in memory, and each change writes all of it
-// to <path>.enc; samples alone wait for some minutes.
+// The console's SQLite file, with user data and the node's history (docs/STORAGE.md, "The console's database").
+// Thread-safe. On an encrypted node the database is held in memory, and each change rewrites <path>.enc in full; only
+// samples may wait a few minutes to be saved.
 #pragma once
 
 #include <chrono>
@@ -17,11 +17,11 @@ namespace hanse::console {
 
 class Database {
  public:
-  // An empty path: in memory. Errors: io, newer_data; of an encrypted one also corrupt and those of its keys.
+  // An empty path opens an in-memory database. Errors: io, newer_data; if encrypted, also corrupt and key errors.
   static Result<std::unique_ptr<Database>> open(const std::string& path);
   ~Database();
 
-  // One statement, whose ?1, ?2, … stand for `values`. Answers a list of objects, one for each row. Errors: io.
+  // Runs one statement with `values` bound to ?1, ?2, … Returns an array with one object per row. Errors: io.
   Result<Json> run(std::string_view statement, std::initializer_list<Json> values = {});
 
  private:

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// JSON as the console reads and writes it.
+// JSON parsing and formatting for the console.
 #pragma once
 
 #include <nlohmann/json.hpp>
@@ -11,11 +11,11 @@ namespace hanse::console {
 
 using Json = nlohmann::json;
 
-// Errors: bad_encoding, also for nesting that would exhaust the stack when it is written again.
+// Fails with bad_encoding if the text is invalid, or nested so deeply that serialising it would overflow the stack.
 Result<Json> parse_json(std::string_view text);
-std::string json_text(const Json& value);  // bytes that are no UTF-8 become U+FFFD
+std::string json_text(const Json& value);  // Replaces invalid UTF-8 with U+FFFD.
 
-// The library throws where a value has another shape than its reader expects, as a row of a damaged database may.
+// Calls `read` and converts JSON exceptions, which a row of a damaged database can cause, to Code::corrupt.
 template <class Read>
 auto guarded(const Read& read) -> decltype(read()) {
   try {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The last lines of a log that meet a filter, read backwards through its rotated files.
+// Finds the latest log lines that match a filter, reading backwards through the rotated files.
 #pragma once
 
 #include <string>
@@ -11,12 +11,12 @@
 namespace hanse::console {
 
 struct LogFilter {
-  LogLevel level = LogLevel::trace;  // at least
-  std::string text;                  // in any case
+  LogLevel level = LogLevel::trace;  // The minimum level.
+  std::string text;                  // A case-insensitive substring.
   std::size_t count = 200;
 };
 
-// The newest first, from the last 64 MiB. Errors: io.
+// Returns the matching lines of the last 64 MiB, newest first. Errors: io.
 Result<std::vector<std::string>> log_tail(const std::string& file, const LogFilter& filter);
 
 }  // namespace hanse::console

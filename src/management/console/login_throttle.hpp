@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Slows down who guesses passwords. A try counts as wrong from its beginning, so that many at once gain nothing. An
-// address has 5 free tries, and then waits twice as long each time, up to 15 minutes. A name has 20, whoever tries it,
-// and waits at most a minute: more would let a stranger lock its owner out for long. Time is handed in.
+// Slows down password guessing. An attempt counts as failed from its start, so parallel attempts gain nothing. An
+// address gets 5 free attempts, after which the delay doubles up to 15 minutes. A user name gets 20 across all
+// addresses, with a delay of at most a minute, so that an attacker cannot lock its owner out for long. The caller
+// supplies the time and the locking.
 #pragma once
 
 #include <map>
@@ -14,7 +15,7 @@ namespace hanse::console {
 
 class LoginThrottle {
  public:
-  // 0: it may go ahead. Else how long to wait.
+  // Counts an attempt and returns 0 if it is allowed. Otherwise returns how long to wait.
   TimeMs begin(const std::string& name, const std::string& address, TimeMs now_ms) {
     if (tries_.size() >= kKeptMax)
       std::erase_if(tries_, [&](const auto& one) { return one.second.next_ms + kAddress.wait_ms_max < now_ms; });
@@ -26,7 +27,7 @@ class LoginThrottle {
     return 0;
   }
 
-  // The address gets this one try back and no more: who has an account must not guess others' in between.
+  // Records a successful login. The address regains only this attempt, so that logging in cannot reset its count.
   void succeed(const std::string& name, const std::string& address) {
     tries_.erase("name " + name);
     Tries& tries = tries_["address " + address];

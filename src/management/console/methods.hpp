@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The methods of /api/v1. A row says all that dispatch, the checks before its handler, the audit trail and OpenAPI need
-// to know. Handlers run on the console's workers, and may wait.
+// The methods of /api/v1. One Method entry drives dispatch, validation, the audit trail and OpenAPI. Handlers run on
+// the console's worker threads and may block.
 #pragma once
 
 #include "access/port/ask.hpp"
@@ -16,13 +16,13 @@
 
 namespace hanse::console {
 
-// What handlers keep between requests.
+// The state that handlers keep between requests.
 struct HandlerState {
   const TimeMs started_ms = wall_ms();
-  std::mutex mutex;                          // of what follows
-  Registry unseen_metrics;                   // of the façades: the console's questions are no client's
+  std::mutex mutex;                          // Guards the members below.
+  Registry unseen_metrics;                   // Keeps the console's RPC calls out of the client metrics.
   std::map<std::string, rpc::JsonRpc> web3;  // by group
-  // The last trace, which is asked for page by page. Second owner: a request that reads it.
+  // Caches the last trace for pagination. Requests that are reading it share ownership.
   std::string traced;
   std::shared_ptr<const std::vector<rpc::TracedCall>> calls;
   std::chrono::steady_clock::time_point traced_at;
@@ -41,7 +41,7 @@ struct Services {
 struct Call : Services {
   const Visitor& visitor;
   const Arguments& arguments;
-  Ledger ledger;  // of a method that has the argument `group`
+  Ledger ledger;  // Set if the method has a `group` argument.
 
   template <class Request>
   Result<typename Request::Reply> ask(Request request) const {
@@ -51,8 +51,8 @@ struct Call : Services {
 
 enum class Effect : std::uint8_t {
   reads,    // by GET or POST
-  relays,   // likewise; its handler answers finished JSON, as a text
-  acts,     // by POST, again and again while a page is open
+  relays,   // by GET or POST; the handler returns serialised JSON as a string
+  acts,     // by POST, and not audited, because an open page repeats it
   changes,  // by POST, and written to the audit trail
 };
 
@@ -65,10 +65,10 @@ struct Method {
   std::vector<Field> fields;
   std::function<Handler> handle;
   std::string_view doc;
-  std::string_view answer = "{}";  // its shape, as answer_schema.hpp writes one
+  std::string_view answer = "{}";  // The response's shape, in the notation of answer_schema.hpp.
 };
 
-std::vector<const Method*> methods_of(const NodeContext& node);  // the console's own, and those of other parts
+std::vector<const Method*> methods_of(const NodeContext& node);  // Includes NodeContext::more_methods.
 
 // chain_methods.cpp
 Handler status, quorum, blocks, block, account, search, rebuild_index, web3, send;
@@ -85,18 +85,19 @@ Handler samples, alerts, rules, save_rule, remove_rule, receivers, save_receiver
 Handler open_api;
 
 constexpr std::int64_t kPageCountDefault = 25, kPageCountMax = 1'000;
-std::int64_t page_count(const Call& call);                                // of the argument `count`
-Result<Json> page_of_rows(const Call& call, std::string_view selection);  // by falling id
+std::int64_t page_count(const Call& call);                                // Returns the page size, from `count`.
+Result<Json> page_of_rows(const Call& call, std::string_view selection);  // Sorts by descending ID.
 Result<Json> remove_named(const Call& call, std::string_view table);
 template <class Value>
 Result<Json> done_unless(const Result<Value>& failed) {
   return failed ? Result<Json>(Json::object()) : pass(failed);
 }
 
-std::map<std::string, site::ServiceConfig> services_in(const node::NodeConfig& config);  // of its folder, by name
+// Returns the services in the node's directory, by name.
+std::map<std::string, site::ServiceConfig> services_in(const node::NodeConfig& config);
 
-bool is_relayed(std::string_view web3_method);  // those that only read
-// The whole answer of the group's web3 façade.
+bool is_relayed(std::string_view web3_method);  // Returns true for the read-only methods that the console relays.
+// Calls the group's Web3 API and returns the complete JSON-RPC response.
 std::string call_web3(const Call& call, const std::string& method, const Json& params);
 
 }  // namespace hanse::console

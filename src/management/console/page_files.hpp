@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The files of the page. They are in the program, compressed (web/build says how they are packed). The Solidity
-// compiler has another licence and is a file of its own beside the program.
+// Serves the page's files, which are embedded in the binary in compressed form (see web/build). The Solidity compiler
+// has a different licence, so it is installed as a separate file.
 #pragma once
 
 #include <optional>
@@ -13,7 +13,7 @@ namespace hanse::console {
 
 inline constexpr std::string_view kCompilerPath = "/solc/";
 
-// What a browser may load and call: this node, and the signing services that are named.
+// Returns the headers that restrict a browser to this node and the given signing services.
 std::vector<net::HttpField> security_fields(const std::vector<std::string>& signers);
 
 net::HttpResponse page_file(const net::HttpRequest& request, std::string_view path);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Those who log in. Of a password its scrypt is kept, of a token its SHA-256; sessions outlast a restart of the node.
-// Any thread.
+// Console users and their sessions. Passwords are stored as scrypt hashes and tokens as SHA-256 hashes. Sessions
+// survive a node restart. Thread-safe.
 #pragma once
 
 #include "management/console/database.hpp"
@@ -16,11 +16,11 @@ class Users {
 
   // Without a password only the role changes. A new password ends the user's sessions. Errors: bad_request.
   Result<void> save(const std::string& name, Role role, const std::string& password);
-  // Answers a token. Errors: refused (the same for an unknown name and a wrong password), rate_limited.
+  // Returns a session token. Errors: refused (identical for an unknown name and a wrong password), rate_limited.
   Result<std::string> log_in(const std::string& name, const std::string& password, const std::string& address,
                              TimeMs now_ms, TimeMs until_ms);
   Result<void> log_out(const std::string& token);
-  // Name and role; none where the token is unknown or over.
+  // Returns the session's user name and role. The role is `none` if the token is unknown or expired.
   Result<Visitor> visitor_with(const std::string& token, TimeMs now_ms);
 
  private:

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Threads for work that waits: for the node, the database, or another program.
+// A thread pool for work that blocks on the node, the database or another process.
 #pragma once
 
 #include <condition_variable>
@@ -18,7 +18,7 @@ class Workers {
   explicit Workers(std::size_t count);
   ~Workers();  // waits for the jobs that run, and drops the others
 
-  // False: too many jobs or bytes wait, and `job` is left as it is.
+  // Queues the job. Returns false and leaves `job` untouched if too many jobs or bytes are queued.
   [[nodiscard]] bool post(Job& job, std::size_t bytes = 0);
 
  private:

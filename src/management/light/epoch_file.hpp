@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The ends of epochs on disk, one record after the other (Epochs::record_of). They are checked again when they are
-// read, so the file is believed no more than a node is, and it is never synced: what a crash loses is fetched again.
+// Caches epoch ends on disk as consecutive records (Epochs::record_of). The file is untrusted: records are verified
+// again on loading. It is never synced, because records lost in a crash can be fetched again.
 #pragma once
 
 #include "base/log.hpp"
@@ -11,7 +11,7 @@ namespace hanse::light {
 
 class EpochFile {
  public:
-  // Makes `epochs` follow what the file holds, and cuts off the rest. Errors: io, in_use, too_large.
+  // Replays the valid records into `epochs` and truncates the file after them. Errors: io, in_use, too_large.
   static Result<std::unique_ptr<EpochFile>> open(const std::string& path, Epochs& epochs, const Log& log);
   ~EpochFile();
   EpochFile(const EpochFile&) = delete;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The epochs of a group as far as their ends were certified, from the genesis on. The members of each are kept, because
-// clients ask about earlier blocks. A block is checked against the one epoch that its number lies in, so former sealers
-// cannot sign past an end that is known.
+// Tracks a group's certified epochs from the genesis onwards. It keeps each epoch's members, because clients query old
+// blocks. A block is verified only against the epoch that contains its number, so former sealers cannot sign past a
+// known epoch end. Not thread-safe.
 #pragma once
 
 #include <memory>
@@ -12,11 +12,11 @@
 namespace hanse::light {
 
 struct Block : proof::ProvenHeader {
-  GroupConfig config;  // under which it was decided
+  GroupConfig config;  // The configuration under which the block was decided.
 };
 using BlockPtr = std::shared_ptr<const Block>;  // second owner: the cache of headers
 
-// What the header says of itself, unchecked; 0 where it is too short to say.
+// Returns the header's block number without verification, or 0 if the header is too short.
 BlockNumber claimed_number(const proof::SignedHeader& signed_header);
 
 class Epochs {
@@ -26,11 +26,11 @@ class Epochs {
   Epoch present() const { return members_.back().config().epoch; }
   const BlockPtr& last_end() const { return last_end_; }  // null in the first epoch
 
-  // False: that end was known. Nothing changes on an error.
+  // Verifies and appends an epoch end. Returns false if it was already known. An error changes nothing.
   Result<bool> follow(const proof::EpochEnd& end);
   Result<BlockPtr> check(const proof::SignedHeader& signed_header) const;
 
-  // Follows records up to the first that is cut off or does not hold, and answers the size of those before it.
+  // Applies records up to the first truncated or invalid one, and returns the number of bytes accepted.
   std::size_t replay(BytesView records);
   static Bytes record_of(const proof::EpochEnd& end);  // size(4) ‖ tars
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The light client: a JSON-RPC server that knows a group's genesis, asks nodes, and believes none of them. One thread
-// serves the sockets, and a few answer requests, each waiting for the upstreams that it asks.
+// A JSON-RPC server that trusts only a group's genesis and verifies the responses of upstream nodes. One thread serves
+// the sockets. A few worker threads handle requests, and block on the upstreams.
 #pragma once
 
 #include <memory>
@@ -14,17 +14,17 @@ namespace hanse::light {
 
 struct LightConfig {
   Genesis genesis;
-  std::vector<std::string> upstreams;  // URLs, in the order in which they are asked
-  bool is_native = false;              // they are native ports, not Web3 ports
+  std::vector<std::string> upstreams;  // URLs, in order of preference.
+  bool is_native = false;              // True for native RPC ports, false for Web3 ports.
   std::string host = "127.0.0.1";
-  std::uint16_t port = 0;  // 0: any that is free
-  std::string folder;      // where epochs are remembered; empty: nowhere
+  std::uint16_t port = 0;  // 0 selects a free port.
+  std::string folder;      // The directory of the epoch cache. Empty disables the cache.
   net::OriginPolicy allowed = {};
 };
 
 class LightClient {
  public:
-  // It asks nobody before a client does. Errors: bad_config, io, in_use.
+  // Starts listening. No upstream is contacted before the first client request. Errors: bad_config, io, in_use.
   static Result<std::unique_ptr<LightClient>> start(const LightConfig& config, const Log& log);
   ~LightClient();
 

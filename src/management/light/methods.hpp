@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a light client answers: docs/LIGHT.md has the list. Handlers wait for upstreams, on the thread of their request.
+// The light client's RPC methods, listed in docs/LIGHT.md. Handlers block on upstreams, on their request's thread.
 #pragma once
 
 #include "access/rpc/params.hpp"
@@ -10,7 +10,7 @@ namespace hanse::light {
 
 struct Context {
   ProvenChain& chain;
-  const std::atomic<bool>& is_late;  // the request's time is over
+  const std::atomic<bool>& is_late;  // Becomes true when the request times out.
 };
 
 struct Method {
@@ -21,11 +21,11 @@ struct Method {
 std::span<const Method> web3_methods();
 std::span<const Method> native_methods();
 
-// Sends to all upstreams, since one may take a transaction and drop it. It fails with a node's own refusal where there
-// is one, because clients go by its code and words.
+// Sends the request to all upstreams, since one may accept a transaction and then drop it. On failure it returns a
+// node's own error if there is one, because clients depend on its code and message.
 rpc::Outcome forward_to_all(const Context& context, const Request& request);
 
-// Our own errors, in the codes of the Web3 port.
+// Converts a local error to the Web3 API's error codes.
 std::unexpected<rpc::RpcError> refusal_of(const Error& error);
 
 }  // namespace hanse::light

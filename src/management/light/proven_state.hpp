@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The state after one block, of which each read is a proof. It lives for one request, on that request's thread, and
-// remembers what it has read. That is why it may leave out the thread safety of a StateReader: a call has one thread.
+// Reads the state after one block, verifying a proof for each read and caching the result. It serves one request on
+// that request's thread, so unlike other StateReaders it is not thread-safe.
 #pragma once
 
 #include "management/light/proven_chain.hpp"
@@ -10,10 +10,10 @@ namespace hanse::light {
 
 class ProvenState final : public state::StateReader {
  public:
-  static constexpr std::size_t kReadsMax = 1'024;  // beyond: too_large
+  static constexpr std::size_t kReadsMax = 1'024;  // Further reads fail with too_large.
   static constexpr std::size_t kBytesMax = 64u << 20;
 
-  // `chain` and `is_late` outlive it. Once `is_late` is true, reads end in a timeout.
+  // `chain` and `is_late` must outlive the reader. Once `is_late` is true, reads fail with timeout.
   ProvenState(ProvenChain& chain, BlockPtr block, const std::atomic<bool>& is_late)
       : chain_(chain), block_(std::move(block)), is_late_(is_late) {}
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What upstreams answer beside proofs, as values that nobody has checked yet. Errors: bad_encoding, too_large.
+// Parses upstream responses other than proofs. The values are not yet verified. Errors: bad_encoding, too_large.
 #pragma once
 
 #include "access/rpc/answer.hpp"
@@ -8,7 +8,7 @@
 
 namespace hanse::light {
 
-// The JSON text of the result, or the node's error with a message that is cut short and without its data.
+// Returns the result's JSON text, or the node's error with its message truncated and its data removed.
 Result<rpc::Outcome> read_outcome(std::string_view body);
 
 // Converts a node's error and sets its cause. The code is not_found if the node knows no such transaction or block, and
@@ -20,7 +20,7 @@ Result<std::vector<Hash>> read_transaction_hashes(std::string_view block);
 
 struct ClaimedReceipts {
   std::vector<Hash> transactions;
-  std::vector<Receipt> receipts;  // with what a leaf holds: status, cumulative gas and logs
+  std::vector<Receipt> receipts;  // Only the fields of a trie leaf: status, cumulative gas and logs.
 };
 Result<ClaimedReceipts> read_receipts(std::string_view result);  // of eth_getBlockReceipts
 

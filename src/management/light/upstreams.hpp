@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The nodes that a light client asks, and whom it asks next when one fails. Nothing here knows what is true: the caller
-// judges each answer, and an upstream whose answer it rejects is logged and goes to the end of the line for a while.
-// Threads: any but those of the pool; the calls wait for their answers.
+// The nodes that a light client queries, with failover between them. The caller verifies each response. An upstream
+// whose response is rejected is logged and temporarily tried last. Calls block, and may be made from any thread outside
+// the I/O pool.
 #pragma once
 
 #include <mutex>
@@ -18,7 +18,7 @@ namespace hanse::light {
 struct Request {
   std::string_view method;
   std::string params;    // a JSON array
-  bool is_held = false;  // the node may answer only after a block: such requests have connections of their own
+  bool is_held = false;  // The node may wait for a block before responding, so separate connections are used.
 };
 
 class Upstream {
@@ -26,13 +26,14 @@ class Upstream {
   Upstream(net::IoPool& io, std::string name, const net::HttpUrl& url, Log log);  // `io` outlives it
   ~Upstream() { is_ending_ = true; }
 
-  // The JSON text of the result. Errors: timeout, unreachable, bad_encoding, and those of error_of.
+  // Returns the result's JSON text. Errors: timeout, unreachable, bad_encoding, and those of error_of().
   Result<std::string> ask(const Request& request);
-  // Asks `count` requests, several at a time, and gives the results to `take` in order, up to the first error.
+  // Sends `count` requests, several at a time, and passes the results to `take` in order. Stops at the first error.
   Result<void> query_many(std::size_t count, const std::function<Request(std::size_t)>& request,
                         const std::function<Result<void>(const std::string&)>& take);
 
-  // Logs what went wrong. A refusal may be the client's fault; anything else also costs the upstream its turn.
+  // Logs the error and demotes the upstream. `refused` may be the client's fault and is only logged; not_found is
+  // ignored.
   void report(const Error& error);
   const std::string& name() const { return name_; }
 
@@ -44,12 +45,12 @@ class Upstream {
 
   const std::string name_, target_;
   const Log log_;
-  std::atomic<bool> is_silent_ = false;  // the last request that ended got no answer
-  std::atomic<bool> is_ending_ = false;  // the requests that this cuts off are not its fault
+  std::atomic<bool> is_silent_ = false;  // The last completed request got no response.
+  std::atomic<bool> is_ending_ = false;  // Requests cancelled by destruction are not the upstream's fault.
   mutable std::mutex mutex_;
   Clock::time_point demoted_until_, quiet_until_;
   std::string reported_;
-  net::HttpClient http_, held_http_;  // last: their ends call back into the members above
+  net::HttpClient http_, held_http_;  // Declared last, because their destructors call back into the members above.
 };
 
 class Upstreams {
@@ -57,8 +58,8 @@ class Upstreams {
   // Errors: bad_config.
   static Result<Upstreams> of(net::IoPool& io, std::span<const std::string> urls, const Log& log);
 
-  // The value of the first attempt that succeeds. Errors: not_found, where one said so; else unreachable, with the
-  // reason of each.
+  // Tries the upstreams in order and returns the first success. Errors: not_found if any upstream reported that;
+  // otherwise unreachable, with each upstream's reason.
   template <class T>
   Result<T> first(const std::function<Result<T>(Upstream&)>& attempt) const {
     std::vector<Error> errors;
@@ -70,8 +71,8 @@ class Upstreams {
     return std::unexpected(summary_of(errors));
   }
 
-  // Asks all at once and gives each answer to `take`. After the first that it accepts the others have a second more,
-  // but for those that were silent the last time. Errors: as `first`, when it accepts none.
+  // Queries all upstreams concurrently and passes each response to `take`. Once `take` accepts one, the others get one
+  // more second, unless they were unresponsive last time. Fails like first() if no response is accepted.
   Result<void> query_all(const Request& request,
                        const std::function<Result<void>(Upstream&, const rpc::Outcome&)>& take) const;
 

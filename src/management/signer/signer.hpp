@@ -4,9 +4,8 @@
 //   eth_accounts              the caller's accounts
 //   eth_signTransaction       [transaction], with nonce, gas and chainId: the signed bytes
 //   hanse_signTransaction     [transaction, chain, group, block limit, abi]: those of a FISCO BCOS transaction
-// GET /healthz, without a token, answers 503 while the device of a key is in trouble.
-// Each signature, and each transaction that a caller's rights refuse, is a line of JSON in signed.log, on the disk
-// before the caller hears of it.
+// GET /healthz needs no token, and returns 503 while a key's device is failing. Each signature, and each transaction
+// rejected for lack of permission, is durably logged as a JSON line in signed.log before the response is sent.
 #pragma once
 
 #include <functional>
@@ -17,12 +16,11 @@
 
 namespace hanse::signer {
 
-// Signs transactions of either kind for one account. The service does not see where the secret is: in memory, or in a
-// device.
+// Signs transactions of either kind for one account. It hides whether the private key is in memory or in a device.
 struct Key {
   Suite suite = Suite::standard;
   std::function<Result<Bytes>(const Transaction& tx)> sign;
-  std::shared_ptr<DeviceKey> device;  // set: `sign`, its second owner, waits for it
+  std::shared_ptr<DeviceKey> device;  // If set, `sign` shares ownership and blocks on the device.
 };
 Key key_of(const KeyPair& key);
 
@@ -32,7 +30,7 @@ class Signer {
   static Result<std::unique_ptr<Signer>> start(SignerConfig config, std::map<Address, Key> keys);
   ~Signer();
 
-  Result<void> set_callers(std::vector<Caller> callers);  // any thread
+  Result<void> set_callers(std::vector<Caller> callers);  // Thread-safe.
   std::uint16_t port() const;
 
  private:

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// signer.ini: where the service listens, and what each caller may have signed. Of a caller's token only the SHA-256 is
-// kept.
+// Parses signer.ini: the listen address and each caller's permissions. Only the SHA-256 of a token is stored.
 #pragma once
 
 #include <string>
@@ -14,11 +13,11 @@ namespace hanse::signer {
 struct Caller {
   std::string name;
   Hash token_hash;
-  std::vector<Address> accounts;   // whose keys sign for it
-  std::vector<Address> receivers;  // of its transactions; empty: anybody, and it may deploy
-  U256 value_max;                  // of one transaction with its fee, in wei
-  // It has no limit of receivers or value, and may have transactions of FISCO BCOS signed. Their hash joins the fields
-  // without their lengths, so who chooses the input can have the same signature read with another receiver and value.
+  std::vector<Address> accounts;   // The accounts that the caller may sign with.
+  std::vector<Address> receivers;  // The allowed recipients. Empty allows all, and deployment.
+  U256 value_max;                  // The limit on one transaction's value plus fee, in wei.
+  // Removes the recipient and value limits, and allows FISCO BCOS transactions. Their hash concatenates fields without
+  // lengths, so a caller who chooses the input can make one signature valid for another recipient and value.
   bool is_unlimited = false;
 };
 
@@ -26,7 +25,7 @@ struct SignerConfig {
   std::string folder;
   std::string listen_host = "127.0.0.1";
   std::uint16_t port = 8700;
-  std::string cert_file, key_file;  // without them no other machine is let in
+  std::string cert_file, key_file;  // Without TLS, only local clients are accepted.
   std::vector<Caller> callers;
 };
 
@@ -34,8 +33,9 @@ std::string config_file_of(const std::string& folder);
 Result<SignerConfig> parse_signer_config(std::string_view text,
                                          const std::string& folder);  // bad_config names the line
 Result<SignerConfig> load_signer_config(const std::string& folder);
-std::string section_of(const Caller& caller);  // which parse_signer_config reads back
+std::string section_of(const Caller& caller);  // Formats the caller's section of signer.ini.
 
-Result<void> check_rights(const Caller& caller, const Transaction& tx);  // refused, with the right that is missing
+// Fails with `refused`, naming the missing permission, if the caller may not have `tx` signed.
+Result<void> check_rights(const Caller& caller, const Transaction& tx);
 
 }  // namespace hanse::signer

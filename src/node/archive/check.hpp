@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Whether the records of a file are blocks of a group, knowing nothing but its genesis. Errors: wrong_genesis, corrupt.
+// Verifies that an archive file's records are blocks of a group, trusting only the group's genesis. Errors:
+// wrong_genesis, corrupt.
 #pragma once
 
 #include "node/archive/format.hpp"
@@ -8,7 +9,7 @@
 
 namespace hanse::node::archive {
 
-// What is trusted.
+// The root of trust, derived from the genesis.
 struct Origin {
   explicit Origin(const Genesis& genesis);
   std::string text;    // canonical
@@ -20,17 +21,17 @@ Result<void> check_origin(const Origin& origin, const FileHead& head);
 
 struct CheckedBlock {
   proof::ProvenHeader proven;
-  std::vector<Transaction> transactions;  // of the payload, with their senders; none with Depth::headers
-  std::vector<std::uint32_t> run;         // places of those that ran
+  std::vector<Transaction> transactions;  // The payload, with senders. Empty with Depth::headers.
+  std::vector<std::uint32_t> run;         // The indices of the executed transactions.
   std::vector<const Transaction*> ran() const;
 };
 
-// That the proposal, transactions and receipts of `block` are those that `proven` commits to.
+// Verifies that `proven` commits to the proposal, transactions and receipts of `block`.
 Result<CheckedBlock> check_contents(const GroupConfig& config, proof::ProvenHeader proven, const Block& block);
 
 enum class Depth : std::uint8_t { headers, contents };
 
-// Takes the epoch ends and blocks of one file in their order.
+// Verifies the epoch ends and blocks of one file, which must be passed in file order.
 class BlockChecker {
  public:
   BlockChecker(const Origin& origin, Depth depth)
@@ -45,7 +46,7 @@ class BlockChecker {
   proof::Members members_;
   const Hash genesis_hash_;
   const Depth depth_;
-  std::optional<Hash> parent_;  // of the next block
+  std::optional<Hash> parent_;  // The parent hash that the next block must have.
 };
 
 }  // namespace hanse::node::archive

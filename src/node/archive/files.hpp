@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// An archive on a disk: a folder of files, each named after its first and last block. Errors name the file.
+// An archive on disk: a directory of files, each named after its first and last block. Errors name the file.
 #pragma once
 
 #include <functional>
@@ -11,17 +11,17 @@ namespace hanse::node::archive {
 
 struct ListedFile {
   std::string path;
-  BlockNumber first = 0, last = 0;  // as its name says
+  BlockNumber first = 0, last = 0;  // Parsed from the file name.
 };
 
 std::string file_name(BlockNumber first, BlockNumber last);
 
-// By rising blocks, with gaps where files are missing. Errors: io, corrupt (a name without blocks, an overlap).
+// Lists the files in block order, allowing gaps. Errors: io, corrupt (a name without a block range, or an overlap).
 Result<std::vector<ListedFile>> list_files(const std::string& folder);
-// Errors: also not_found, where there is none.
+// Behaves like list_files(), but fails with not_found if there are no files.
 Result<std::vector<ListedFile>> list_some_files(const std::string& folder);
 
-// The records up to the FileEnd, or until `visit` answers false or an error.
+// Passes each record up to the FileEnd to `visit`. Stops early if `visit` returns false or an error.
 Result<void> read_file(const std::string& path, const std::function<Result<bool>(Record&)>& visit);
 
 struct Summary {
@@ -30,12 +30,12 @@ struct Summary {
   std::uint64_t file_count = 0, transaction_count = 0, bytes = 0;
 };
 
-// Is shown each block that holds, before the rest of its file is read.
+// Receives each valid block, before the rest of its file has been verified.
 using BlockVisitor = std::function<Result<void>(const Block&, const CheckedBlock&)>;
 
 Result<Summary> check_file(const Origin& origin, const ListedFile& file, Depth depth, const BlockVisitor& visit = {});
 
-// One file of any name, or all files of a folder, which must follow one another.
+// Verifies one file of any name, or all files of a directory, which must cover consecutive blocks.
 Result<Summary> check_archive(const Origin& origin, const std::string& file_or_folder);
 
 }  // namespace hanse::node::archive

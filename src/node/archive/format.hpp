@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The records of an archive file (docs/ARCHIVE.md, "The file"). This is the form alone: order, sizes and checksums,
-// which find accidents. That the blocks are a group's is for check.hpp to say.
+// The records of an archive file (docs/ARCHIVE.md, "The file"). This layer checks order, sizes and checksums, which
+// detects accidental damage. check.hpp verifies that the blocks belong to a group.
 #pragma once
 
 #include <iosfwd>
@@ -13,7 +13,7 @@
 namespace hanse::node::archive {
 
 constexpr std::string_view kMagic = "hanse-archive-1\n";
-constexpr std::size_t kRecordBytesMax = 1u << 30;  // of a body, and of the lists that are decoded from it
+constexpr std::size_t kRecordBytesMax = 1u << 30;  // Limits a record's body and the lists decoded from it.
 
 struct FileHead {
   std::string genesis;  // canonical
@@ -25,7 +25,7 @@ struct Block {
   proof::SignedHeader signed_header;
   Proposal proposal;
   std::vector<EncodedTransaction> transactions;  // of the payload, in order
-  std::vector<Receipt> receipts;                 // of those that ran
+  std::vector<Receipt> receipts;                 // One per executed transaction.
   Bytes next_config;                             // tars of GroupConfig; empty unless the block ends an epoch
   BlockNumber number() const { return proposal.head.number; }
   static void fields(auto& self, auto&& field) {
@@ -39,26 +39,26 @@ struct FileEnd {
   static void fields(auto& self, auto&& field) { field(1, self.last); }
 };
 
-// In the order in which they stand in a file. A record's kind is its index here.
+// The alternatives are in file order. A record's kind is its index in this variant.
 using Record = std::variant<FileHead, proof::EpochEnd, Block, FileEnd>;
 
 class RecordEncoder {
  public:
-  // The next bytes of the file; those of the first record begin with kMagic. Errors: too_large.
+  // Returns the next bytes of the file, starting with kMagic for the first record. Errors: too_large.
   Result<Bytes> encode(const Record& record);
 
  private:
   std::optional<Hash> checksum_;  // of the last record
 };
 
-// Holds one record at a time, and takes memory for it only if the input has that many bytes.
+// Reads one record at a time, and allocates memory for it only if the input has that many bytes.
 class RecordReader {
  public:
-  // `input` outlives it, and has `size` bytes.
+  // `input` has `size` bytes and must outlive the reader.
   RecordReader(std::istream& input, std::uint64_t size) : input_(input), size_(size) {}
 
-  // A FileHead, epoch ends, at least one block with no number left out, and a FileEnd. Not to be called after that, or
-  // after an error. Errors: corrupt, io.
+  // Returns the next record: a FileHead, epoch ends, one or more consecutive blocks, then a FileEnd. Do not call it
+  // after the FileEnd or an error. Errors: corrupt, io.
   Result<Record> next();
 
  private:

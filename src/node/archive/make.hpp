@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Moves old blocks out of a ledger. A file is written under a name that nothing reads, synced, read back and checked,
-// and then named. Only after that does first_whole rise above its blocks, and only after that are rows erased. So at
-// each moment every block is whole in the ledger or in a checked file, and a second run finishes what the first began.
+// Moves old blocks out of a ledger. Each file is written under a temporary name, synced, read back, verified and
+// renamed. Only then does first_whole advance past its blocks, and only after that are entries deleted. Every block is
+// therefore always complete in the ledger or in a verified file, and a second run finishes an interrupted one.
 #pragma once
 
 #include "node/archive/check.hpp"
@@ -11,16 +11,17 @@
 namespace hanse::node::archive {
 
 struct MakeRequest {
-  std::string folder;                    // is made where it is missing
+  std::string folder;                    // Created if it is missing.
   BlockNumber below = 0;                 // the first block that stays
   std::uint64_t file_bytes = 64u << 20;  // a file ends with the block that brings its blocks to this size
-  std::string keys_file = {};            // of an encrypted node: the folder gets a copy, and its files are encrypted
+  std::string keys_file = {};            // If set, it is copied to the archive, whose files are encrypted.
 };
 
-// How many of its last blocks a ledger must keep for a restart, and for a node that joins by snapshot.
+// Returns how many recent blocks a ledger must keep for a restart and for nodes that join by snapshot.
 BlockNumber kept_count_min(const GroupConfig& config);
 
-// Erases nothing. Errors: bad_request (blocks that must stay, a gap in the folder), wrong_genesis, in_use, corrupt, io.
+// Writes the files and advances first_whole, but deletes nothing. Errors: bad_request (the blocks must be kept, or the
+// archive has a gap), wrong_genesis, in_use, corrupt, io.
 Result<Moved> write_archive(ledger::Ledger& ledger, const Origin& origin, const MakeRequest& request,
                             const BeforeMove& before_move = {});
 

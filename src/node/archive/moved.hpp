@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What making and restoring an archive have in common: both move Tag::first_whole of a ledger that no node has open,
-// one file at a time. The views of that ledger do not learn of it, so it is opened again for whatever follows.
+// Shared by archiving and restoring. Both move Tag::first_whole, the first complete block of a stopped node's ledger,
+// one file at a time. The ledger's views do not see the change, so reopen the ledger before further use.
 #pragma once
 
 #include <functional>
@@ -11,19 +11,19 @@
 namespace hanse::node::archive {
 
 struct Moved {
-  BlockNumber first_whole = 1;                                     // of the ledger, afterwards
-  BlockNumber block_count = 0;                                     // that left it, or came back
+  BlockNumber first_whole = 1;                                     // The ledger's new value.
+  BlockNumber block_count = 0;                                     // The number of blocks archived or restored.
   std::uint64_t file_count = 0, transaction_count = 0, bytes = 0;  // of the files with those blocks
 };
 
-// Is called each time before first_whole changes; after an error it does not.
+// Is called before each change of first_whole. An error prevents the change.
 using BeforeMove = std::function<Result<void>()>;
 
 inline BlockNumber first_whole_of(const ledger::LedgerView& view) {
   return std::max<BlockNumber>(view.first_whole(), 1);
 }
 
-// Durable when it returns, together with all earlier writes.
+// Sets first_whole. This write and all earlier ones are durable on return.
 inline Result<void> write_first_whole(ledger::Ledger& ledger, BlockNumber number, const BeforeMove& before_move) {
   if (before_move)
     if (auto ready = before_move(); !ready) return ready;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Brings blocks back into a ledger, the newest file first. Rows below first_whole are answered to nobody, so they are
-// written as they are checked, and first_whole falls once a file has held to its end. A ledger that began with a
-// snapshot also gets what it never had: headers, certificates, proposals, places, hashes and log filters.
+// Restores archived blocks to a ledger, newest file first. Entries below first_whole are never served, so they are
+// written during verification; first_whole is lowered once the entire file is verified. A ledger that started from a
+// snapshot also gains the missing headers, certificates, proposals, transaction locations, hashes and log filters.
 #pragma once
 
 #include "node/archive/check.hpp"
@@ -10,8 +10,8 @@
 
 namespace hanse::node::archive {
 
-// After an error the ledger keeps the files that came back before it, and the text says so.
-// Errors: not_found (a gap), wrong_genesis, corrupt, io.
+// After an error, the files already restored stay in the ledger, and the message says so. Errors: not_found (the
+// archive has a gap), wrong_genesis, corrupt, io.
 Result<Moved> restore_archive(ledger::Ledger& ledger, const Origin& origin, const std::string& folder,
                               const BeforeMove& before_move = {});
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Archives of a group in the folder of a node, whose lock the caller holds. The console's index is removed before the
-// first whole block changes: the node builds it again from there.
+// Archives and restores a group in a node's directory. The caller must hold the node's lock. The console's index is
+// deleted before first_whole changes, and the node rebuilds it from that block.
 #pragma once
 
 #include "node/archive/moved.hpp"
@@ -11,7 +11,7 @@ namespace hanse::node::archive {
 
 struct Extent {
   std::optional<BlockNumber> below;  // the first block that stays
-  BlockNumber keep = 0;              // without `below`: how many of the last blocks do
+  BlockNumber keep = 0;              // The number of recent blocks to keep, if `below` is absent.
 };
 
 struct Outcome {

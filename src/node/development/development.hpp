@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A developer's chain behind the ports: what changes it, and what its pool knows, is done on one strand, in the order
-// in which it was asked for; what the ledger alone answers goes past it. The strand also makes the blocks that are due
-// by the clock.
+// Serves a development chain through the node's service interfaces. Changes and pool queries run on one strand in
+// request order; queries that need only the ledger bypass it. The strand also does interval mining.
 #pragma once
 
 #include "node/development/development_chain.hpp"
@@ -12,9 +11,9 @@ namespace hanse::node {
 
 class Development {
  public:
-  // `interval_ms`: between blocks by the clock; 0: there are none.
+  // `interval_ms` is the mining interval. 0 disables interval mining.
   Development(std::unique_ptr<DevelopmentChain> chain, Runtime& runtime, Log log, TimeMs interval_ms);
-  // Asked of the strand, from any other thread.
+  // Returns the state as text (state_file.hpp). It waits for the strand, so call it from another thread.
   Result<std::string> dump();
   ~Development();
 
@@ -71,10 +70,10 @@ class Development {
     if constexpr (requires { request.pending; }) return request.pending;
     return false;
   }
-  // Clients bound it: each has few requests under way.
+  // The queue is bounded by the limit on each client's requests in flight.
   void post(Job job) { jobs_.push_answer(std::move(job)); }
-  // A way back ends the host that subscribers wait at, though not the chain: `then` answers them instead. That happens
-  // before the next host has a block.
+  // Forwards a subscriber's request. Reverting the chain destroys the host on which the request waits; the subscriber
+  // then receives `then`, before the next host has a block.
   template <class Request>
   void follow(Request request, port::ReplyTo<Request> reply, Result<typename Request::Reply> then) {
     auto answer = [this, reply = std::move(reply), then = std::move(then)](auto news) mutable {
@@ -82,7 +81,7 @@ class Development {
       reply(went_back ? std::move(then) : std::move(news));
     };
     chain_->read([&](NodeService& service) { service.handle(request, std::move(answer)); });
-    post([] {});  // the strand looks when its time will be over
+    post([] {});  // Wakes the strand, so that it sees the request's deadline.
   }
   std::chrono::milliseconds turn();
   void answer_waiters();
@@ -91,16 +90,16 @@ class Development {
   std::unique_ptr<DevelopmentChain> chain_;
   Runtime& runtime_;
   const Log log_;
-  // Clients that wait for a block by the clock.
+  // A client that waits for interval mining to produce its receipt.
   struct Waiter {
     port::WaitReceipt request;
     TimeMs until_ms;
     port::ReplyTo<port::WaitReceipt> reply;
   };
 
-  std::atomic<TimeMs> interval_ms_;  // of blocks by the clock; 0: none. The strand writes it
-  TimeMs next_block_at_ms_;          // the strand's
-  std::vector<Waiter> waiters_;      // the same
+  std::atomic<TimeMs> interval_ms_;  // 0 disables interval mining. Only the strand writes it.
+  TimeMs next_block_at_ms_;          // Used only on the strand.
+  std::vector<Waiter> waiters_;      // Used only on the strand.
   StrandQueue<Job> jobs_;
 };
 

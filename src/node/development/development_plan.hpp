@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a developer wants of his own chain from its beginning.
+// The initial settings of a development chain.
 #pragma once
 
 #include <optional>
@@ -13,11 +13,11 @@
 namespace hanse::node {
 
 struct DevelopmentPlan {
-  std::vector<KeyPair> accounts;   // whose keys the node has
-  RunWatcher watcher;              // none: nobody is told
-  TimeMs block_interval_ms = 0;    // between blocks by the clock; 0: each transaction gets one at once
-  std::optional<TimeMs> clock_ms;  // what the clock says when the chain begins; none: the true time
-  SavedState state;                // that the first block has beside its genesis
+  std::vector<KeyPair> accounts;   // The accounts for which the node signs.
+  RunWatcher watcher;              // May be empty.
+  TimeMs block_interval_ms = 0;    // The mining interval. 0 mines each transaction immediately.
+  std::optional<TimeMs> clock_ms;  // The chain's initial time; by default the real time.
+  SavedState state;                // The initial state, in addition to the genesis.
 };
 
 }  // namespace hanse::node

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Contracts that tools look for at fixed addresses. A developer's chain begins with them.
+// Contracts that tools expect at fixed addresses. They are predeployed on a development chain.
 #pragma once
 
 #include <vector>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Accounts with their code and storage, in the form in which anvil saves them: JSON, plain or within gzip. Blocks,
-// transactions and earlier states, which newer versions of anvil save too, are passed over.
+// Reads and writes accounts, code and storage in anvil's state format: JSON, optionally gzipped. The blocks,
+// transactions and historical states that newer versions of anvil also save are ignored.
 #pragma once
 
 #include <string>
@@ -14,14 +14,14 @@ namespace hanse::node {
 
 struct SavedState {
   std::vector<port::AccountOverride> accounts;
-  std::uint64_t timestamp_s = 0;  // of the block that they were saved after; 0: the file does not say
+  std::uint64_t timestamp_s = 0;  // The time of the last block before saving, or 0 if unknown.
 };
 
-constexpr std::size_t kStateBytesMax = 1u << 30;  // also when it is unzipped
+constexpr std::size_t kStateBytesMax = 1u << 30;  // Also limits the decompressed size.
 
 // Errors: bad_request (names what is wrong), too_large.
 Result<SavedState> parse_state(BytesView saved);
-// The Ethereum accounts of the latest state; the tables of built-in contracts are no part of the form.
+// Returns the Ethereum accounts of the latest state. The format does not include the tables of built-in contracts.
 Result<std::string> state_text(const ledger::LedgerView& view);
 Bytes gzipped(BytesView data);
 

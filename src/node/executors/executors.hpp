@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A node's side of its executors: who is linked, how many threads of each are free, who rests and who was wrong. It
-// answers their questions about the states of their jobs. One for a process; it has no socket and no thread, and any
-// thread may call it. It outlives its endpoints and all that is given a reference to it.
+// A node's registry of executors. It tracks their links, free threads, backoff and wrong results, and serves their
+// requests for the state of their jobs. A process has one instance, which is thread-safe and owns no socket or thread.
+// It must outlive its endpoints and every object that refers to it.
 #pragma once
 
 #include <chrono>
@@ -20,35 +20,35 @@ namespace executors {
 
 using Clock = std::chrono::steady_clock;
 
-// What is worth sending, and how long the node waits. A million gas runs for about a millisecond.
+// Decides which work is offloaded and how long the node waits. A million gas takes about a millisecond.
 struct Thresholds {
-  std::uint64_t block_gas_min = 2'000'000;      // expected of a block that goes out, and besides
-  std::uint64_t transaction_gas_min = 200'000;  // so much for each transaction: four token transfers
+  std::uint64_t block_gas_min = 2'000'000;      // A block is offloaded if its expected gas exceeds this,
+  std::uint64_t transaction_gas_min = 200'000;  // plus this per transaction (four token transfers).
   std::uint64_t part_gas_min = 500'000;
-  std::uint64_t share_gas_min = 50'000'000;  // of a part, where a thread gets several in turn
-  std::size_t signers_min = 32;              // of one job
-  std::size_t large_batch = 256;             // goes out although admission is not saturated
-  std::chrono::milliseconds grace_period{50};    // beyond twice the time of the others
-  std::chrono::milliseconds rest{1'000};     // doubles with each trouble in a row, up to 64 times
-  bool backs_off = true;                     // when executors mostly wait for rows
+  std::uint64_t share_gas_min = 50'000'000;  // Per partition, if one thread gets several in sequence.
+  std::size_t signers_min = 32;              // Per job.
+  std::size_t large_batch = 256;             // Offloaded even if admission is not saturated.
+  std::chrono::milliseconds grace_period{50};    // Added to twice the time that other jobs took.
+  std::chrono::milliseconds rest{1'000};     // The backoff. Doubles per consecutive failure, up to 64 times.
+  bool backs_off = true;                     // Pause offloading if executors mostly wait for state.
 };
 
-// One link. Executors guards what is not constant.
+// The link to one executor. The mutex of Executors guards its non-const members.
 struct Link {
   struct Load {
-    std::size_t jobs = 0;  // without a reply
+    std::size_t jobs = 0;  // Jobs that await a reply.
     int failures_in_a_row = 0;
     Clock::time_point rests_until;
   };
   const std::shared_ptr<port::Channel> channel;
   const std::string name, build;
-  std::size_t threads = 0;  // 0: it is not ready, of another build, or was wrong
+  std::size_t threads = 0;  // 0 if the executor is not ready, runs another build, or returned a wrong result.
   bool is_ready = false, was_wrong = false, is_on_this_machine = false;
   ByKind<Load> loads;
-  std::map<Token, std::shared_ptr<ServedState>> states;  // of its jobs; shared with those who wait for them
+  std::map<Token, std::shared_ptr<ServedState>> states;  // Shared with the owners of the jobs.
 };
 using LinkPtr = std::shared_ptr<Link>;  // shared by Executors and by jobs, which may outlast the link
-// The threads that are reserved for one job: one, or one at each of two executors. Empty: none was free.
+// The threads reserved for one job: one, or one on each of two executors. It is empty if no thread was free.
 using Seats = std::vector<LinkPtr>;
 
 std::string this_machine();  // the kernel's boot id, which containers share; empty when it is unknown
@@ -59,19 +59,20 @@ class Executors {
  public:
   Executors(site::ExecutorSettings settings, Registry& metrics, Log log, const executors::Thresholds& thresholds = {});
 
-  // `build` is that of the executor's hello.
+  // Registers an executor. `build` is the version in its hello message.
   std::unique_ptr<site::Endpoint> join(std::shared_ptr<port::Channel> channel, std::string name,
                                        const std::string& build);
   std::vector<port::Problem> problems() const;
 
   // The rest is for this module.
   bool has_threads() const { return thread_count_.load(std::memory_order_relaxed) > 0; }  // takes no lock
-  std::size_t capacity(executors::JobKind kind) const;  // how many jobs could be given out now
+  std::size_t capacity(executors::JobKind kind) const;  // Returns how many jobs could be dispatched now.
   executors::Seats reserve(executors::JobKind kind);
   executors::Token next_token() { return ++last_token_; }
   void serve(executors::Link& link, executors::Token token, std::shared_ptr<executors::ServedState> state);
-  void release(executors::Link& link, executors::JobKind kind, executors::Token token = 0);  // a seat, and its state
-  // Counts it. After `wrong` the executor gets no more work, and after `late` or `malformed` it rests.
+  // Frees a reserved thread, and stops serving the job's state on that link.
+  void release(executors::Link& link, executors::JobKind kind, executors::Token token = 0);
+  // Counts a job's outcome. After `wrong` the executor gets no more work; after `late` or `malformed` it is paused.
   void record(executors::Link& link, executors::JobKind kind, executors::JobOutcome outcome);
   void rest(executors::Link& link, executors::JobKind kind, std::string_view why);
 
@@ -92,7 +93,7 @@ class Executors {
   const std::string machine_ = executors::this_machine();
   std::atomic<executors::Token> last_token_ = 0;
   std::atomic<std::size_t> thread_count_ = 0;
-  mutable std::mutex mutex_;  // of the links
+  mutable std::mutex mutex_;  // Guards the links.
   std::vector<executors::LinkPtr> links_;
 };
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What passes between a node and an executor (docs/WIRE.md §9). Only equal builds exchange them, so their forms may
-// change with the build.
+// The messages between a node and an executor (docs/WIRE.md §9). Only identical builds exchange them, so their format
+// may change between builds.
 #pragma once
 
 #include "access/port/wire.hpp"
@@ -10,15 +10,15 @@
 
 namespace hanse::node::executors {
 
-// Names a job. While the job lives, the node answers questions about its state to the executors that have it.
+// Identifies a job. While the job exists, the node serves its state to the executors that run it.
 using Token = std::uint64_t;
 
 inline constexpr std::size_t kThreadsMax = 1'024;      // of one executor
 inline constexpr std::size_t kRowsMax = 4'096;         // of one GetRows
-inline constexpr std::size_t kRowBytesMax = 8u << 20;  // an answer ends with the row that passes this
+inline constexpr std::size_t kRowBytesMax = 8u << 20;  // A reply ends with the row that exceeds this size.
 inline constexpr std::size_t kSignersMax = 4'096;      // of one RecoverSigners
 
-// The state after one block, decided or not. The header commits to the result, so one name never has two states.
+// Identifies the state after a block, decided or not. The header commits to the result, so the name is unambiguous.
 struct StateName {
   Hash header;
   BlockNumber number = 0;
@@ -44,11 +44,11 @@ struct JobContext {
   }
 };
 
-// The reply to every job. An error instead means that the executor has not done it.
+// The reply to every job. An error reply means that the executor did not complete the job.
 struct Done {
-  Bytes result;               // equal from every executor that works correctly
-  std::uint32_t run_us = 0;   // of the run that counted, without its waits
-  std::uint32_t wait_us = 0;  // for the node's answers, and in runs that guessed wrong
+  Bytes result;               // Identical on all correct executors.
+  std::uint32_t run_us = 0;   // The duration of the final run, excluding waits.
+  std::uint32_t wait_us = 0;  // Time spent waiting for the node and in mispredicted runs.
   static void fields(auto& self, auto&& field) { field(1, self.result), field(2, self.run_us), field(3, self.wait_us); }
 };
 
@@ -65,7 +65,7 @@ struct RunPart {  // the result is an executor::PartResult
   }
 };
 
-// What a client asks: a call, its gas, or a trace as in executor::TraceJob.
+// A client's query: a call, a gas estimate, or a trace as in executor::TraceJob.
 struct Query {
   enum class Kind : std::uint8_t { call, estimate, trace };
   Kind kind = Kind::call;
@@ -81,7 +81,7 @@ struct Query {
   }
 };
 struct QueryResult {
-  std::int32_t status = 0;  // of a call; of an estimate 0, or the Code with which the call fails
+  std::int32_t status = 0;  // A call's status. For an estimate, 0 or the Code with which the call fails.
   Bytes output;
   std::uint64_t gas = 0;
   std::string text;  // why it fails, or the JSON of a trace
@@ -105,7 +105,7 @@ struct RecoverSigners {  // the result is an address for each; zero for a transa
   static void fields(auto& self, auto&& field) { field(1, self.suite), field(2, self.transactions); }
 };
 
-struct Cancel {  // nobody waits for the job any more; its reply is still owed
+struct Cancel {  // Abandons a job. The executor must still reply to it.
   Token token = 0;
   static void fields(auto& self, auto&& field) { field(1, self.token); }
 };
@@ -119,7 +119,7 @@ struct Ready {  // an executor's first message
 };
 
 struct GetRows {
-  using Reply = trace_process::Rows;  // of the first keys: at least one
+  using Reply = trace_process::Rows;  // The values of a non-empty prefix of `keys`.
   Token token = 0;
   std::vector<Bytes> keys;
   static void fields(auto& self, auto&& field) { field(1, self.token), field(2, self.keys); }
@@ -138,9 +138,9 @@ struct BlockDiff {
   static void fields(auto& self, auto&& field) { field(1, self.header), field(2, self.diff); }
 };
 struct GetDiffs {
-  using Reply = std::vector<BlockDiff>;  // that lead to the job's state, oldest first; empty: the node knows no way
+  using Reply = std::vector<BlockDiff>;  // The diffs up to the job's state, oldest first; empty if unknown.
   Token token = 0;
-  Hash from;  // a header
+  Hash from;  // The header hash of the state to start from.
   static void fields(auto& self, auto&& field) { field(1, self.token), field(2, self.from); }
 };
 

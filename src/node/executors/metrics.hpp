@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The kinds of job, and what a node and an executor each count of them.
+// The kinds and outcomes of jobs, and the metrics that both nodes and executors keep for them.
 #pragma once
 
 #include <array>
@@ -19,7 +19,7 @@ struct ByKind {
   const T& operator[](JobKind kind) const { return all[static_cast<std::size_t>(kind)]; }
 };
 
-// An executor knows only the first three.
+// An executor reports only the first three outcomes.
 enum class JobOutcome : std::uint8_t { done, failed, cancelled, late, malformed, wrong };
 inline constexpr std::array kJobOutcomes{"done", "failed", "cancelled", "late", "malformed", "wrong"};
 

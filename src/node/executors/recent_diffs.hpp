@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What the latest executed blocks changed, for executors that bring their caches up to date. Blocks are known by their
-// header hashes, so forks and groups need no distinction. Bounded: the oldest go. Any thread.
+// The state diffs of recently executed blocks, from which executors update their caches. Blocks are keyed by header
+// hash, so forks and groups need no special handling. The oldest diffs are evicted when it is full. Thread-safe.
 #pragma once
 
 #include <deque>
@@ -15,7 +15,7 @@ class RecentDiffs {
  public:
   void add(const Hash& parent, const Hash& header, std::shared_ptr<const state::StateDiff> diff);
   void clear();
-  // Oldest first. Empty where no way is known, or where it is so long that reading rows anew is cheaper.
+  // Returns the diffs between two states, oldest first, or nothing if they are unknown or refetching is cheaper.
   std::vector<BlockDiff> between(const Hash& from, const Hash& to) const;
 
  private:

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Executes the blocks of one group with the help of executors, on its execution strand. It decides whether a block is
-// worth sending, and keeps what earlier blocks taught about that. The result is always that of serial order.
+// Executes one group's blocks with the help of executors, on the group's execution strand. It uses measurements of
+// earlier blocks to decide whether to offload a block. The result always equals that of serial execution.
 #pragma once
 
 #include "node/executors/executors.hpp"
@@ -13,7 +13,7 @@ class RemoteBlocks {
   // Once `stopping` is true, a block that waits for executors soon ends in an Error.
   RemoteBlocks(Executors& executors, const std::atomic<bool>& stopping) : executors_(executors), stopping_(stopping) {}
 
-  // As executor::execute_block. `parent` is the state after the block `context.parent_header`.
+  // Behaves like executor::execute_block. `parent` is the state after the block `context.parent_header`.
   Result<executor::ExecutedBlock> execute(const executor::BlockContext& context,
                                           std::span<const Transaction* const> transactions,
                                           const state::StateReader& parent, executor::ParallelExecution& parallel);
@@ -25,7 +25,7 @@ class RemoteBlocks {
 
   Executors& executors_;
   const std::atomic<bool>& stopping_;
-  double ns_per_gas_ = 0;  // of the slowest part of the latest round
+  double ns_per_gas_ = 0;  // Measured on the slowest partition of the latest round.
   BlockNumber again_at_ = 0;
   int blocks_that_waited_ = 0;
 };

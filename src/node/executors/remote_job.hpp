@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// One job at one executor, or at two that must agree. Its owner ends it exactly once, by saying what became of the
-// work; each executor is then counted, and blamed where it deserves that. Any thread.
+// A job that runs on one executor, or on two that must agree. Its owner must end it exactly once, which records an
+// outcome for each executor and penalises those at fault. Thread-safe.
 #pragma once
 
 #include <condition_variable>
@@ -10,7 +10,7 @@
 
 namespace hanse::node::executors {
 
-// Shared by its owner and by the replies that the links owe.
+// Shared by its owner and the pending reply callbacks.
 class RemoteJob : public std::enable_shared_from_this<RemoteJob> {
  public:
   enum class State : std::uint8_t { running, agreed, disputed, failed };
@@ -28,16 +28,16 @@ class RemoteJob : public std::enable_shared_from_this<RemoteJob> {
 
   State state() const;
   const std::atomic<bool>& is_agreed() const { return is_agreed_; }
-  const Done& answer() const { return *attempts_.front().done; }  // once it is agreed
+  const Done& answer() const { return *attempts_.front().done; }  // Requires State::agreed.
   Clock::time_point sent_at() const { return sent_at_; }
-  std::optional<Clock::duration> answered_after() const;  // the time of the latest answer so far
-  void wait_until(Clock::time_point deadline) const;      // or until it stops running
+  std::optional<Clock::duration> answered_after() const;  // Returns the latency of the latest result, if any.
+  void wait_until(Clock::time_point deadline) const;      // Returns early if the job stops running.
 
-  // The ways to end it.
+  // Each of the next four functions ends the job.
   void accept() { end(JobOutcome::done, std::nullopt); }
   void reject() { end(JobOutcome::malformed, std::nullopt); }
   void abandon() { end(JobOutcome::cancelled, std::nullopt); }
-  // The node has done the work itself, with the result `truth` if it knows the whole of it.
+  // Reports that the node did the work itself. Executors' results are compared with `truth`, its full result, if given.
   void replace(const std::optional<BytesView>& truth) { end(JobOutcome::late, truth); }
 
  private:
@@ -58,7 +58,7 @@ class RemoteJob : public std::enable_shared_from_this<RemoteJob> {
   const Token token_;
   Clock::time_point sent_at_;
   std::atomic<bool> is_agreed_ = false;
-  mutable std::mutex mutex_;  // of what follows
+  mutable std::mutex mutex_;  // Guards the members below.
   mutable std::condition_variable settled_;
   std::vector<Attempt> attempts_;
   State state_ = State::running;

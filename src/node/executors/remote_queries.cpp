@@ -13,7 +13,7 @@ using std::chrono::milliseconds;
 
 constexpr std::uint64_t kSlowGasPerMs = 30'000;
 constexpr std::uint64_t kEstimateRuns = 4;             // of the whole gas limit; most runs take a small part of it
-constexpr int kQueryGraceFactor = 20;                     // times Thresholds::patience, because queries yield to blocks
+constexpr int kQueryGraceFactor = 20;                     // times the grace period, because queries yield to blocks
 constexpr std::size_t kShortResultBytes = 256u << 10;  // a longer one would hold up the link's thread
 
 milliseconds time_for(const GroupConfig& config, const Query& query) {

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The calls, estimates and traces of one group's clients, in one queue from which both executors and the node's own
-// client threads take. No thread of the node waits for an executor, so as many queries run at once as there are threads
-// on both sides. Any thread.
+// One queue for a group's calls, gas estimates and traces, served by both executors and the node's client threads. No
+// node thread blocks on an executor, so concurrency is the sum of the threads on both sides. Thread-safe.
 #pragma once
 
 #include "node/executors/messages.hpp"
@@ -19,20 +18,20 @@ struct PreparedQuery {
   StateName state_name;
   const executor::BlockContext* context = nullptr;
   const state::StateReader* state = nullptr;
-  // Takes the result, and owns what the two pointers point to.
+  // Receives the result, and owns the objects behind `context` and `state`.
   std::move_only_function<void(Result<QueryResult>)> finish;
 };
 
 class RemoteQueries {
  public:
-  // Called once, when a thread is free for the query. None: it has answered the client by itself.
+  // Is called once, when a thread is free for the query. Returns nothing if it has already replied to the client.
   using Prepare = std::move_only_function<std::optional<PreparedQuery>()>;
   // Hands a job to the node's client threads, which may drop it. It is not called once the destructor has returned.
   using Post = std::function<void(std::move_only_function<void()>)>;
 
   RemoteQueries(Executors& executors, Post post);
   RemoteQueries(const RemoteQueries&) = delete;
-  ~RemoteQueries();  // drops the queries that executors have; those that wait still run on the client threads
+  ~RemoteQueries();  // Drops the queries that are on executors. Queued queries still run on the client threads.
 
   bool has_executors() const;
   void run(Prepare prepare);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// One round of a block's parts, at executors and here. The node sends first, then runs its own share, then waits. What
-// an executor fails to do the node does. It also starts on a part that is late, and the first result counts: expected
-// gas can be wrong, so an executor is blamed only when the node overtakes it.
+// Runs one round of a block's partitions, on executors and locally. The node dispatches jobs, runs its own share, then
+// waits. It also runs any partition that fails or is late, and uses the first result. Expected gas can be wrong, so an
+// executor is penalised as late only if the node finishes first.
 #pragma once
 
 #include "computing/executor/run_parts.hpp"
@@ -17,11 +17,11 @@ struct BlockInRounds {
   const state::StateReader& parent;
   const executor::ParallelExecution& parallel;
   const std::atomic<bool>& stopping;
-  double& ns_per_gas;                     // of the slowest part of the round before, in this block or an earlier one
-  std::uint64_t run_us = 0, wait_us = 0;  // summed over the results of executors that counted
+  double& ns_per_gas;  // Measured on the previous round's slowest partition, possibly in an earlier block.
+  std::uint64_t run_us = 0, wait_us = 0;  // Totals over the accepted results of executors.
 };
 
-// An executor::RunRound. An Error is this node's own trouble, or says that nobody waits for the block any more.
+// Implements executor::RunRound. It fails only on a local error, or if the block is no longer needed.
 Result<std::vector<executor::PartResult>> run_round(BlockInRounds& block, std::span<const executor::Part* const> parts,
                                                     executor::SharedBudget* shared);
 

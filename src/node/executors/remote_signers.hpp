@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The signers of a batch of transactions, recovered at executors while the node works on its own share.
+// Recovers the signers of a batch of transactions on executors, while the node works on its own share.
 #pragma once
 
 #include <memory>
@@ -16,18 +16,18 @@ namespace hanse::node::executors {
 
 class RemoteSigners {
  public:
-  // `executors` may be null in these two.
-  static std::size_t threads(const Executors* executors);  // that would take signers now
+  // The next two functions accept a null `executors`.
+  static std::size_t threads(const Executors* executors);  // Returns the number of threads free for recovery.
   static bool pay_off(const Executors* executors, std::size_t count, bool is_saturated);
 
-  // Sends copies of the first count() transactions: the executors' share beside the node's `own_threads`.
+  // Sends copies of the first count() transactions. The rest are left to the node's `own_threads`.
   RemoteSigners(Executors& executors, Suite suite, std::span<const EncodedTransaction* const> transactions,
                 std::size_t own_threads);
   ~RemoteSigners();
 
   std::size_t count() const { return count_; }
-  // Once: a signer for each of them. None where the node must look itself: the transaction is not valid, or executors
-  // failed or were late.
+  // Waits, and returns one entry per transaction sent. Call it once. If an entry is empty, the node must recover that
+  // signer itself: the transaction is invalid, or the executors failed or were late.
   std::vector<std::optional<Address>> wait();
 
  private:

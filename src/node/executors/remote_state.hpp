@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The state of one job as an executor reads it: from its cache, else from the node. One thread.
+// An executor's reader for one job's state. It reads from the cache, then from the node. Not thread-safe.
 //
-// A contract that reads many cold slots would spend its time waiting for them one by one. So, once waiting is more than
-// a small share of the run, the reader guesses that slots are absent, which new ones are, and afterwards fetches them
-// together. A run counts only if every guess was right; it then read nothing but the true state. Otherwise the job runs
-// again with what was fetched, and the last run does not guess. Gas bounds a run that a wrong guess leads astray.
+// Fetching many cold slots one by one is slow. Once waits exceed a small share of the run, the reader guesses that
+// slots are absent, as new slots are, and fetches them in a batch afterwards. A run is accepted only if every guess was
+// right, so that it read only true state. Otherwise the job runs again with the fetched values, and the last attempt
+// does not guess. Gas bounds a mispredicted run.
 #pragma once
 
 #include <chrono>
@@ -35,7 +35,7 @@ class RemoteState final : public state::StateReader {
 
   Result<std::optional<Bytes>> get(BytesView key) const override;
   Result<std::vector<std::optional<Bytes>>> get_all(std::span<const Bytes> keys) const override;
-  Hash block_hash(BlockNumber number) const;  // an error fails the job
+  Hash block_hash(BlockNumber number) const;  // A failed fetch fails the job.
 
  private:
   using Clock = std::chrono::steady_clock;
@@ -55,7 +55,7 @@ class RemoteState final : public state::StateReader {
   CachedState cache_;
   Guessing guessing_ = Guessing::never;
   Clock::duration expected_{};
-  mutable std::map<Bytes, Value> fetched_;  // the cache may refuse a row or drop it
+  mutable std::map<Bytes, Value> fetched_;  // Kept here because the cache may reject or evict a row.
   mutable std::set<Bytes> guessed_;         // in this run
   mutable std::map<BlockNumber, Hash> hashes_;
   mutable std::optional<Error> unread_hash_;

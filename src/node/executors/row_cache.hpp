@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// An executor's cache of one group's rows at one node. It follows one line of states, each the child of the one before,
-// and knows the latest of them by name. Any thread.
+// An executor's state cache for one group of one node. It follows a single chain of states, and finds the most recent
+// ones by header hash. Thread-safe.
 #pragma once
 
 #include <deque>
@@ -13,7 +13,7 @@ namespace hanse::node::executors {
 
 // The cache as one job sees it.
 struct CachedState {
-  std::shared_ptr<ledger::LatestRows> rows;  // null: uncached. Shared with the cache, which may begin again meanwhile
+  std::shared_ptr<ledger::LatestRows> rows;  // Null if uncached. Shared with the cache, which may be reset.
   ledger::LatestRows::Version version = 0;
 };
 
@@ -23,15 +23,16 @@ class RowCache {
 
   explicit RowCache(std::size_t bytes_max) : bytes_max_(bytes_max) {}
 
-  // Moves on to an unknown state if that is later than its newest, or if a block runs on it. Errors: those of `ask`.
+  // Returns the view of `state`. The cache advances to an unknown state if that state is newer than its own, or if a
+  // block runs on it. Forwards the errors of `ask`.
   Result<CachedState> at(const StateName& state, bool is_for_block, const AskDiffs& ask);
 
  private:
   const std::size_t bytes_max_;
-  std::mutex mutex_;  // held while the node is asked, because the other jobs would ask the same
+  std::mutex mutex_;  // Held during requests to the node, because other jobs would send the same request.
   std::shared_ptr<ledger::LatestRows> rows_;
-  std::deque<Hash> headers_;  // of its latest versions, the newest first
-  BlockNumber number_ = 0;    // of the newest
+  std::deque<Hash> headers_;  // The header hashes of the latest versions, newest first.
+  BlockNumber number_ = 0;    // The block number of the newest version.
 };
 
 }  // namespace hanse::node::executors

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A state of the node as executors may read it, on the threads of their links. It borrows the state, so its owner ends
-// it before the state goes; later questions are refused.
+// Serves one state to executors, on the threads of their links. The state is borrowed, so its owner must call end()
+// before destroying it. Later requests are rejected.
 #pragma once
 
 #include <shared_mutex>
@@ -16,10 +16,10 @@ class ServedState {
       : name_(name), state_(state), block_hash_(std::move(block_hash)) {}
 
   const StateName& name() const { return name_; }
-  // Errors: not_found after the end, bad_request for keys that the state cannot have, too_large, those of reading.
+  // Errors: not_found after end(), bad_request for a key that is not a state key, too_large, and read errors.
   Result<trace_process::Rows> rows(std::span<const Bytes> keys) const;
-  Result<Hash> block_hash(BlockNumber number) const;  // one at a time, because a client's point notes its errors
-  void end();                                         // waits for those who read
+  Result<Hash> block_hash(BlockNumber number) const;  // Serialised, because a StatePoint records its errors.
+  void end();                                         // Waits for reads in progress.
 
  private:
   const StateName name_;

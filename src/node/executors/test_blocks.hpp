@@ -15,7 +15,7 @@ struct TestBlocks : TestSite {
     chain.state.put_code(chain.config.suite, contract, counting_code());
   }
 
-  // Each from a sender of its own.
+  // Returns `count` calls, each from a different sender.
   std::vector<Transaction> calls(std::uint32_t count, std::uint64_t steps = 1) {
     std::vector<Transaction> transactions;
     for (std::uint32_t i = 0; i < count; ++i) {
@@ -31,7 +31,7 @@ struct TestBlocks : TestSite {
     context.discarded = &discarded;
     return blocks.execute(context, executor::pointers_to(transactions), chain.state, parallel);
   }
-  // Whether the block is bit-equal to serial order.
+  // Appends a block, and returns true if its result is bit-equal to that of serial execution.
   bool append(const std::vector<Transaction>& transactions) {
     const auto block = execute(transactions);
     return block && executor::is_bit_equal(*block, chain.append(transactions));

@@ -14,7 +14,7 @@
 
 namespace hanse::node::executors {
 
-// Everything goes out, and nobody is late or rests.
+// Offloads all work, without backoff and with a timeout that tests do not reach.
 inline constexpr Thresholds kSendEverything{.block_gas_min = 0,
                                             .transaction_gas_min = 0,
                                             .part_gas_min = 0,
@@ -36,7 +36,7 @@ inline Bytes counting_code() {
 
 class TestExecutor {
  public:
-  using Tamper = std::function<bool(Bytes& encoded_done)>;  // on the link's thread; false: the answer is lost
+  using Tamper = std::function<bool(Bytes& encoded_done)>;  // Runs on the link's thread. False drops the reply.
 
   TestExecutor(Executors& node, std::string name, const WorkerConfig& config, Tamper tamper, const std::string& build)
       : worker_(config, metrics),
@@ -44,7 +44,7 @@ class TestExecutor {
         at_node_(node.join(to_executor_, std::move(name), build)),
         at_executor_(worker_.join(to_node)),
         thread_([this] { carry(); }) {
-    std::ignore = ask(GetBlockHash{});  // its Ready has arrived then
+    std::ignore = ask(GetBlockHash{});  // The round trip ensures that Ready has arrived.
   }
   ~TestExecutor() {
     kill();
@@ -56,7 +56,7 @@ class TestExecutor {
   }
   void let_time_pass(TimeMs time_ms) { to_executor_->advance(time_ms); }
   template <class Request>
-  Result<typename Request::Reply> ask(const Request& request) {  // the node, in the executor's name
+  Result<typename Request::Reply> ask(const Request& request) {  // Queries the node as this executor.
     std::promise<Result<typename Request::Reply>> promise;
     auto future = promise.get_future();
     FromExecutor::call(*to_node, request, 1,

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The executor's side: it runs the jobs of the nodes that are linked, and keeps nothing but caches. It has no socket.
+// The executor's side of the protocol. It runs the jobs of connected nodes, keeps only caches, and owns no socket.
 //
-// Each kind of job has its own threads, so that neither a part nor a batch of signers waits behind a long call; queries
-// have a lower priority. Jobs beyond the threads wait, because several nodes may share an executor; too many are
-// refused.
+// Each kind of job has its own threads, so partitions and signer recovery never wait behind a long call. Queries have a
+// lower priority. Several nodes may share an executor, so excess jobs are queued, and rejected if the queue is full.
 #pragma once
 
 #include "access/site/endpoint.hpp"
@@ -15,12 +14,12 @@ namespace hanse::node::executors {
 
 struct WorkerConfig {
   std::size_t threads = 1;
-  std::size_t cache_bytes = 256u << 20;  // for each link, whose groups share them
+  std::size_t cache_bytes = 256u << 20;  // Per link, divided among its groups.
   std::string machine;
   Guessing guessing = Guessing::when_slow;
 };
 
-// It outlives its endpoints, and their channels are closed before it goes: its threads may wait for answers there.
+// A Worker must outlive its endpoints. Close their channels before destroying it: its threads may be waiting on them.
 class Worker {
  public:
   Worker(WorkerConfig config, Registry& metrics);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The standby's side of replication: one message of the primary goes into a store.
+// The standby's side of replication: applies one message from the primary to a database.
 #pragma once
 
 #include "node/failover/messages.hpp"
@@ -10,14 +10,15 @@ namespace hanse::failover {
 
 // A message that owns its rows.
 struct ReceivedRows {
-  Rows head;  // without rows
+  Rows head;  // The message without its rows.
   kv::WriteBatch rows;
 };
 
-// Errors: bad_frame, for a key that is not replicated, or a range whose rows do not rise within it.
+// Validates the message and copies its rows. Errors: bad_frame if a key is not a replicated one, or if the keys of a
+// range are outside it or not ascending.
 Result<ReceivedRows> receive_rows(Rows message);
 
-// Nothing is synced. Of a range only what differs is written, so a store that was a copy before takes few writes.
+// Writes the rows without syncing. For a range it writes only the differences, so updating an earlier copy is cheap.
 Result<void> apply_rows(kv::KvStore& store, const ReceivedRows& received);
 
 }  // namespace hanse::failover

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A pair's row in etcd, through the JSON door of its v3 API (POST /v3/kv/txn). The row is JSON too, so that people can
-// read it with `etcdctl get`.
+// Reads and writes a pair's key through etcd's v3 JSON gateway (POST /v3/kv/txn). The value is also JSON, so that
+// operators can read it with `etcdctl get`.
 #pragma once
 
 #include "access/net/http/http_client.hpp"
@@ -15,9 +15,9 @@ Result<Revision> parse_etcd_answer(std::string_view body);  // errors: bad_encod
 class EtcdClient {
  public:
   EtcdClient(const std::vector<net::HostPort>& endpoints, std::string key, std::uint32_t timeout_ms);
-  // As Etcd. After an error the next endpoint is asked.
+  // Implements Etcd (election.hpp). After an error, the next call uses the next endpoint.
   void exchange(const std::optional<Revision>& swap, port::OneReply<Revision> reply);
-  Result<Revision> read();  // waits, and asks each endpoint once
+  Result<Revision> read();  // Blocks, and tries each endpoint at most once.
 
  private:
   const std::string key_;

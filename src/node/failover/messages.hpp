@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a primary and its standby say to each other (docs/WIRE.md §9). Each message names a copy: one run of the
-// standby, from nothing to being in step and on, which ends for good at its first trouble.
+// The messages between a primary and its standby (docs/WIRE.md §9). Each names a "copy": one replication session, which
+// starts with a full transfer, then stays in sync, and ends permanently at its first error.
 #pragma once
 
 #include "access/port/wire.hpp"
@@ -14,25 +14,25 @@ struct CopyMessage {
 };
 
 struct Follow : CopyMessage {  // from the standby
-  std::uint64_t primary = 0;   // the life that it found in etcd
-  std::string identity;        // both must have the same: stored form, groups and node keys
+  std::uint64_t primary = 0;   // The PairRow::life that the standby read from etcd.
+  std::string identity;        // The storage format, groups and node keys. Both sides must match.
   static void fields(auto& self, auto&& field) { field(1, self.copy), field(2, self.primary), field(3, self.identity); }
 };
 
 struct Row {
   BytesView key;
-  std::optional<BytesView> value;  // none: it is erased
+  std::optional<BytesView> value;  // Absent if the key is deleted.
   static void fields(auto& self, auto&& field) { field(1, self.key), field(2, self.value); }
 };
 
-// One batch of a store, or with a range all that the store has there. Without either it shows that the primary lives.
+// Carries one write batch or, with `range`, all entries in that range. A message with neither is a heartbeat.
 struct Rows : CopyMessage {
-  std::uint64_t sequence = 0;  // from 1, without a gap
-  std::uint16_t store = 0;     // by the order of the groups' ids
+  std::uint64_t sequence = 0;  // Consecutive, starting at 1.
+  std::uint16_t store = 0;     // The database's index, in the order of group IDs.
   std::vector<Row> rows;
   std::optional<std::pair<Bytes, Bytes>> range;  // first <= key < second
-  bool completes = false;                        // it is the last range of the last store
-  std::uint64_t forgotten_below = 0;             // as KvStore has it
+  bool completes = false;                        // True for the last range of the last database.
+  std::uint64_t forgotten_below = 0;             // See KvStore::forgotten_below().
   static void fields(auto& self, auto&& field) {
     field(1, self.copy), field(2, self.sequence), field(3, self.store), field(4, self.rows), field(5, self.range);
     field(6, self.completes), field(7, self.forgotten_below);

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// One of the two processes that stand for a node. It starts as a standby, may become the primary, and ends by
-// resigning; its owner then stops the groups and opens a new one. It has one strand and no socket, so the simulator
-// runs it as a process does.
+// One of the two processes of a highly available node. It starts as a standby, may become the primary, and finally
+// resigns; its owner then stops the groups and opens a new Pair. It has one strand and no socket, so the simulator runs
+// the same code as a real process.
 //
 //   primary:  group host ──▶ store() ──▶ disk
 //                              └───────▶ link ──▶ standby's disk
 //
-// Timeouts decide only when something is tried. Whether it may be done is decided by etcd's row (election.hpp).
+// Timeouts decide only when a takeover is attempted. The etcd key decides whether it is allowed (election.hpp).
 #pragma once
 
 #include "access/site/endpoint.hpp"
@@ -21,12 +21,12 @@ namespace hanse::failover {
 
 struct PairConfig {
   std::string name;
-  std::string identity;  // messages.hpp
-  bool founds = false;   // election.hpp, as the next one
+  std::string identity;  // See Follow::identity.
+  bool founds = false;   // See Candidate for this field and the next.
   std::optional<std::uint64_t> promoted_over = {};
-  TimeMs silence_ms = 800;             // then each gives the other up
-  std::uint64_t seed = 0;              // of ids: never the same twice
-  std::size_t range_bytes = 1u << 20;  // of a piece of the first copy
+  TimeMs silence_ms = 800;             // The heartbeat timeout of both sides.
+  std::uint64_t seed = 0;              // Seeds the random IDs, and must never be reused.
+  std::size_t range_bytes = 1u << 20;  // The chunk size of the initial transfer.
 };
 
 using Stores = std::map<std::string, std::shared_ptr<kv::KvStore>>;  // by group; see SharedStore
@@ -35,17 +35,18 @@ class Pair {
  public:
   enum class Role : std::uint8_t { starting, standby, primary, resigned };
 
-  // `runtime` and `metrics` outlive it. Errors: io, corrupt.
+  // `runtime` and `metrics` must outlive the pair. Errors: io, corrupt.
   static Result<std::unique_ptr<Pair>> open(PairConfig config, Stores stores, Etcd etcd, node::Runtime& runtime,
                                             Registry& metrics, Log log);
   ~Pair();
-  void stop();  // it resigns, and sends, writes and asks nothing more
+  void stop();  // Resigns, and stops all messages, writes and etcd requests.
 
-  // Any thread. Each process dials the other, and follows over the link that it dialed. The end may outlive the pair.
+  // The remaining functions are thread-safe. join() registers a link: each process dials the other, and follows over
+  // the link that it dialed. The returned endpoint may outlive the pair.
   std::unique_ptr<site::Endpoint> join(std::shared_ptr<port::Channel> channel, bool is_dialed);
   Role role() const;
-  std::unique_ptr<kv::KvStore> store(const std::string& group);  // once it is the primary
-  bool has_unsent_rows() const;                                  // that a standby in step has not acknowledged
+  std::unique_ptr<kv::KvStore> store(const std::string& group);  // Requires the primary role.
+  bool has_unsent_rows() const;  // True if an in-sync standby has yet to acknowledge some rows.
   std::vector<port::Problem> problems() const;
 
  private:

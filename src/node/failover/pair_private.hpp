@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The inside of a pair. pair.cpp has its strand and its questions to etcd; as_standby.cpp and as_primary.cpp have what
-// it does in each role.
+// The state of a Pair. pair.cpp implements its strand and etcd requests; as_standby.cpp and as_primary.cpp implement
+// the two roles.
 #pragma once
 
 #include "base/prng.hpp"
@@ -43,7 +43,7 @@ struct Pair::Impl {
   Result<void> write_marks(StoreMark::State state, std::uint64_t term);
   void publish();
   TimeMs tick_ms() const { return config.silence_ms / 8; }
-  // While it copies, a standby reads as much as it writes, and nothing waits for it.
+  // The timeout is longer during the initial transfer: the standby reads as much as it writes, and blocks nothing.
   TimeMs peer_timeout_ms(bool is_complete) const { return config.silence_ms * (is_complete ? 1 : 10); }
 
   // ---- as_standby.cpp
@@ -55,7 +55,7 @@ struct Pair::Impl {
   void lose_primary(const std::string& why, bool may_take_over);
 
   // ---- as_primary.cpp
-  bool lead();  // true: there is more to do at once
+  bool lead();  // Returns true if more work is ready immediately.
   void handle_input(Asked& asked);
   void watch_standby();
   void keep_row();
@@ -69,15 +69,16 @@ struct Pair::Impl {
   const Log log;
   Gauge &term_metric, &primary_metric, &in_sync_metric, &lag_metric;
   const std::shared_ptr<Replicator> replicator;
-  const std::shared_ptr<Inbox> inbox;  // shared with the links' ends and with etcd's answers
+  const std::shared_ptr<Inbox> inbox;  // Shared with link endpoints and etcd callbacks.
 
-  // ---- the strand's
+  // ---- Used only on the strand.
   Prng prng;
   Candidate candidate;
   TimeMs now_ms = 0, asked_ms = 0;
   bool is_asking = false;
   Revision known;                        // the newest row that was read
-  std::optional<std::int64_t> doubtful;  // the revision at which a put was tried: while it stands, that may still land
+  // The revision at which a write was attempted. Until the revision changes, that write may still be applied.
+  std::optional<std::int64_t> doubtful;
   std::string etcd_error, failure_reason;
   bool etcd_went_back = false;  // etcd's last response had a lower revision than this primary knew.
 
@@ -88,17 +89,17 @@ struct Pair::Impl {
   };
   ChannelPtr dialed;
   std::optional<Following> following;
-  // A row counts for a decision only if it was asked for after the last copy had ended.
+  // A decision may use only a value that was requested from etcd after the last copy ended.
   enum class Freshness : std::uint8_t { stale, asked, fresh } freshness = Freshness::stale;
 
   struct Standby {
     ChannelPtr channel;
     std::uint64_t copy = 0;
-    std::uint64_t awaited = 0;  // a sequence, and when it had been sent
+    std::uint64_t awaited = 0;  // The sequence number to be acknowledged, sent by `since_ms`.
     TimeMs since_ms = 0;
-    bool is_lost = false;  // from since_ms on
+    bool is_lost = false;  // If true, `since_ms` is the time of the loss.
   };
-  std::optional<Standby> standby;  // until etcd is known not to name it
+  std::optional<Standby> standby;  // Kept until etcd is known not to name this standby.
 
   // ---- for other threads
   std::atomic<Role> role = Role::starting;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// When what a node's TLS rests on expires: its own certificates, the authorities that it trusts and their revocation
-// lists. The node tells it as it read the files last, `hanse doctor` as they are.
+// Lists the expiry times of a node's TLS certificates, trusted CAs and revocation lists. A running node reports the
+// files as it last loaded them; `hanse doctor` reports their current contents.
 #pragma once
 
 #include "node/folder/node_config.hpp"
@@ -9,7 +9,7 @@
 
 namespace hanse::node {
 
-// In the order of the files. Errors: a file that cannot be read, which is named.
+// Returns the entries in file order. An error names the file that cannot be read.
 Result<std::vector<NetworkFacts::Certificate>> certificates_of(const NodeConfig& config);
 
 }  // namespace hanse::node

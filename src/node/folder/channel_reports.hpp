@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What fabric/service tells the commands about a node's channels. They reach it through node/process/channels.hpp.
+// The results that fabric/service returns to commands about a node's channels, through node/process/channels.hpp.
 #pragma once
 
 #include <string>
@@ -20,7 +20,7 @@ struct BackedUpChannel {
 };
 using BackedUpChannels = std::vector<BackedUpChannel>;
 
-// Of the files alone, whether or not the node runs.
+// The result of checking the channel files. It does not depend on whether the node is running.
 struct ChannelDiagnosis {
   struct Finding {
     bool is_error = true;

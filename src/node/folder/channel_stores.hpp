@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Where a node keeps what belongs to Fabric's channels (docs/FABRIC.md, "On the disk"). A backup has the same layout.
-// The name of a channel may have dots and be nearly as long as that of a file, so nothing is named after a store.
+// The paths of a node's Fabric data (docs/FABRIC.md, "On the disk"). A backup has the same layout. A channel name may
+// contain dots and nearly reach the file name limit, so no path is formed by adding a suffix to a database's name.
 #pragma once
 
 #include <array>
@@ -23,7 +23,7 @@ struct ChannelStore {
 };
 
 struct ChannelFiles {
-  std::string folder;  // the node's
+  std::string folder;  // The node's directory.
 
   std::string settings_file() const { return folder + "/fabric.ini"; }
   std::string data_folder() const { return folder + "/fabric"; }
@@ -32,15 +32,15 @@ struct ChannelFiles {
   std::string packages_folder() const { return data_folder() + "/packages"; }
   std::string join_folder() const { return data_folder() + "/join"; }
   std::string install_folder() const { return data_folder() + "/install"; }
-  std::string copy_name() const { return data_folder() + "/stores"; }  // of all of them, for copy_request.hpp
+  std::string copy_name() const { return data_folder() + "/stores"; }  // Names all databases in copy_request.hpp.
 
-  // A mark says that the node has joined. It lies outside the data folder, so as to outlast it.
+  // A marker file records that the node joined a channel. It is outside the data directory, so as to survive its loss.
   std::string marks_folder() const { return folder + "/fabric.joined"; }
   std::string mark_of(const ChannelStore& store) const { return marks_folder() + "/" + store.name(); }
 
   bool has_settings() const;
-  std::vector<ChannelStore> stores() const;  // whole or not; those of the peer first
-  std::vector<ChannelStore> lost() const;    // that have a mark and no folder
+  std::vector<ChannelStore> stores() const;  // Lists all databases, even incomplete ones, the peer's first.
+  std::vector<ChannelStore> lost() const;    // Lists the databases that have a marker but no directory.
 };
 
 }  // namespace hanse::node

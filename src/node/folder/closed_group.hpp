@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A group of a node that does not run, as commands open it.
+// Lets commands open a group of a stopped node.
 #pragma once
 
 #include <memory>
@@ -19,11 +19,11 @@ struct GroupIdentity {
 
 Result<GroupIdentity> identity_of(const GroupFolder& group, const std::string& genesis_file);
 
-// Shows that the store is whole and of this genesis.
+// Opens the ledger, which verifies that the database is complete and belongs to this genesis.
 Result<std::unique_ptr<ledger::Ledger>> open_ledger(const std::string& data, const Genesis& genesis,
                                                     BlockNumber history_blocks);
 
-// For work on the files of a store. Errors: not_supported, where the ledger is in TiKV.
+// Fails with not_supported if the ledger is in TiKV. Call it before working on a database's files.
 Result<void> check_ledger_is_local(const NodeConfig& config);
 
 }  // namespace hanse::node

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The keys of a config.ini are a table: a function that calls key(section, name, member, form, meaning) for each.
-// Reading, writing and docs/CONFIG.md follow from it. Here are the forms of values, these three uses, and the rows that
-// nodes and services share.
+// The keys of a config.ini are defined by a function that calls key(section, name, member, form, meaning) for each one.
+// That table drives parsing, writing and docs/CONFIG.md. This file has the value forms, those three visitors, and the
+// keys that nodes and services share.
 #pragma once
 
 #include <algorithm>
@@ -36,8 +36,8 @@ inline std::vector<std::string> items_of(std::string_view text) {
   return items;
 }
 
-// What a value may be. read() takes it from the file into a member, and answers the part of the text that is wrong, if
-// one is; write() gives its text (none: the line is left out); values() tells a person what may stand there.
+// Each form has three functions. read() parses the text into a member, and returns the invalid part, if any. write()
+// returns the value's text, or nothing to omit the line. values() describes the allowed values.
 using Wrong = std::optional<std::string>;
 
 struct Text {
@@ -97,7 +97,7 @@ inline constexpr List kBrowserOrigins{"`*`, or origins such as `https://app.exam
 inline constexpr List kHostNames{"`*`, or host names without a port", net::is_host_pattern};
 inline constexpr List kGroupIds{"group ids", [](const std::string&) { return true; }, false};
 
-// One of the names of an enum's values, which stand in the order of the enum.
+// An enum value, given by name. The names must be listed in the enum's order.
 struct Choice {
   std::string_view names;
 

@@ -14,7 +14,7 @@
 
 namespace hanse::node {
 
-// Each role may do what those before it may.
+// Each role includes the permissions of the roles before it.
 enum class ConsoleRole : std::uint8_t { none, viewer, developer, admin };
 inline constexpr std::array<std::string_view, 4> kConsoleRoleNames{"none", "viewer", "developer", "admin"};
 inline constexpr std::string_view kConsoleRoles = "none, viewer, developer, admin";
@@ -33,12 +33,12 @@ struct ConsoleConfig {
   std::uint32_t session_minutes = 720;
   std::vector<std::string> signers;
   IndexDepth index = IndexDepth::off;
-  bool is_development = false;  // no key: `hanse dev` sets it
+  bool is_development = false;  // Set by `hanse dev`; it has no configuration key.
 
   bool operator==(const ConsoleConfig&) const = default;
 };
 
-// In the node's folder.
+// Returns the console's directory within the node's directory.
 inline std::string console_folder(const std::string& node_folder) { return node_folder + "/console"; }
 // Whoever can read this file is an administrator of the console while the node runs.
 inline std::string console_token_file(const std::string& node_folder) { return console_folder(node_folder) + "/token"; }

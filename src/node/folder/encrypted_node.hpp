@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What is encrypted in a node's folder, and how it gets so (docs/ENCRYPTION.md). Every step may be repeated, and after
-// a crash that finishes it.
+// Inspects and changes the encryption of a node's directory (docs/ENCRYPTION.md). After a crash, repeating a step
+// completes it.
 #pragma once
 
 #include "keys/encryption/node_keys.hpp"
@@ -11,13 +11,13 @@ namespace hanse::node {
 
 std::string keys_file_in(const std::string& node_folder);
 bool is_encrypted(const NodeConfig& config);
-std::string console_database_in(const NodeConfig& config);  // the plain one; the other has ".enc" behind it
+std::string console_database_in(const NodeConfig& config);  // The plaintext path; the encrypted file adds ".enc".
 
 struct EncryptedPart {
   enum class State : std::uint8_t {
     encrypted,
     rotating,  // under an earlier key
-    plain,     // and need not be
+    plain,     // not encrypted, and not required to be
     left_out,  // plain, for the reason in `detail`
     failing,
   };
@@ -27,24 +27,24 @@ struct EncryptedPart {
 };
 std::string_view name_of(EncryptedPart::State state);
 
-// Private keys, stores and the console's database. Changes nothing, and may run beside the node.
+// Returns the state of the private keys and all databases, including the console's. Read-only; the node may be running.
 std::vector<EncryptedPart> encrypted_parts(const NodeConfig& config, const encryption::NodeKeys& keys);
 
-// For a node that starts. Errors: those of its keys. What is not encrypted in an encrypted node is logged.
+// Checks at startup that an encrypted node's keys load and cover its running groups. Warns of plaintext keys and TiKV.
 Result<void> check_encryption(const NodeConfig& config, const Log& log);
-// Errors: bad_config (the node is encrypted, and the group's folder is out of the reach of its encryption.ini).
+// Fails with bad_config if the node is encrypted but its encryption.ini does not cover the group's directory.
 Result<void> check_encryption_reaches(const NodeConfig& config, const GroupFolder& group);
 
-// Both write encryption.ini alone. The second keeps what the plan leaves empty. Errors: those of the key service,
-// bad_config (the secret lies in the node's folder).
+// These two functions write only encryption.ini. write_next_key() keeps the settings that the plan leaves empty.
+// Errors: those of the key service, and bad_config if the secret is stored in the node's directory.
 Result<void> write_first_key(const NodeConfig& config, const encryption::EncryptionPlan& plan);
 Result<void> write_next_key(const NodeConfig& config, const encryption::EncryptionPlan& plan);
 
-// Both bring what they name under the newest key. Of a node that runs, the stores that it has open are left to it.
+// These two functions encrypt with the newest key. A running node re-encrypts its open databases itself.
 Result<void> encrypt_private_keys(const NodeConfig& config);
 Result<void> encrypt_stores(const NodeConfig& config, bool is_running);
 
-// Gives a backup or an archive the node's encryption.ini. Errors: also bad_key (the folder has another node's).
+// Copies the node's encryption.ini to a backup or archive. Fails with bad_key if another node's file is there.
 Result<void> copy_keys_file(const std::string& keys_file, const std::string& to_folder);
 
 }  // namespace hanse::node

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Whether a node may use its own files. Whoever edits them or starts the node as root may leave some that its own user
-// cannot read; then they look damaged or gone.
+// Checks that a node can access its own files. Editing them or starting the node as root can leave files that the
+// node's user cannot read, which then appear damaged or missing.
 #pragma once
 
 #include <string>
@@ -10,11 +10,11 @@
 
 namespace hanse::node {
 
-// For the user of this process; where that is root, for the owner of the folder, as whom the node will run. Error: io;
-// it names the first such file, whose it is, and the command that mends the folder.
+// Checks access for the current user or, under root, for the directory's owner, as whom the node will run. The error
+// (io) names the first inaccessible file, its owner, and the command that fixes the directory.
 Result<void> check_folder_access(const std::string& folder);
 
-// Why a node does not start: such a file, whatever failed for want of it, or else `error`.
+// Explains a failed start. Returns the access error if there is one, as the likely cause, and otherwise `error`.
 Error explain(const Error& error, const std::string& folder);
 
 }  // namespace hanse::node

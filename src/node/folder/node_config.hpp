@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a node reads from its folder's config.ini. A value: no store is opened here. Relative
-// paths in the file are relative to the folder; the paths in this struct are ready to open. The keys stand in one
-// table, for_each_key() in node_config.cpp, from which docs/CONFIG.md is written too. A key that is not there is
-// refused, so that a misspelt one is noticed.
+// Parses a node's config.ini, without opening any database. Paths in the file are relative to the node's directory;
+// paths in NodeConfig are resolved. One table, for_each_key(), defines all keys and generates docs/CONFIG.md. Unknown
+// keys are rejected, so that typos are noticed.
 #pragma once
 
 #include <optional>
@@ -23,14 +22,14 @@ enum class StorageEngine : std::uint8_t { rocksdb, memory, tikv };
 
 enum class Joining : std::uint8_t { replay, snapshot };
 
-// What the operator wants of a group on this node (group_status.hpp).
+// The desired state of a group on this node (group_status.hpp).
 enum class GroupStatus : std::uint8_t { running, stopped, removed };
 
 struct GroupFolder {
   std::string id;
   std::string genesis_file;  // protocol/genesis.hpp
   std::string key_file;      // the consensus key, PEM (keys/key_file.hpp)
-  std::string data_folder;   // of the key-value store; made by the node
+  std::string data_folder;   // the database directory, which the node creates
   GroupStatus status = GroupStatus::running;
 };
 
@@ -39,12 +38,12 @@ struct TikvSettings {
   std::string ca_file, cert_file, key_file;  // empty: no TLS
 };
 
-// Of each of the two processes that stand for one node (docs/MAX.md).
+// The settings of one process in a failover pair (docs/MAX.md).
 struct FailoverSettings {
   std::optional<std::uint16_t> port;  // at `[site] listen_host`; none: the node has no standby
-  std::string peer;                   // the other's host and port
+  std::string peer;                   // the other process's host and port
   std::vector<std::string> etcd;
-  std::string key;  // of the pair's row in etcd
+  std::string key;  // the pair's key in etcd
   bool begins_as_standby = false;
 };
 
@@ -54,7 +53,7 @@ struct NodeConfig {
   std::string chain_id = "chain0";
   std::vector<GroupFolder> groups;  // at least one; ids differ
   gateway::GatewayConfig gateway;
-  rpc::RpcConfig rpc;  // certificates that it does not name are those of the gateway: served_rpc()
+  rpc::RpcConfig rpc;  // Unset certificates default to the gateway's; see served_rpc().
   site::NodeSettings site;
   site::ExecutorSettings executors;
   FailoverSettings failover;
@@ -74,13 +73,13 @@ Result<NodeConfig> parse_node_config(std::string_view text, const std::string& f
 
 GroupFolder group_in(const std::string& id, const std::string& folder);
 
-// The text that parse_node_config reads back; paths inside the folder are written relative to it, so that the folder
-// can be moved.
+// Returns text that parse_node_config() accepts. Paths inside the node's directory are written as relative paths, so
+// that the directory can be moved.
 std::string to_text(NodeConfig config);
 
-rpc::RpcConfig served_rpc(const NodeConfig& config);              // as the RPC server takes it
-gateway::GatewayConfig served_gateway(const NodeConfig& config);  // as the gateway takes it
+rpc::RpcConfig served_rpc(const NodeConfig& config);              // Returns the RPC server's effective settings.
+gateway::GatewayConfig served_gateway(const NodeConfig& config);  // Returns the gateway's effective settings.
 
-std::string config_page();  // docs/CONFIG.md
+std::string config_page();  // Generates docs/CONFIG.md.
 
 }  // namespace hanse::node

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// An operator's decision that a process leads its pair although etcd does not say so, or that it runs alone from now
-// on. It is a file in the process's folder with the life of the primary that etcd named then, so it lapses when another
-// process leads first.
+// A promotion is an operator's decision that a process becomes primary against etcd's record, or leaves its pair. It is
+// stored as a file in the process's directory, with the PairRow::life of the primary at that time, so it expires if
+// another process becomes primary first.
 #pragma once
 
 #include <optional>
@@ -16,12 +16,14 @@
 namespace hanse::node {
 
 std::vector<net::HostPort> etcd_endpoints(const FailoverSettings& failover);
-Result<std::uint64_t> life_in_etcd(const FailoverSettings& failover);  // 0: there is no row. Errors: unreachable
+// Returns the primary's PairRow::life, or 0 if the key does not exist. Errors: unreachable.
+Result<std::uint64_t> life_in_etcd(const FailoverSettings& failover);
 
-Result<void> check_tikv_answers(const NodeConfig& config);  // where the ledger is there. Errors: unreachable
+// Fails with unreachable if the ledger is in TiKV and TiKV does not respond.
+Result<void> check_tikv_answers(const NodeConfig& config);
 
-// Of two processes that do not run: by the marks of their stores the first has led after the second, in some group. A
-// store that is gone or cannot be read has not.
+// Returns true if the database marks show that `one` was primary more recently than `other` in some group. Both must be
+// stopped. A missing or unreadable database counts as never having been primary.
 bool has_led_later(const NodeConfig& one, const NodeConfig& other);
 
 // Whether one member of a pair has the node's newest blocks and votes.
@@ -32,15 +34,15 @@ Freshness check_freshness(const NodeConfig& config);
 // Returns true if the closed database of a group that `config` runs is marked as belonging to a pair.
 bool has_pair_marks(const NodeConfig& config);
 
-// Of a process that does not run. Without `has_votes` it is silent at first, as after a lost disk.
-// Errors: refused (its stores cannot lead), unreachable, those of open_store().
+// Promotes a stopped process. Without `has_votes` it starts as non-voting, as after a disk loss. Errors: refused (its
+// databases are unfit for a primary), unreachable, and those of open_store().
 Result<void> promote(const NodeConfig& config, bool has_votes);
 
 std::string promotion_file(const std::string& folder);
 Result<std::optional<std::uint64_t>> read_promotion(const std::string& folder);  // errors: io, bad_config
 Result<void> remove_promotion(const std::string& folder);                        // durably
 
-// For a process without [failover], before it opens its stores.
+// Erases the pair marks if the process was promoted. A process without [failover] calls it before opening databases.
 Result<void> leave_pair_if_promoted(const NodeConfig& config, const Log& log);
 
 }  // namespace hanse::node

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What an RPC or gateway service reads from its folder's config.ini, by the rules of node_config.hpp.
+// Parses the config.ini of an RPC or gateway service, by the rules in node_config.hpp.
 #pragma once
 
 #include "access/site/config.hpp"
@@ -10,7 +10,7 @@ namespace hanse::node {
 // Reads folder/config.ini. Errors (io, bad_config) name file, line and key.
 Result<site::ServiceConfig> load_service_config(const std::string& folder);
 Result<site::ServiceConfig> parse_service_config(std::string_view text, const std::string& folder);
-std::string to_text(site::ServiceConfig config);  // which parse_service_config reads back
+std::string to_text(site::ServiceConfig config);  // The inverse of parse_service_config().
 
 std::string service_config_page();  // the last part of docs/CONFIG.md
 

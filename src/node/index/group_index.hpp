@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The index of one group. While it is open, a thread of its own reads what the group has decided, once a second, and
-// answers the index port. Whoever asks first brings in the few blocks that are missing, so an answer knows of every
-// receipt that a client has. Before blocks are added the last one is compared with the ledger: where they differ, as
-// after a developer's way back or a restored backup, the index begins anew.
+// The address index of one group. While it is open, its own thread indexes decided blocks once a second and serves
+// queries. A query first indexes the few missing blocks, so its result covers every receipt that a client has seen. If
+// the last indexed block differs from the ledger's, as after a revert or a restore, the index is rebuilt.
 #pragma once
 
 #include <condition_variable>
@@ -22,24 +21,24 @@ struct IndexConfig {
   IndexDepth depth = IndexDepth::off;
   Suite suite = Suite::standard;
   std::string folder;         // empty: in memory
-  bool is_on_demand = false;  // it reads blocks only when it is asked: test suites go back too often to be followed
+  bool is_on_demand = false;  // Index only when queried, because test suites revert the chain too often.
 };
 
 struct IndexProgress {
   IndexDepth depth = IndexDepth::off;
   BlockNumber number = 0;
-  std::string stall_reason;  // why it does not go on; empty: it does
+  std::string stall_reason;  // Empty unless indexing has stalled.
 };
 
 class GroupIndex {
  public:
   ~GroupIndex() { close(); }
 
-  // On the thread that owns the process. `node` answers until close().
+  // Call open() and close() on the thread that owns the process. `node` must respond until close().
   void open(IndexConfig config, port::Caller<port::NodePort> node, Log log);
   void close();
 
-  // Any thread.
+  // The remaining functions are thread-safe.
   IndexProgress progress() const;
   void rebuild();
   void handle(port::SearchTransactions request, port::ReplyTo<port::SearchTransactions> reply);
@@ -57,19 +56,19 @@ class GroupIndex {
   void answer(port::ReplyTo<Request> reply, Answer answer);
   void run();
   void serve(std::deque<Job> jobs, const Result<bool>& is_current);
-  Result<bool> follow();  // one batch; true: it has reached the ledger's head
+  Result<bool> follow();  // Indexes one batch. Returns true if it reached the ledger's head.
   Result<void> open_store();
   Result<void> reset_index();
   Result<void> add_blocks(BlockNumber last);
 
-  // Of the thread.
+  // Used only by the index thread.
   IndexConfig config_;
   port::Caller<port::NodePort> node_;
   Log log_;
   std::unique_ptr<kv::KvStore> store_;
   std::optional<index::Head> head_;
 
-  mutable std::mutex mutex_;  // of what follows
+  mutable std::mutex mutex_;  // Guards the members below.
   std::condition_variable wakes_;
   IndexProgress progress_;
   std::deque<Job> jobs_;
@@ -77,7 +76,7 @@ class GroupIndex {
   std::thread thread_;
 };
 
-// In the order of the positions, each with its receipt, until `visit` fails.
+// Passes the transaction and receipt at each position to `visit`, in order. Stops at the first error.
 Result<void> visit_transactions(const port::Caller<port::NodePort>& node, std::span<const index::Position> positions,
                                 const std::function<Result<void>(port::TransactionView&)>& visit);
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What some blocks add to the index. They are added in their order.
+// Collects the index entries for a range of blocks, which must be added in order.
 #pragma once
 
 #include "access/rpc/call_list.hpp"
@@ -9,7 +9,7 @@
 
 namespace hanse::node::index {
 
-// Of ERC-20, ERC-721 and ERC-1155.
+// The parties of an ERC-20, ERC-721 or ERC-1155 transfer.
 struct TransferParties {
   Address from, to;
 };

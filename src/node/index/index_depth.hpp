@@ -7,8 +7,8 @@
 
 namespace hanse::node {
 
-// transactions: senders, receivers, created contracts, events and the parties of token transfers.
-// calls: also whom contracts called, paid or created, as far back as the node keeps the state.
+// `transactions` indexes senders, recipients, created contracts, events and the parties of token transfers. `calls`
+// adds the addresses that contracts called, paid or created, as far back as the node keeps state.
 enum class IndexDepth : std::uint8_t { off, transactions, calls };
 inline constexpr std::string_view kIndexDepths = "off, transactions, calls";
 

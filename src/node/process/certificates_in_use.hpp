@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The certificates of a node as it read them last, for its problems and its metrics. Any thread.
+// The certificates that a node last loaded, for health reports and metrics. Thread-safe.
 #pragma once
 
 #include <mutex>
@@ -12,9 +12,9 @@ namespace hanse::node {
 
 class CertificatesInUse {
  public:
-  // Nothing changes where one cannot be read: that keeps the gateway from starting.
+  // Rereads the files and updates the metrics. An unreadable file changes nothing here; the gateway fails on it.
   void refresh(const NodeConfig& settings, Registry& metrics);
-  void set_refusal(std::string why);  // of the newest files; empty: they were taken
+  void set_refusal(std::string why);  // Records why the newest files were rejected; empty if they were accepted.
   std::pair<std::vector<NetworkFacts::Certificate>, std::string> now() const;
 
  private:

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What the process and the commands do with a node's folder where Fabric's channels are a part of it.
+// Operations on a node's directory that also cover its Fabric channels, for the node process and for commands.
 #pragma once
 
 #include "node/folder/channel_reports.hpp"
@@ -14,7 +14,7 @@ namespace hanse::node {
 
 Result<void> check_channels_have_no_standby(const NodeConfig& config);  // Errors: bad_config
 
-// For the node, from time to time. `running` is null where it has no fabric.ini.
+// Serves a pending copy request. The node calls it periodically. `running` is null if there is no fabric.ini.
 void answer_channels_copy_request(const ChannelFiles& files, const fabric::Service* running, const Log& log);
 
 ChannelDiagnosis diagnose_node_channels(const std::string& node_folder, TimeMs now_ms);
@@ -25,7 +25,7 @@ struct BackedUp {
   std::vector<std::string> kept = {}, missing = {};  // as in RestoredGroups
 };
 
-// As write_backup() and restore_backup(), with the channels. A node that runs is asked for copies of its stores.
+// These extend write_backup() and restore_backup() to channels. A running node copies its databases on request.
 Result<BackedUp> back_up_node(const NodeConfig& config, const std::string& to, bool is_running);
 Result<BackedUp> restore_node(const std::string& from, const NodeConfig& config, const RestoreOptions& options);
 

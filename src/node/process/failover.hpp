@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A node process as one of a pair (docs/MAX.md): the stores of its groups, which stay open whatever its role, the links
-// with the other process, and etcd. Until it leads, its console port tells only of this.
+// Makes a node process part of a failover pair (docs/MAX.md). It owns the groups' databases, which stay open in every
+// role, the links to the other process, and the etcd client. Until the process is primary, its console port reports
+// only failover status.
 #pragma once
 
 #include "node/failover/pair.hpp"
@@ -12,16 +13,16 @@ namespace hanse::node {
 
 class Failover {
  public:
-  // Returns once its first role is known, or etcd has had its chance. `config`, `runtime` and `metrics` outlive it.
-  // Errors: those of open_store(), bad_certificate, io (a taken port, named).
+  // Returns once the first role is known or the wait for etcd ends. `config`, `runtime` and `metrics` must outlive the
+  // object. Errors: those of open_store(), bad_certificate, io (names a port that is in use).
   static Result<std::unique_ptr<Failover>> start(const NodeConfig& config, const MemoryShare& memory, Runtime& runtime,
                                                  Registry& metrics, const Log& log);
-  ~Failover();  // after the groups have stopped; the standby takes over as the link closes
+  ~Failover();  // Stop the groups first: the standby takes over when the link closes.
 
   failover::Pair& pair();
   Result<void> serve_console(std::function<std::vector<port::Problem>()> other_problems);
-  Result<void> start_leading();  // frees the console port
-  bool must_restart();       // it has resigned, or a store is broken
+  Result<void> start_leading();  // Releases the console port.
+  bool must_restart();       // Returns true if the process has resigned or a database has failed.
   Result<void> reload_certificates();
 
  private:

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Members that began from different geneses can agree on nothing, and would only see each other's votes fail. So they
-// compare digests when they meet, and where these differ the texts, to tell their operators how (docs/WIRE.md §5).
-// For the group a peer with another genesis is not connected, so that no quorum counts it. Any thread.
+// Detects peers with a different genesis, which would otherwise show up only as invalid votes. Members compare digests
+// on connecting; on a mismatch they exchange the texts to report the difference (docs/WIRE.md §5). The group sees such
+// a peer as disconnected, so no quorum counts it. Thread-safe.
 #pragma once
 
 #include <mutex>
@@ -20,7 +20,7 @@ class GenesisCheck {
   GenesisCheck(const Genesis& genesis, Send send, OnPeer notify_group);
 
   void on_peer(const NodeId& peer, bool is_connected);
-  // False: the message is not for the group, because it is part of this check or its sender has another genesis.
+  // Handles the messages of this check. Returns true for any other message, unless its sender has another genesis.
   bool passes(const NodeId& from, BytesView message);
   std::map<NodeId, std::string> differences() const;
 
@@ -33,10 +33,10 @@ class GenesisCheck {
   const SharedBytes text_, digest_;  // as messages
   const Send send_;
   const OnPeer notify_group_;
-  mutable std::mutex mutex_;  // of the next two
+  mutable std::mutex mutex_;  // Guards the next two members.
   std::set<NodeId> connected_;
   std::map<NodeId, std::string> differences_;
-  std::mutex notify_mutex_;  // of the next one; held while the group is told, which may ask for differences()
+  std::mutex notify_mutex_;  // Guards heard_. Held while notifying the group, which may call differences().
   std::set<NodeId> heard_;
 };
 

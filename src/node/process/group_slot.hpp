@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The place of one group in a node process. It stays for the life of the process while the group's host comes and goes,
-// so the access layer may keep its ports and callbacks: without a host they refuse, or do nothing.
+// A stable handle for one group. It lives as long as the process, while the group's host starts and stops, so the
+// access layer may keep its interfaces and callbacks. Without a host they reject requests or do nothing.
 #pragma once
 
 #include "access/site/gateway_hub.hpp"
@@ -21,25 +21,25 @@ Result<GroupHostConfig> read_host_config(const NodeConfig& config, const GroupFo
 
 class GroupSlot {
  public:
-  // `runtime` and `metrics` outlive it.
+  // `runtime` and `metrics` must outlive the slot.
   GroupSlot(port::GroupName name, Runtime& runtime, Registry& metrics, const Log& log);
   ~GroupSlot();
 
-  // On the thread that owns the process.
-  // With a pair, which leads, the group's store is the pair's. Both it and the executors may be null.
+  // Call the following functions on the thread that owns the process. `executors` and `pair` may be null. If `pair` is
+  // given, it must be the primary, and it provides the group's database.
   Result<void> start(const NodeConfig& config, const GroupFolder& group, const MemoryShare& memory, Network network,
                      Executors* executors, failover::Pair* pair);
-  void dismiss_clients();   // as the process ends
-  void close();             // likewise
-  void stop();              // its threads, files and memory go, and waiting clients hear why
-  bool must_restart();  // node_process.hpp
+  void dismiss_clients();   // Called at process shutdown.
+  void close();             // Called at process shutdown.
+  void stop();              // Frees the group's threads, files and memory, and fails waiting requests with the reason.
+  bool must_restart();  // See NodeProcess::must_restart().
   void answer_copy_request();
   const MemoryShare& memory() const { return memory_; }
 
-  // Any thread.
+  // The remaining functions are thread-safe.
   const port::GroupName& name() const { return name_; }
   bool runs() const { return guard_.is_open(); }
-  std::optional<KeyPair> key();  // none: it does not run
+  std::optional<KeyPair> key();  // Returns nothing if the group is not running.
   site::RelayedGroup for_gateway();
   site::ServedGroup for_rpc_services();
   const rpc::GroupEndpoint& for_rpc() const { return endpoint_; }
@@ -63,7 +63,7 @@ class GroupSlot {
   GroupIndex index_;
   const rpc::GroupEndpoint endpoint_;
   MemoryShare memory_;
-  std::atomic<bool> is_stopped_ = true;  // by the operator, and not by the end of the process
+  std::atomic<bool> is_stopped_ = true;  // Stopped by the operator, as opposed to process shutdown.
   LifetimeGuard<Running> guard_;
   std::unique_ptr<Running> running_;
 };

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A node process: the groups of its folder with their stores. In the Air form the gateway and the RPC server are
-// in it too, joined by local calls; in the Pro form they are services that dial in (site_ports.hpp). Several nodes can
-// live in one process (`hanse dev`). Signals and waiting are the caller's.
+// Runs the groups of one node directory. In Air mode it also hosts the gateway and RPC server, connected by local
+// calls; in Pro mode these are services that dial in (site_ports.hpp). Several nodes can share a process (`hanse dev`).
+// The caller handles signals and runs the main loop.
 #pragma once
 
 #include <cstdint>
@@ -15,36 +15,34 @@ namespace hanse::node {
 
 class NodeProcess {
  public:
-  // Serving when it returns. Errors: bad_config, io (a taken port, named), in_use, wrong_genesis, corrupt,
-  // newer_data, older_data.
-  // With a plan it is a developer's node: alone, in memory, signing with the plan's keys, and it serves the development
-  // port (development.hpp).
+  // Starts the node, which is serving on return. With a plan, it is a single in-memory development node that signs with
+  // the plan's keys and serves the development methods (development.hpp). Errors: bad_config, io (names a port that is
+  // in use), in_use, wrong_genesis, corrupt, newer_data, older_data.
   static Result<std::unique_ptr<NodeProcess>> start(NodeConfig config, std::optional<DevelopmentPlan> development = {});
-  ~NodeProcess();  // stops RPC, gateway, groups, stores, in this order; what was acknowledged is durable
+  ~NodeProcess();  // Stops RPC, the gateway, groups and databases, in that order. Acknowledged data is durable.
 
-  // Reads the folder's config.ini again and takes its allow and deny lists; all but these and the groups needs a
-  // restart. Reads the files of TLS again: certificates, authorities, revocation lists. Sessions that the new ones do
-  // not let in end at once. A file with an error is logged and changes nothing. The log goes on in a new file when
-  // somebody has moved the present one away.
+  // Reloads the allow and deny lists from config.ini; other settings, except groups, need a restart. Also reloads TLS
+  // certificates, CAs and revocation lists, and immediately closes sessions that they reject. An invalid file is logged
+  // and changes nothing. Reopens the log file if it has been moved.
   void reload();
 
-  // True when a store cannot go on as it is and can once the node begins again, in this process: one that turned out
-  // damaged and that the other members can replace, or one whose disk takes writes again. Asked from time to time; what
-  // a start needs to know of the group when its store cannot be read is kept on the way (open_store.hpp).
+  // Returns true if a failed database can be fixed by restarting the node within this process: it is damaged and other
+  // members can replace it, or its disk is writable again. Call it periodically. It also saves what a restart needs to
+  // know about a group whose database is unreadable (open_store.hpp).
   bool must_restart();
 
-  // Of a process with [failover]: starts its groups and ports once it leads; until then the rest of this class does
-  // nothing. Errors: those of start(). To be called every poll_interval().
+  // With [failover], starts the groups and listeners once the process is primary; until then the other functions do
+  // nothing. Call it every poll_interval(). Errors: those of start().
   Result<void> follow_role();
   std::chrono::milliseconds poll_interval() const;
-  // Copies stores for who asked for it (copy_request.hpp). From time to time.
+  // Serves pending requests for database copies (copy_request.hpp). Call it periodically.
   void answer_copy_requests();
 
-  // Starts and stops groups as the folder says, if a command has asked for it (group_status.hpp). From time to time.
+  // Starts and stops groups if a command has requested it (group_status.hpp). Call it periodically.
   void answer_group_request();
   const NodeConfig& config() const;  // with the groups as they are now
 
-  Result<std::string> dump_state();  // of a developer's node (state_file.hpp)
+  Result<std::string> dump_state();  // Requires a development node. See state_file.hpp.
 
   std::uint16_t native_port() const;  // 0: not served
   std::uint16_t web3_port() const;

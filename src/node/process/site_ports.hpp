@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The ports of a node for its services, as far as its `[site]` names any. A node without services has an empty one.
+// The listeners on which a node accepts its services, as configured in `[site]`. A node without services has none.
 #pragma once
 
 #include "access/site/gateway_hub.hpp"
@@ -18,22 +18,22 @@ class Executors;
 
 class SitePorts {
  public:
-  // `config` and `metrics` outlive it, and it outlives the last reply of the groups.
+  // `config` and `metrics` must outlive this object, which must outlive the groups' last reply.
   SitePorts(const NodeConfig& config, Registry& metrics, const Log& log);
   ~SitePorts();
 
-  // Errors of each: bad_config, bad_certificate, io (a taken port, named). The hub is used until close().
+  // These fail with bad_config, bad_certificate or io (names a port that is in use). The hub is used until close().
   Result<void> listen_for_gateways(const site::Hello& hello, site::GatewayHub& hub);
   Result<void> listen_for_rpc(const site::Hello& hello, site::RpcOffer offer);
   Result<void> listen_for_executors(const site::Hello& hello, Executors& executors);
   void close();
 
-  // A group keeps its place among those of the hello when it stops. Both may be called before it listens.
+  // A stopped group keeps its index in the hello message. The next two functions may be called before listening.
   void add_group(site::RelayedGroup relayed, site::ServedGroup served);
   void with_gateway_hub(const std::function<void(site::GatewayHub&)>& change);  // on the hub's thread, if there is one
 
-  Result<void> reload_certificates();                 // of the site, and those that RPC services show to clients
-  std::vector<std::string> missing_services() const;  // their roles; any thread
+  Result<void> reload_certificates();  // Reloads the site's certificates and those that RPC services present.
+  std::vector<std::string> missing_services() const;  // Returns the missing roles. Thread-safe.
 
  private:
   using Join = std::function<std::unique_ptr<site::Endpoint>(const site::Peer&)>;
@@ -44,11 +44,11 @@ class SitePorts {
   const NodeConfig& config_;
   Registry& metrics_;
   const Log log_;
-  mutable std::mutex mutex_;  // of the next three
+  mutable std::mutex mutex_;  // Guards the next three members.
   std::vector<port::GroupName> groups_;
   site::GatewayHub* gateway_hub_ = nullptr;
   std::unique_ptr<site::RpcHub> rpc_hub_;
-  std::vector<std::unique_ptr<site::ServiceListener>> listeners_;  // that for gateways first
+  std::vector<std::unique_ptr<site::ServiceListener>> listeners_;  // The gateway listener comes first.
 };
 
 }  // namespace hanse::node

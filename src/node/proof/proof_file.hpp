@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The JSON form of a proof (docs/PROOFS.md, "The file"), read strictly: a member that is unknown or stands twice is
-// refused.
+// Parses a proof's JSON format (docs/PROOFS.md, "The file"). Unknown and duplicate members are rejected.
 #pragma once
 
 #include "protocol/proof/proof.hpp"
@@ -10,7 +9,7 @@ namespace hanse::proof {
 
 constexpr std::size_t kFileBytesMax = 128u << 20;
 
-// As people save it. Errors: bad_encoding, too_large.
+// Parses the contents of a file as a user saved it. Errors: bad_encoding, too_large.
 Result<Proof> parse_proof(std::string_view saved);
 
 }  // namespace hanse::proof

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The node port of one group: what clients ask, answered from the ledger and from the last status of the core. Cheap
-// reads are answered on the caller's thread; calls, estimates, log queries and whole blocks in jobs of clients. Every
-// answer is made from one view of the ledger, so that it belongs to one block. The group thread is asked for one thing
-// only: what waits in its pool.
+// Implements NodePort for one group, from the ledger and the core's latest status. Cheap reads run on the caller's
+// thread; calls, estimates, log queries and full blocks run as client jobs. Each response uses one ledger view, so it
+// is consistent with one block. Only queries of the transaction pool involve the group strand.
 #pragma once
 
 #include <string>
@@ -21,12 +20,12 @@ namespace executors {
 class RemoteQueries;
 }
 
-// What waits, with the transactions whose bodies are still there. Errors: too_large.
+// Returns the pool's contents, with the transactions whose bodies are still available. Errors: too_large.
 Result<port::GetPool::Reply> pool_view(const BodyStore& bodies, const txpool::Waiting& waiting, bool with_transactions);
 port::BlockView pending_block(const ledger::LedgerView& view, const BodyStore& bodies, const txpool::Waiting& waiting,
                               TimeMs now_ms);
 
-// Without those that the block's gas left out: one for each receipt.
+// Returns the block's executed transactions, one per receipt. Those in HeaderExtra::not_run are omitted.
 Result<std::vector<ledger::StoredTransaction>> stored_that_ran(const ledger::LedgerView& view,
                                                                const BlockHeader& header);
 Result<std::vector<Transaction>> transactions_that_ran(const ledger::LedgerView& view, const BlockHeader& header);
@@ -40,7 +39,7 @@ using PoolReader = std::function<PoolSnapshot()>;
 
 class NodeService {
  public:
-  // `watcher` is told of calls; none: nobody is.
+  // `watcher`, if set, receives reports of calls.
   NodeService(GroupHost& host, std::string node_name, RunWatcher watcher = {}, PoolReader read_pool = {});
 
   void handle(port::SubmitTransaction request, port::ReplyTo<port::SubmitTransaction> reply);
@@ -73,10 +72,10 @@ class NodeService {
     reply(host_.problems());
   }  // the health port
 
-  void expire() { prover_->expire(); }  // now and then
+  void expire() { prover_->expire(); }  // Call it periodically.
 
  private:
-  // The transaction of `hash` in the ledger; not_found.
+  // Looks up a transaction in the ledger. Fails with not_found if it is absent.
   Result<port::TransactionView> decided(const Hash& hash, const ledger::LedgerView& view) const;
   bool has_executors() const;
   // Calls `use` in a client job with the state after block `at`, or with the pending state; or with an error.

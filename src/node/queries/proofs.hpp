@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Makes the proofs that clients ask for. Any thread.
+// Builds the proofs that clients request. Thread-safe.
 #pragma once
 
 #include <chrono>
@@ -13,8 +13,7 @@ namespace hanse::node {
 class Prover {
  public:
   Result<proof::Proof> prove(const std::shared_ptr<const ledger::LedgerView>& view, port::GetProof request);
-  // A pinned state keeps the store from dropping what was overwritten since.
-  // So it goes when nobody has asked for it for a while.
+  // Releases the pinned state if it has been idle, because a pin keeps the database from dropping overwritten entries.
   void expire();
 
  private:

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A client's query on the first thread that is free for it: of an executor, or of the node's client jobs.
+// Runs a client's query on the first free thread, either on an executor or among the node's client jobs.
 #pragma once
 
 #include "node/executors/remote_queries.hpp"

@@ -28,7 +28,7 @@ class TestChain {
   void open(std::unique_ptr<kv::KvStore> store) {
     ledger = ledger::Ledger::open(std::move(store), genesis, ledger::kWholeHistory, 0, 0, trie_bytes_).value();
   }
-  // With what was written, and nothing of an orderly end.
+  // Reopens the ledger from the data written so far, without a clean shutdown.
   void crash() {
     auto store = kv::open_memory();
     kv::WriteBatch rows;
@@ -39,8 +39,8 @@ class TestChain {
     open(std::move(store));
   }
 
-  // Of three transactions with an event each; in every second block they are native, and else the last is refused.
-  // With `skips_first`, the first is invalid and left out of the block.
+  // Appends a block of three transactions with one event each. They are native in every second block; otherwise the
+  // last one is rejected. With `skips_first`, the first is invalid and omitted from the block.
   void append(std::uint64_t change_count, bool skips_first = false) {
     const auto view = ledger->view();
     const GroupConfig& config = view->config();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What decided transactions did, and what calls do: run again, or run, on the state after some block, and told step by
-// step. In jobs of clients; bounded in bytes and in time.
+// Traces decided transactions and calls by executing them on the state after a given block. Traces run as client jobs,
+// with limits on size and time.
 #pragma once
 
 #include "computing/trace_process/process.hpp"
@@ -9,10 +9,10 @@
 
 namespace hanse::node {
 
-// JSON of the tracer. `state`: of the point, or what a call finds instead. A client's own tracer is run by `processes`.
+// Returns the tracer's JSON. `state` is the point's state or a call's replacement. `processes` runs custom tracers.
 Result<std::string> trace(const StatePoint& point, const state::StateReader& state, const executor::TraceJob& job,
                           trace_process::Processes& processes);
-// The state in the middle of a block, after `ran`, the first that ran in it. `before` outlives it.
+// Returns the state after `ran`, a prefix of a block's executed transactions. `before` must outlive the result.
 Result<std::shared_ptr<const state::StateReader>> state_after(const StatePoint& before,
                                                               std::span<const Transaction> ran,
                                                               std::uint32_t timeout_ms);

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What accounts used, summed from stored blocks and receipts when somebody asks (docs/USAGE.md). Only what the
-// members agreed on is counted, so all of them find the same sums.
+// Sums the resource usage of accounts on demand, from stored blocks and receipts (docs/USAGE.md). It counts only
+// consensus data, so all members compute the same totals.
 #pragma once
 
 #include "storage/ledger/ledger_view.hpp"
 
 namespace hanse::node {
 
-// A page ends with the block in which it reaches one of these.
+// A page ends with the block that reaches one of these limits.
 struct UsagePageLimits {
   BlockNumber blocks = 2'000;
   std::uint64_t transactions = 20'000;

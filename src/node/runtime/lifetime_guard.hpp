@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Guards an object that begins later than those who use it and ends before them: the gateway for the hosts, and a host
-// for the access layer. While the guard is closed, use() does nothing; close() waits for the calls under way, so that
-// the object can go. Uses may nest, and no stream of them holds close() up. Any thread.
+// Guards an object that has a shorter lifetime than its users, such as the gateway (used by hosts) or a host (used by
+// the access layer). While the guard is closed, use() does nothing. close() waits for calls in progress, after which
+// the object can be destroyed. Calls may nest, and new calls cannot starve close(). Thread-safe.
 #pragma once
 
 #include <atomic>
@@ -13,13 +13,13 @@ template <class Object>
 class LifetimeGuard {
  public:
   void open(Object& object) { object_ = &object; }
-  void close() {  // not from within use()
+  void close() {  // Must not be called from within use().
     object_ = nullptr;
     for (int users = users_; users != 0; users = users_) users_.wait(users);
   }
   bool is_open() const { return object_ != nullptr; }
 
-  // Calls use(object), which must not block; false: the guard is closed.
+  // Calls use(object), which must not block. Returns false without calling it if the guard is closed.
   template <class Use>
   bool use(Use&& use) {
     if (!is_open()) return false;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The runtime of a process: a thread for each strand, one TBB arena for the CPU work of all groups and one for their
-// blocks, which may run for seconds while votes and transactions are checked, the clocks of the operating system.
-// Outlives the hosts that use it.
+// The production Runtime: a thread per strand, the system clocks, and two TBB arenas shared by all groups. Blocks have
+// their own arena, because they may execute for seconds while votes and transactions need verifying. It must outlive
+// the hosts that use it.
 #pragma once
 
 #include <tbb/global_control.h>
@@ -14,9 +14,9 @@
 
 namespace hanse::node {
 
-// While it lives, strands that this thread wakes and that have little to do get their next turn from this thread, when
-// this ends: that takes less time than waking theirs, and a vote goes through a node on one thread. Strands that keep
-// files or execute are not among them. Their turns never run inside one another.
+// Lightly loaded strands that this thread wakes within this scope run their next task on this thread when the scope
+// ends. That is faster than waking their threads, and lets a vote pass through a node on one thread. Strands that do
+// file I/O or execute blocks are excluded. Tasks never nest.
 class RunInline {
  public:
   RunInline();
@@ -34,12 +34,12 @@ class Threads final : public Runtime {
   std::unique_ptr<Strand> strand(StrandKind kind, Turn turn) override;
   std::unique_ptr<Jobs> jobs() override;
   std::unique_ptr<Jobs> client_jobs() override;
-  static std::size_t client_threads();  // of each owner of client_jobs()
+  static std::size_t client_threads();  // Returns the thread count per owner of client_jobs().
   WorkerLimits worker_limits() const override;
   void at_once(std::size_t count, const std::function<void(std::size_t)>& each) override;
   TimeMs steady_ms() const override;
   TimeMs wall_ms() const override;
-  // Of the true time: for development.
+  // The offset of wall_ms() from the real time, for development chains.
   TimeMs wall_ahead() const { return wall_ahead_ms_; }
   void set_wall_ahead(TimeMs ahead_ms) { wall_ahead_ms_ = ahead_ms; }
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Fetches one snapshot. It asks every peer for an offer, takes the newest that the genesis proves, and then divides the
-// parts of the state, the code and the last blocks among all peers. Each answer is checked alone before any of it is
-// stored. A peer that lies, refuses or is silent three times is asked no more, and its questions go to the others.
+// Fetches one snapshot. It requests an offer from every peer, chooses the newest that verifies against the genesis, and
+// spreads requests for state, code and recent blocks over all peers. Each response is verified before it is stored. A
+// peer that sends invalid data, rejects a request or times out three times is dropped, and its requests are reassigned.
 //
-// It has no clock or socket: time and answers come in, questions go out. One thread.
+// It has no clock or socket: the caller supplies time and responses, and sends the requests. Not thread-safe.
 #pragma once
 
 #include <map>
@@ -17,8 +17,8 @@ namespace hanse::node::snapshot {
 
 struct FetchRoutes {
   std::function<void(const NodeId& to, const Question& question)> ask;
-  std::function<Result<std::unique_ptr<kv::KvStore>>()> new_store;  // an empty one
-  std::function<void(const std::string& text)> log_message;                // the operator
+  std::function<Result<std::unique_ptr<kv::KvStore>>()> new_store;  // Creates an empty database.
+  std::function<void(const std::string& text)> log_message;                // Reports to the operator.
 };
 
 class Fetch {
@@ -28,13 +28,13 @@ class Fetch {
 
   void on_peer(const NodeId& peer, bool is_connected);
   void on_answer(const NodeId& from, const Answer& answer);
-  void advance(TimeMs now_ms);  // after each of the two, and now and then
+  void advance(TimeMs now_ms);  // Call it after on_peer() and on_answer(), and periodically.
 
   bool is_complete() const;
-  const std::optional<Error>& failure() const { return failure_; }  // no peer is left, or the disk refuses
+  const std::optional<Error>& failure() const { return failure_; }  // Set if no peer is left or a write failed.
   BlockNumber number() const { return chosen_ ? chosen_->block.header.number : 0; }
   std::uint64_t row_count() const { return row_count_; }
-  Result<std::unique_ptr<kv::KvStore>> finish(TimeMs begun_ms);  // once it is complete
+  Result<std::unique_ptr<kv::KvStore>> finish(TimeMs begun_ms);  // Requires is_complete().
 
  private:
   struct Peer {
@@ -63,7 +63,7 @@ class Fetch {
   void ask_again(Asked asked);
   void drop(const NodeId& peer, const std::string& why);
 
-  // An error is the peer's fault; the disk's goes into failure_.
+  // A returned error is the peer's fault. Disk errors are stored in failure_.
   Result<void> handle_answer(const AskOffer& question, Asked& asked, const Answer& answer);
   Result<void> handle_answer(const AskParts& question, Asked& asked, const Answer& answer);
   Result<void> handle_answer(AskCodes& question, Asked& asked, const Answer& answer);
@@ -84,10 +84,10 @@ class Fetch {
 
   std::optional<Chosen> chosen_;
   TimeMs first_offer_ms_ = 0;
-  std::optional<ledger::SnapshotWriter> writer_;  // from the choice on
+  std::optional<ledger::SnapshotWriter> writer_;  // Set once an offer is chosen.
 
-  // What has not been asked for yet.
-  std::vector<commitment::WantedPart> parts_;  // the last first, so that few wait
+  // The items that have not been requested yet.
+  std::vector<commitment::WantedPart> parts_;  // A stack, which keeps the backlog small.
   std::vector<Hash> codes_;
   std::optional<AskBlocks> blocks_;
   std::optional<AskRefused> refused_;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What members say to each other about snapshots: a question with a number, and an answer with the same
-// (docs/WIRE.md §5). An answer to a list may end early; the rest is asked for again.
+// The snapshot protocol (docs/WIRE.md §5). A response carries the ID of its request. It may cover only a prefix of a
+// requested list, in which case the rest is requested again.
 #pragma once
 
 #include "codec/tars.hpp"
@@ -13,7 +13,7 @@ namespace hanse::node::snapshot {
 
 constexpr std::uint8_t kQuestionKind = 0x40, kAnswerKind = 0x41;  // beside the kinds of node/group/peers/envelope.cpp
 constexpr std::size_t kAskedMax = 256;                            // parts, codes or blocks in one question
-constexpr std::size_t kAnswerBytes = 1u << 20;                    // with so many an answer ends
+constexpr std::size_t kAnswerBytes = 1u << 20;                    // A response ends once it reaches this size.
 
 struct AskOffer {
   static void fields(auto&, auto&&) {}
@@ -26,7 +26,7 @@ struct AskCodes {
   std::vector<Hash> hashes;
   static void fields(auto& self, auto&& field) { field(1, self.hashes); }
 };
-struct AskBlocks {  // downwards
+struct AskBlocks {  // Requests blocks in descending order.
   BlockNumber last = 0;
   std::uint32_t count = 0;
   static void fields(auto& self, auto&& field) { field(1, self.last), field(2, self.count); }
@@ -54,12 +54,12 @@ struct Offer {
 };
 struct Answer {
   std::uint64_t id = 0;
-  std::string refusal;  // why there is nothing else
+  std::string refusal;  // The reason, if the request was rejected.
   std::optional<Offer> offer;
   std::vector<commitment::Part> parts;
   std::vector<Bytes> codes;
   std::vector<RecentBlock> blocks;
-  Bytes refused;  // the first bytes of their hashes, rising; none: there are no more
+  Bytes refused;  // Hash prefixes for AskRefused, ascending. Empty at the end of the list.
   static void fields(auto& self, auto&& field) {
     field(1, self.id), field(2, self.refusal), field(3, self.offer), field(4, self.parts), field(5, self.codes);
     field(6, self.blocks), field(7, self.refused);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a member must know of each of the last blocks to take part: its header, its proposal, and the nonces of its
-// native transactions. The hash of the header commits to all of it.
+// The data that a member needs from each recent block to join consensus: the header, the proposal, and the nonces of
+// native transactions. The header hash commits to all of it.
 #pragma once
 
 #include "storage/ledger/ledger_view.hpp"
@@ -11,17 +11,17 @@ namespace hanse::node::snapshot {
 struct RecentBlock {
   BlockHeader header;
   Proposal proposal;
-  std::vector<EncodedTransaction> ran;  // with their senders; none where no native one is among them
+  std::vector<EncodedTransaction> ran;  // The executed transactions, with senders. Empty if none is native.
   static void fields(auto& self, auto&& field) { field(1, self.header), field(2, self.proposal), field(3, self.ran); }
 };
 
 BlockNumber recent_block_count(const GroupConfig& config);
 
-// `snapshot` is the number of the last one. Of a block more than `block_limit_span` before it, whose transactions no
-// pool remembers, the proposal has its head alone.
+// Reads block `number` for the snapshot at block `snapshot`. If it is more than `block_limit_span` blocks older, no
+// pool remembers its transactions, and the proposal contains only its head.
 Result<RecentBlock> read_recent_block(const ledger::LedgerView& view, BlockNumber snapshot, BlockNumber number);
 
-// Answers the nonce keys, one after another. Errors: bad_encoding.
+// Verifies the block against `hash` and returns its concatenated nonce keys. Errors: bad_encoding.
 Result<Bytes> check_recent_block(const GroupConfig& config, BlockNumber snapshot, const Hash& hash,
                                  const RecentBlock& block);
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Answers questions about snapshots. The state of the block that is asked for is pinned, so that it stands still while
-// the chain goes on, until nobody has asked for it for a minute. Any thread.
+// Serves snapshot requests. The requested block's state is pinned, so that it stays readable as the chain advances,
+// until it has been idle for a minute. Thread-safe.
 #pragma once
 
 #include <map>
@@ -25,7 +25,7 @@ class Server {
   struct Pin {
     ledger::PinnedState state;
     TimeMs asked_ms = 0;
-    std::set<NodeId> askers;  // one that asks for another block has given this one up
+    std::set<NodeId> askers;  // A peer is removed when it requests another block.
   };
   Result<ledger::PinnedState> pinned(const std::shared_ptr<const ledger::LedgerView>& view, BlockNumber number,
                                      TimeMs now_ms, const NodeId& asker);

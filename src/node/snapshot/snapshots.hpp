@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Snapshots between a group's network and its host. Every node answers the questions of members. A node that joins by
-// snapshot keeps all other messages from its host, which so stays at block 0, and fills a second store. When that is
-// complete the group has to start again, and install_fetched_store() puts it in the place of the first. A start before
-// that begins the snapshot anew.
+// Handles snapshot messages between a group's network and its host. Every node serves members' requests. A node that
+// joins by snapshot withholds all other messages from its host, which stays at block 0, and fills a second database.
+// When that is complete, the group must restart to install it. An earlier restart starts the download again.
 #pragma once
 
 #include <atomic>
@@ -15,7 +14,7 @@
 
 namespace hanse::node {
 
-// Before the store is opened.
+// Replaces the database with a completely fetched one, if there is one. Call it before opening the database.
 Result<void> install_fetched_store(const std::string& data_folder);
 
 struct SnapshotJoin {
@@ -25,13 +24,13 @@ struct SnapshotJoin {
 
 class Snapshots {
  public:
-  // `host` outlives it. With `join` a snapshot is fetched, if the ledger has no block yet.
+  // `host` must outlive this object. With `join`, a snapshot is fetched if the ledger has no block yet.
   Snapshots(GroupHost& host, decltype(Network::send) send, Runtime& runtime, std::optional<SnapshotJoin> join, Log log);
   ~Snapshots();
 
-  // Any thread.
+  // The remaining public functions are thread-safe.
   void on_peer(const NodeId& peer, bool is_connected);
-  bool passes(const NodeId& from, Bytes& message);  // false: it is not for the host, and was taken
+  bool passes(const NodeId& from, Bytes& message);  // Returns true if the message is for the host, or consumes it.
   bool is_fetched() const { return is_fetched_; }
   void expire() { server_.expire(runtime_.steady_ms()); }
 
@@ -55,7 +54,7 @@ class Snapshots {
   std::atomic<int> serving_ = 0;
   std::atomic<bool> is_fetching_ = false, is_fetched_ = false;
 
-  // The strand's.
+  // Used only on the strand.
   std::unique_ptr<snapshot::Fetch> fetch_;
   std::set<NodeId> connected_;
   std::uint64_t attempts_ = 0;

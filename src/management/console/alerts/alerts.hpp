@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What is wrong. Findings follow from facts: what the node's health says, what it sees of the other members, and the
-// operator's rules over metrics. One that lasts becomes an alert, which ends when it is not found any more.
+// Derives findings from the node's health, its view of the other members, and the operator's metric rules. A finding
+// that persists becomes an alert, which ends when the finding disappears.
 #pragma once
 
 #include "management/console/alerts/series.hpp"
@@ -11,7 +11,7 @@
 namespace hanse::console {
 
 struct Finding {
-  std::string key;   // the same for as long as the trouble lasts
+  std::string key;   // Stable for as long as the problem lasts.
   std::string kind;  // a problem of the health port, or member_away, member_behind, rule, console
   bool is_error = false;
   std::string group, text, fix;
@@ -28,7 +28,7 @@ struct GroupFacts {
   std::vector<PeerHead> peers;
   std::map<NodeId, std::string> names;
   std::vector<port::Problem> problems;
-  BlockNumber earlier_number = 0;  // this node's, kBehindAfterMs ago
+  BlockNumber earlier_number = 0;  // This node's block number kBehindAfterMs ago.
 };
 
 struct Rule {
@@ -39,9 +39,10 @@ struct Rule {
 };
 
 std::vector<NodeId> members_of(const GroupConfig& config);  // sealers, candidates, observers
-std::string member_name(const std::map<NodeId, std::string>& names, const NodeId& node);  // or its first digits
+// Returns the node's name, or the first digits of its ID.
+std::string member_name(const std::map<NodeId, std::string>& names, const NodeId& node);
 
-// `group` is empty for those that are no group's.
+// These functions append to `found`. `group` is empty for problems that belong to no group.
 void find_in_problems(const std::string& group, const std::vector<port::Problem>& problems,
                       std::vector<Finding>& found);
 void find_in_group(const GroupFacts& facts, std::vector<Finding>& found);
@@ -55,7 +56,7 @@ struct Alert {
 
 class Alerts {
  public:
-  // Answers those that begin (is_raised) and those that end. A warning that turns into an error begins anew.
+  // Returns the alerts that start (is_raised) or end. A warning that becomes an error starts again.
   std::vector<Alert> update(const std::vector<Finding>& found, TimeMs now_ms);
   std::vector<Alert> raised() const;  // errors first
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Metrics as values, read from the text that /metrics shows.
+// Parses the text of /metrics into values.
 #pragma once
 
 #include <map>
@@ -12,13 +12,13 @@ namespace hanse::console {
 
 using Series = std::map<std::string, double, std::less<>>;  // by name and labels: hanse_view{group="group0"}
 
-Series parse_series(std::string_view page);  // without the buckets of histograms
+Series parse_series(std::string_view page);  // Omits histogram buckets.
 
-// Those that a selector names: a metric's name, and in braces labels that they must have, as in PromQL.
+// Returns the series that match a PromQL-style selector: a metric name, with any required labels in braces.
 Series selected(const Series& all, std::string_view selector);
 std::optional<double> sum_of(const Series& all, std::string_view selector);  // none: there is no such series
 
-// With what counters gained in a second in place of their sums. They are left out where `before` lacks them.
+// Returns `now` with each counter replaced by its rate per second. Counters missing from `before` are omitted.
 Series with_rates(const Series& now, const Series& before, double seconds);
 
 }  // namespace hanse::console

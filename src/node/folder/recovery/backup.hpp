@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A backup of a node: the stores of its groups, each as of one moment, and what shows that they are whole and whose
-// they are. Keys are not in it. A folder:
+// A node's backup contains a point-in-time copy of each group's database, checksums, and the node's identity. It
+// contains no private keys. The directory layout is:
 //
 //   backup.ini              chain, node id and last block of each group
 //   SHA256SUMS              of all files, as sha256sum(1) reads it; written last
@@ -27,11 +27,12 @@ struct BackedUpGroup {
 };
 using BackedUpGroups = std::vector<BackedUpGroup>;
 
-// What is no group's: written after the groups, with sections of its own in backup.ini.
+// Backs up data that belongs to no group. It runs after the groups, and adds its sections of backup.ini to `facts`.
 using BackUpMore = std::function<Result<void>(std::string& facts)>;
 
-// `copy_store` puts a copy of a group's store into copy_folder(). Each copy is opened before it counts. Errors: io
-// (the disk is full), bad_config (`to` has other contents than an interrupted backup), and what opening a store says.
+// Writes a backup, and opens each copy to verify it. `copy_store` must copy a group's database to copy_folder().
+// Errors: io (such as a full disk), bad_config (`to` contains anything but an interrupted backup), and those of opening
+// a database.
 Result<BackedUpGroups> write_backup(const NodeConfig& config, const std::string& to,
                                     const std::function<Result<void>(const GroupFolder&)>& copy_store,
                                     const BackUpMore& more = {});
@@ -39,7 +40,7 @@ Result<BackedUpGroups> write_backup(const NodeConfig& config, const std::string&
 // Checks all files against their checksums, and returns backup.ini. Errors: corrupt (names the file), io.
 Result<ConfigFile> verify_backup(const std::string& folder);
 
-// Of a store that nobody has open.
+// Copies a database that no process has open to copy_folder().
 Result<void> copy_closed_store(const GroupFolder& group);
 
 }  // namespace hanse::node

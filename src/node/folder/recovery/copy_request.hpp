@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// How a command has a running node copy a store: only the node may read what it writes at that moment. Who may write
-// into the node's folder may ask, and nobody else.
+// Lets a command request a database copy from a running node, since only the node can read an open database
+// consistently. A request requires write access to the node's directory.
 //
-//   data.copy.wanted     somebody asks
-//   data.copy            the answer: a store as of one moment. It takes little room, and more as the node goes on
-//   data.copy.refused    or why there is none
+//   data.copy.wanted     the request
+//   data.copy            a point-in-time copy, which uses more disk space as the node continues
+//   data.copy.refused    the reason, if no copy was made
 #pragma once
 
 #include <chrono>
@@ -18,11 +18,11 @@ namespace hanse::node {
 
 std::string copy_folder(const std::string& data_folder);
 
-// For the node, from time to time. Errors: of a copy that somebody asked for and did not get.
+// Serves a pending request, if any. The node calls it periodically. Fails if the requested copy could not be made.
 Result<void> answer_copy_request(const std::string& data_folder,
                                  const std::function<Result<void>(const std::string& to)>& copy);
 
-// Until copy_folder() is there. Errors: timeout, and what the node says.
+// Requests a copy and waits until copy_folder() exists. Errors: timeout, or the failure that the node reports.
 Result<void> request_copy(const std::string& data_folder, std::chrono::seconds within);
 
 }  // namespace hanse::node

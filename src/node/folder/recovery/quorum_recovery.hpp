@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What `hanse recover` does in the folder of a node that does not run, for one of its groups: who lost its consensus
-// log, the statements of the others, and what the first make of them (statements.hpp).
+// The steps of `hanse recover` for one group of a stopped node: find the members that lost their consensus logs, create
+// the other members' statements, and apply those statements (statements.hpp).
 #pragma once
 
 #include "node/folder/node_config.hpp"
@@ -22,17 +22,17 @@ struct LogState {
 // Reads the state of the node's consensus log, and changes nothing.
 Result<LogState> inspect_log(const NodeConfig& config, const GroupFolder& group);
 
-// The log of this node as the others have to name it; none: the node knows what it voted for. Where there is no store,
-// one is begun that fetches all blocks.
+// Returns the ID by which statements name this node's lost log, or nothing if the node still has its votes. If there is
+// no database, creates one that will fetch all blocks.
 Result<std::optional<ordering::LostLog>> find_lost_log(const NodeConfig& config, const GroupFolder& group);
 
-// "0a1b2c3d4e5f6071-8899aabbccddeeff"; the first half alone names a sealer that is away for good.
+// Formats the ID as "0a1b2c3d4e5f6071-8899aabbccddeeff". The first half alone names a permanently absent sealer.
 std::string to_text(const ordering::LostLog& lost);
 
 struct StatementRequest {
-  std::vector<std::string> lost;  // as to_text() writes them; nobody waits for observers
-  std::optional<View> view;       // that others go on in; none: this node finds it
-  bool loses_blocks = false;      // allowed, where those who lost their logs are a quorum
+  std::vector<std::string> lost;  // In the format of to_text(). Observers are not waited for.
+  std::optional<View> view;       // The view in which others resume. If absent, this node chooses it.
+  bool loses_blocks = false;      // Accepts block loss if the members that lost their logs are a quorum.
 };
 Result<SignedStatement> make_statement(const NodeConfig& config, const GroupFolder& group,
                                        const StatementRequest& request);
