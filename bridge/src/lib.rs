@@ -6,6 +6,8 @@ mod abi;
 mod frames;
 mod javascript;
 mod journal;
+mod machine;
+mod outcome;
 mod secp256k1;
 mod sm2;
 mod tikv;

@@ -3,7 +3,7 @@
 //! A traced run: the same frames, told to the host as they are entered and left, and each instruction before and after it.
 //! A run that is not traced passes none of this but one test a frame.
 use crate::abi::*;
-use crate::frames::{call_of, Fault, Pause, Vm};
+use crate::machine::{call_of, Fault, Pause, Vm};
 use core::ptr::null;
 use revm::context::{ContextTr, JournalTr};
 use revm::context_interface::result::{EVMError, HaltReason};
@@ -27,7 +27,7 @@ fn stopped() -> Fault {
 
 fn halt_code(result: InstructionResult) -> i32 {
     match SuccessOrHalt::<HaltReason>::from(result) {
-        SuccessOrHalt::Halt(reason) => crate::vm::halt_code(&reason),
+        SuccessOrHalt::Halt(reason) => crate::outcome::halt_code(&reason),
         _ => 0,
     }
 }
@@ -144,7 +144,7 @@ impl Vm {
             last_opcode: 0,
             peak_gas: 0,
         };
-        crate::vm::call_outcome(result, &mut outcome, &mut text);
+        crate::outcome::call_outcome(result, &mut outcome, &mut text);
         if result.result.is_revert() {
             outcome.gas_used = result.gas.limit() - result.gas.remaining(); // also where the frame never began
         }
