@@ -4,8 +4,9 @@
 // are integers, enums, std::string (for `string` and `bytes`), structs, std::optional (presence, and the members of a
 // oneof), std::vector of strings or structs, and std::map.
 //
-// Encoding is deterministic: rising numbers, defaults left out, maps by key. Decoding does as the reference does: the
-// last value of a scalar counts, structs merge, and unknown fields are skipped. Depth and memory are bounded.
+// Encoding is deterministic: fields ascend by number, defaults are omitted and maps are sorted by key. Decoding follows
+// the reference: a scalar's last value wins, structs merge, and unknown fields are skipped. Depth and memory are
+// bounded.
 #pragma once
 #include <cstdint>
 #include <map>
@@ -30,7 +31,7 @@ enum class WireType : std::uint8_t { varint = 0, fixed64 = 1, bytes = 2, fixed32
 template <class T>
 concept Integer = std::is_integral_v<T> || std::is_enum_v<T>;
 
-// A message is written twice: first with no place for it, which only counts its bytes.
+// Encoding takes two passes. The first has a null buffer and only counts bytes.
 struct Writer {
   void integer(int number, std::uint64_t value);
   void bytes(int number, std::string_view value);
@@ -94,7 +95,7 @@ struct Field {
   std::string_view bytes;
 };
 
-// What all levels of one decoding share. After the first problem nothing more is read.
+// The state shared by all nesting levels of one decode. Reading stops at the first error.
 struct Reader {
   explicit Reader(std::size_t input_size);
   bool next(std::string_view& rest, Field& field);
@@ -177,7 +178,7 @@ std::string encode(const T& message) {
   return out;
 }
 
-// Members of type std::string_view borrow from the input. Errors: bad_encoding.
+// Decodes a message, or fails with bad_encoding. Members of type std::string_view borrow from `encoded`.
 template <class T>
 Result<T> decode(std::string_view encoded) {
   detail::Reader reader(encoded.size());

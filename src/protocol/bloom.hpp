@@ -23,8 +23,8 @@ class LogHashes {
 
  private:
   std::vector<Hash> hashes_;
-  std::vector<std::uint32_t> items_;  // places in hashes_, receipt by receipt
-  std::vector<std::size_t> ends_;     // in items_, of each receipt
+  std::vector<std::uint32_t> items_;  // Indices into hashes_, grouped by receipt.
+  std::vector<std::size_t> ends_;     // The end of each receipt's group in items_.
   std::size_t log_count_ = 0;
 };
 

@@ -8,7 +8,7 @@
 
 namespace hanse {
 
-// "0x…" with the capitals of EIP-55, by the suite's hash.
+// Returns the address as "0x…" with the mixed-case checksum of EIP-55, computed with the suite's hash.
 std::string checksum_address(Suite suite, const Address& address);
 
 // Returns an error message if `text` is a mixed-case address whose checksum is wrong in both suites, else nothing.

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The committee that governs a group: accounts with weights, which vote on proposals. A genesis names the first one;
-// later it is what its own decisions have made of it. It is a row of the state (docs/STORAGE.md, "Rows of built-in
-// contracts").
+// The committee that governs a group: weighted accounts that vote on proposals. The genesis names the first committee,
+// and its own decisions change it. It is stored in the state (docs/STORAGE.md, "Rows of built-in contracts").
 //
-// Committee::rules says what such a committee can do. Under rules 0 contracts answer exactly as the first version that
-// had committees, also with gas and texts, because nodes of that version may run the group along with others. What came
-// later needs rules 1: `hanse chain new` chooses the newest, and an older committee moves up by a vote
-// (kCommitteeRules).
+// Committee::rules versions its behaviour. Under rules 0 the contracts behave exactly as in the first version with
+// committees, including gas and messages, because nodes of that version may share the group. Later features need rules
+// 1. `hanse chain new` chooses the newest rules, and an older committee upgrades by a vote (kCommitteeRules).
 #pragma once
 
 #include <optional>
@@ -28,10 +26,10 @@ struct Signer {
   static void fields(auto& self, auto&& field) { field(1, self.account), field(2, self.since); }
 };
 
-// Signers of an organisation change when enough of the present ones ask for the same.
+// A request to change an organisation's signers. It takes effect when enough current signers request the same change.
 struct SignerRequest {
   Address from;
-  Hash wanted;  // of the accounts, and how many of them it takes
+  Hash wanted;  // The hash of the new accounts and their threshold.
 
   bool operator==(const SignerRequest&) const = default;
   static void fields(auto& self, auto&& field) { field(1, self.from), field(2, self.wanted); }
@@ -40,10 +38,10 @@ struct SignerRequest {
 struct Governor {
   Address account;
   std::uint32_t weight = 1;
-  std::uint64_t since = 0;  // Committee::change that made the account a governor; older votes of it count for nothing
-  std::vector<Signer> signers;          // who votes for it; none: the account itself
-  std::uint32_t signers_needed = 0;     // so many of them make up its vote
-  std::vector<SignerRequest> requests;  // at most one of each signer
+  std::uint64_t since = 0;  // The Committee::change that added this governor. Its older votes are ignored.
+  std::vector<Signer> signers;          // The accounts that vote for it. If empty, `account` itself votes.
+  std::uint32_t signers_needed = 0;     // How many signers must agree to cast its vote.
+  std::vector<SignerRequest> requests;  // Each signer has at most one request.
 
   bool operator==(const Governor&) const = default;
   static void fields(auto& self, auto&& field) {
@@ -61,7 +59,7 @@ struct VotingRates {
   static void fields(auto& self, auto&& field) { field(1, self.voted), field(2, self.agreed); }
 };
 
-// What decisions are about. A committee may ask for more votes than each takes at least.
+// The category of a proposal. A committee may raise each category's threshold above its minimum.
 enum class Subject : std::uint8_t { committee = 1, members, settings, deployment, contracts, accounts };
 constexpr std::string_view kSubjectNames[] = {"committee",  "members",   "settings",
                                               "deployment", "contracts", "accounts"};
@@ -81,35 +79,34 @@ constexpr std::uint8_t kNewestCommitteeRules = 1;
 struct Committee {
   std::vector<Governor> governors;  // in the order in which they joined
   VotingRates rates;
-  Address vote_computer;     // a contract that decides instead of the rates; zero: none
-  std::uint64_t change = 0;  // how often the governors and their signers changed
+  Address vote_computer;     // If not zero, this contract decides instead of the rates.
+  std::uint64_t change = 0;  // Counts the changes of governors and signers.
   std::uint8_t rules = kNewestCommitteeRules;
-  std::vector<Threshold> thresholds;  // of the subjects that take more than the least; by subject
+  std::vector<Threshold> thresholds;  // The raised thresholds, sorted by subject.
 
   bool operator==(const Committee&) const = default;
-  // `rules` stands in front, so that rules_in finds it.
+  // `rules` is encoded first, so that rules_in can find it.
   static void fields(auto& self, auto&& field) {
     field(0, self.rules), field(1, self.governors), field(2, self.rates), field(3, self.vote_computer);
     field(4, self.change), field(5, self.thresholds);
   }
 };
 
-// Committee::rules in its row: asked for before calls that pay nothing for it.
+// Reads Committee::rules without decoding the committee. It must be cheap, because callers pay no gas for it.
 constexpr std::uint8_t rules_in(BytesView row) { return row.size() > 1 && row[0] == 0 ? row[1] : 0; }
 
-// Contracts: proposals and votes; the governors; what became of each proposal.
+// The contracts for proposing and voting, for reading the governors, and for reading each proposal's outcome.
 constexpr Address kCommitteeManager = built_in(0x10001), kCommittee = built_in(0x10011),
                   kProposalManager = built_in(0x10012);
 
-// Stands for the rules where governors are named: who proposes that it shall govern with weight N proposes rules N.
-// Nodes of any version count the votes on that alike.
+// A pseudo-governor: proposing weight N for this address proposes rules N. All versions count those votes identically.
 constexpr Address kCommitteeRules = built_in(0x10013);
 
 constexpr bool is_committee_contract(const Address& address) {
   return address == kCommitteeManager || address == kCommittee || address == kProposalManager;
 }
 
-// What people read about a group without a committee.
+// The notice that users see for a group without a committee.
 constexpr std::string_view kOpenGroup =
     "the group has no committee: whoever can send transactions may change its members and settings";
 
@@ -119,16 +116,16 @@ constexpr std::size_t kSignerCountMax = 20;  // of a governor
 constexpr std::uint8_t kVotingRateMin = 51;  // of rates: more than half
 constexpr std::uint8_t kTwoThirdsRate = 67;
 
-// The table of its row, whose key is empty.
+// The committee is stored in this table under the empty key.
 constexpr std::string_view kCommitteeTable = "committee";
 
-const Governor* governor_of(const Committee& committee, const Address& account);  // null: none
-// Whose vote an account casts: its own, or that of an organisation. Null: none.
+const Governor* governor_of(const Committee& committee, const Address& account);  // Returns null for a non-governor.
+// Returns the governor whose vote `signer` casts (itself or its organisation), or null.
 const Governor* governor_for(const Committee& committee, const Address& signer);
-std::uint8_t threshold_of(const Committee& committee, Subject subject);  // 0: the least
-// 0 takes the threshold away. Refused: it is below the least that decides about the subject.
+std::uint8_t threshold_of(const Committee& committee, Subject subject);  // Returns 0 if the minimum applies.
+// Sets a threshold, or removes it if it is 0. Fails if it is below the subject's minimum.
 Result<void> set_threshold(Committee& committee, const Threshold& threshold);
-std::uint64_t weight_of(const Committee& committee);       // of all governors
-Result<void> check_committee(const Committee& committee);  // names what is wrong
+std::uint64_t weight_of(const Committee& committee);       // Returns the total weight of the governors.
+Result<void> check_committee(const Committee& committee);  // The error names the violated rule.
 
 }  // namespace hanse

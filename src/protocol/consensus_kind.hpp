@@ -32,7 +32,7 @@ constexpr void choose_consensus(Features& features, ConsensusKind kind) {
   if (kind == ConsensusKind::rpbft) features.set(Feature::rpbft);
 }
 
-// The weight that may fail, of the sealers' total: less than half under Raft, else less than a third.
+// Returns the tolerated faulty weight: less than half of `total` under Raft, otherwise less than a third.
 template <class Sum>
 constexpr Sum faulty_weight_max(ConsensusKind kind, Sum total) {
   return total == 0 ? 0 : (total - 1) / (kind == ConsensusKind::raft ? 2 : 3);

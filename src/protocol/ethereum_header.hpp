@@ -14,24 +14,25 @@ constexpr std::uint8_t kNativeLeafType = 0x46;  // the EIP-2718 type of a native
 void append_transaction_leaf(Bytes& out, const Transaction& tx);
 void append_receipt_leaf(Bytes& out, const Transaction& tx, const Receipt& receipt, const Bloom& bloom);
 
-// What Ethereum's header has beyond the native one.
+// The fields of Ethereum's header that the native header lacks.
 struct EthereumHead {
   Hash hash, parent_hash, transactions_root, receipts_root;
   std::uint64_t gas_limit = 0;
 };
 
 Address miner_of(const BlockHeader& header);
-Hash mix_hash_of(const BlockHeader& header);  // what contracts read as PREVRANDAO
+Hash mix_hash_of(const BlockHeader& header);  // Returns the value that contracts read as PREVRANDAO.
 
 // Returns the RLP whose hash is ethereum_hash.
 Bytes encode_ethereum_header(const BlockHeader& header, const EthereumHead& head, const Bloom& bloom,
                              const Hash& mix_hash);
-// Over all that the Web3 port shows of the header, by the rules of Prague. `head.hash` is not read.
+// Hashes the header as the Web3 API shows it, by the rules of Prague. Ignores `head.hash`.
 Hash ethereum_hash(const BlockHeader& header, const EthereumHead& head, const Bloom& bloom, const Hash& mix_hash);
 
-std::optional<EthereumHead> ethereum_head_of(const BlockHeader& header);  // none: its group has no such headers
+// Returns nothing if the block's group does not use Ethereum headers.
+std::optional<EthereumHead> ethereum_head_of(const BlockHeader& header);
 
-// The hash by which the Web3 port and contracts know the block.
+// Returns the block hash that the Web3 API and contracts see.
 Hash web3_hash_of(const BlockHeader& header, const Hash& header_hash);
 
 }  // namespace hanse

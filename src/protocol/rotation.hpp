@@ -18,8 +18,8 @@ constexpr std::uint32_t kTurnMsMax = 3'600'000;
 constexpr std::string_view kRotationFlag = "feature_rpbft", kSeatsKey = "feature_rpbft_epoch_sealer_num",
                            kPeriodKey = "feature_rpbft_epoch_block_num", kTurnKey = "rpbft_turn_ms",
                            kTermWeightKey = "term_weight.";
-// Releases without rotation refuse feature_rpbft, and blocks that hold such a refusal must execute alike for ever. So
-// the flag stays refused until this key says that every member can rotate.
+// Releases without rotation reject feature_rpbft, and blocks that contain such a rejection must always replay
+// identically. The flag is therefore rejected until this key declares that every member supports rotation.
 constexpr std::string_view kAllowRotation = "allow_rpbft";
 
 // Turns a PBFT group into an rPBFT group. Its first sealers keep their seats.
@@ -28,22 +28,22 @@ void begin_rotation(GroupConfig& config, Rotation rotation);
 void release_surplus(GroupConfig& config);
 Result<void> check_rotation(const GroupConfig& config);  // a part of check_config
 
-// Whether the entrant may claim a seat in block `number`.
+// Returns true if the entrant may claim a seat in block `number`.
 bool is_rotation_due(const GroupConfig& config, BlockNumber number);
-std::optional<Address> entrant_account(const GroupConfig& config);  // of its node key; none: there is no candidate
-Hash rotation_input(const GroupConfig& config);                     // of the entrant's random value
+// Returns the account of the entrant's node key, or nothing if there is no candidate.
+std::optional<Address> entrant_account(const GroupConfig& config);
+Hash rotation_input(const GroupConfig& config);                     // Returns the input of the entrant's VRF.
 
-// The entrant takes a seat with its `value` in block `number`, and the oldest sealer leaves a committee that is full.
+// Seats the entrant in block `number` with its VRF output `value`. If the committee is full, the oldest sealer leaves.
 void rotate(GroupConfig& config, const Hash& value, BlockNumber number);
-// The entrant goes to the end of the line, and is drawn behind the others for twice as many rounds as there are
-// sealers.
+// Moves the entrant to the end of the queue. It is drawn last for twice as many rounds as there are sealers.
 void miss_turn(GroupConfig& config);
 
-// The claim of `key`, unsigned, for the blocks above `head`.
+// Builds the unsigned seat claim of `key`, valid in the blocks above `head`.
 Transaction seat_claim(const GroupConfig& config, const KeyPair& key, BlockNumber head);
-// Whether a transaction has the sender, receiver and size of the entrant's claim. It pays nothing for gas.
+// Returns true if `tx` has the sender, receiver and size of the entrant's claim. Such a transaction pays no gas.
 bool is_seat_claim(const GroupConfig& config, const Transaction& tx);
-// Native nonces are shared by all senders, so whoever sees a claim could use its nonce up. Errors: nonce_used.
+// Protects a claim's nonce: all senders share native nonces, so anyone could consume it. Fails with nonce_used.
 Result<void> check_claim_nonce(const GroupConfig& config, const Transaction& tx);
 
 }  // namespace hanse

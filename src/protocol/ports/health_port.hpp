@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The health port: what is wrong with a node and its group, as its operator is told. One place judges
-// (node/group/health/health.hpp); the pages of the metrics port, the metrics, the log and the commands say what it found.
+// The service interface that reports the problems of a node and its group. Only node/group/health/health.hpp diagnoses
+// them; the health pages, metrics, log and commands display its findings.
 #pragma once
 
 #include <array>
@@ -34,12 +34,12 @@ enum class ProblemKind : std::uint8_t {
   failover,
   key_service,
 };
-// As metrics and JSON name them.
+// The names used in metrics and JSON.
 inline constexpr std::array<std::string_view, 18> kProblemNames{
     "halted",    "disk_failing", "not_member",    "behind",    "no_peers",    "no_quorum",
     "stalled",   "votes_lost",   "duplicate_key", "clock_off", "certificate", "disk_room",
     "site_link", "misconduct",   "other_genesis", "executor",  "failover",    "key_service"};
-// A node of a later build may tell its services of a kind that they do not know.
+// Returns "unknown" for an unknown kind, which a newer node may send to older services.
 constexpr std::string_view name_of(ProblemKind kind) {
   const auto index = static_cast<std::size_t>(kind);
   return index < kProblemNames.size() ? kProblemNames[index] : "unknown";
@@ -47,10 +47,10 @@ constexpr std::string_view name_of(ProblemKind kind) {
 static_assert(name_of(ProblemKind::site_link) == "site_link");
 
 enum class Severity : std::uint8_t {
-  warning,    // something is weaker than it should be, or will fail
-  error,      // somebody must act
-  not_ready,  // and a transaction that is sent here would not be decided
-  stopped,    // and this node cannot go on by itself
+  warning,    // Something is degraded or is going to fail.
+  error,      // The operator must act.
+  not_ready,  // In addition, a transaction sent to this node would not be decided.
+  stopped,    // In addition, the node cannot resume by itself.
 };
 
 struct Problem {

@@ -1,26 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The index port: what only a node's optional index can answer (node/index). Errors: not_supported where the node keeps
-// none, unreachable while it is being built.
+// The service interface of the optional address index (node/index). Requests fail with not_supported if the node keeps
+// no index, and with unreachable while the index is being built.
 #pragma once
 
 #include "protocol/ports/node_port.hpp"
 
 namespace hanse::port {
 
-// Transactions in which an address took part. The last block that is reached is answered whole.
+// Finds the transactions that involve an address. The reply includes all matches in the last block that it reaches.
 struct SearchTransactions {
   struct Reply {
     std::vector<TransactionView> found;  // the newest first
-    bool has_more = false;               // further in the direction of the search
+    bool has_more = false;               // More matches exist in the search direction.
   };
   Address address;
-  BlockNumber block = 0;  // where the search begins, itself left out; before 0 are all
+  BlockNumber block = 0;  // The exclusive start of the search. A search before block 0 covers all blocks.
   bool is_after = false;
   std::size_t count = 0;
 };
 
-struct FindByNonce {  // among the transactions of Ethereum's clients
+// Finds a Web3 transaction by sender and nonce.
+struct FindByNonce {
   using Reply = std::optional<Hash>;
   Address sender;
   std::uint64_t nonce = 0;

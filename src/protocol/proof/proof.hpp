@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A proof: a header that a quorum signed, each change of the configuration from the genesis up to it, and the nodes
-// that lead from that header to one fact (docs/PROOFS.md). It states nothing that is not checked: values are read out
-// of the nodes.
+// A proof consists of a header signed by a quorum, every configuration change since the genesis, and the trie nodes
+// from that header to one fact (docs/PROOFS.md). It contains no unverified data: values are read from the nodes.
 #pragma once
 
 #include <string>
@@ -24,7 +23,7 @@ struct SignedHeader {
 
 struct EpochEnd {
   SignedHeader last;
-  Bytes next_config;  // tars of GroupConfig
+  Bytes next_config;  // The Tars-encoded GroupConfig.
   static void fields(auto& self, auto&& field) { field(1, self.last), field(2, self.next_config); }
 };
 
@@ -42,8 +41,8 @@ struct AccountClaim {
 struct RowClaim {
   std::string table;
   Bytes row;
-  std::optional<Bytes> value;  // none: there is no such row
-  Nodes account_nodes, nodes;  // to kRowsAccount, and in its storage
+  std::optional<Bytes> value;  // Unset if the entry does not exist.
+  Nodes account_nodes, nodes;  // The paths to kRowsAccount and within its storage.
   static void fields(auto& self, auto&& field) {
     field(1, self.table), field(2, self.row), field(3, self.value), field(4, self.account_nodes), field(5, self.nodes);
   }
@@ -51,8 +50,8 @@ struct RowClaim {
 struct TransactionClaim {
   std::uint32_t index = 0;  // in its block
   Nodes nodes;
-  std::optional<Nodes> receipt_nodes;  // with them it is the claim of a receipt
-  std::optional<std::uint32_t> log;    // and with this of an event: its place in the receipt
+  std::optional<Nodes> receipt_nodes;  // If set, the receipt is proved too.
+  std::optional<std::uint32_t> log;    // If set, the event at this index in the receipt is proved.
   static void fields(auto& self, auto&& field) {
     field(1, self.index), field(2, self.nodes), field(3, self.receipt_nodes), field(4, self.log);
   }

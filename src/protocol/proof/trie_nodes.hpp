@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Reading Ethereum's Merkle-Patricia trie from the nodes on one path (Yellow Paper, appendix D; EIP-1186), with the
-// hash of either suite. Errors: bad_encoding, whose text says what is wrong with the nodes.
+// Verifies and reads one path of a Merkle-Patricia trie (Yellow Paper, appendix D; EIP-1186), with either suite's hash.
+// All functions fail with bad_encoding if the nodes are invalid.
 #pragma once
 
 #include <optional>
@@ -13,7 +13,7 @@
 
 namespace hanse::proof {
 
-// From the root down. A node shorter than a hash stands inside its parent and is not listed.
+// The nodes of a path, root first. A node shorter than a hash is embedded in its parent and is not listed.
 using Nodes = std::vector<Bytes>;
 
 // The rows of built-in contracts are the slots of this account.
@@ -21,7 +21,7 @@ constexpr Address kRowsAccount = built_in(0x1fff);
 
 const Hash& empty_root(Suite suite);
 
-// The value under `key`, or none where the nodes show that there is none. Every node must be needed.
+// Returns the value of `key`, or nothing if the nodes prove its absence. Unused nodes are an error.
 Result<std::optional<Bytes>> value_in(Suite suite, const Hash& root, BytesView key, const Nodes& nodes);
 
 struct Account {
@@ -31,6 +31,7 @@ struct Account {
   bool exists = false;  // otherwise the members above are those of an empty account
 };
 Result<Account> account_in(Suite suite, const Hash& state_root, const Address& address, const Nodes& nodes);
-Result<Hash> slot_in(Suite suite, const Hash& storage_root, const Hash& slot, const Nodes& nodes);  // zero: none
+// Returns zero if the slot is absent.
+Result<Hash> slot_in(Suite suite, const Hash& storage_root, const Hash& slot, const Nodes& nodes);
 
 }  // namespace hanse::proof

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Checks proofs, knowing nothing but a group's genesis (docs/PROOFS.md, "The rules"). It reads no file, clock or
-// network. An error's text names the first rule that does not hold.
+// Verifies proofs, trusting only a group's genesis (docs/PROOFS.md, "The rules"). It uses no file, clock or network. An
+// error's text names the first violated rule.
 #pragma once
 
 #include "protocol/genesis.hpp"
@@ -13,21 +13,22 @@ struct ProvenHeader {
   BlockHeader header;
   HeaderExtra extra;
   Hash hash;
-  std::vector<NodeIndex> signers;  // places in header.sealer_list
+  std::vector<NodeIndex> signers;  // Indices into header.sealer_list.
 };
 
-// The configuration of a group as far as its changes were followed.
+// Tracks a group's configuration through verified epoch changes.
 class Members {
  public:
   explicit Members(GroupConfig first) : config_(std::move(first)) {}
 
   const GroupConfig& config() const { return config_; }
-  Result<ProvenHeader> check(const SignedHeader& signed_header) const;  // of the present epoch
-  Result<ProvenHeader> follow(const EpochEnd& end);                     // nothing changes on an error
+  Result<ProvenHeader> check(const SignedHeader& signed_header) const;  // Verifies a header of the current epoch.
+  // Verifies the epoch's last header and enters the next epoch. Changes nothing on an error.
+  Result<ProvenHeader> follow(const EpochEnd& end);
 
  private:
   GroupConfig config_;
-  BlockNumber first_number_ = 1;  // of the present epoch
+  BlockNumber first_number_ = 1;  // The first block of the current epoch.
 };
 
 struct ProvenAccount {
@@ -47,7 +48,7 @@ struct ProvenReceipt {
 };
 struct ProvenTransaction {
   std::uint32_t index = 0;
-  Transaction transaction;  // of a native one only kind, hash, sender, to, value and input
+  Transaction transaction;  // A native transaction has only kind, hash, sender, to, value and input set.
   std::optional<ProvenReceipt> receipt;
   std::optional<std::uint32_t> log;
 };
@@ -56,7 +57,7 @@ using Fact = std::variant<std::monostate, ProvenAccount, ProvenRow, ProvenTransa
 Result<Fact> check_claim(Suite suite, const ProvenHeader& block, const Claim& claim);
 
 struct Proven {
-  GroupConfig config;  // under which the block was decided
+  GroupConfig config;  // The configuration under which the block was decided.
   ProvenHeader block;
   Fact fact;
 };

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Whether a leader waits for a full block. Each block takes time whatever it holds, and a saturated host lacks that
-// time for transactions; so it proposes a block that is not full only a moment after the last one was decided.
+// Decides whether a leader waits for a full block. Every block has a fixed cost, which a saturated host cannot afford,
+// so such a host delays a partial block until shortly after the previous decision.
 #pragma once
 
 #include <algorithm>
@@ -13,7 +13,7 @@ namespace hanse::group {
 struct BlockFill {
   static constexpr TimeMs kWaitMsMax = 25;
 
-  bool is_saturated = false;  // as the last transactions came
+  bool is_saturated = false;  // The host was saturated when the last transactions arrived.
   bool has_backlog = false;   // this node's last proposal was full by gas or bytes, and left transactions waiting
 
   bool waits(TimeMs since_decided_ms, TimeMs view_timeout_ms) const {

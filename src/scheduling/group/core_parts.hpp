@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a GroupCore is made of. For the sources of this module alone.
+// The implementation of GroupCore. Only this module's sources include it.
 #pragma once
 
 #include <deque>
@@ -78,7 +78,7 @@ struct GroupCore::Parts {
   }
 
   void settle(Effects& effects);
-  bool is_held_up() const { return deciding.size() >= std::size_t{2} * limits.window_max; }  // by its disk
+  bool is_held_up() const { return deciding.size() >= std::size_t{2} * limits.window_max; }  // The disk is behind.
   bool feed_certified();
   bool feed_early_votes();
   void gossip(std::vector<Hash> hashes, Effects& effects) const;
@@ -97,7 +97,7 @@ struct GroupCore::Parts {
 
   GroupLimits limits;
   const std::unique_ptr<ordering::Replica> replica;
-  ordering::Effects asked;  // by consensus, not yet carried out
+  ordering::Effects asked;  // Consensus effects that have not been handled yet.
   txpool::TxPool pool;
   sync::Sync sync;
   const NodeId self;
@@ -106,8 +106,8 @@ struct GroupCore::Parts {
   Considering considering;
   EarlyVotes early_votes;
   EmptyBlocks empty_blocks;
-  std::deque<CertifiedBlock> fetched;   // in order, not yet taken by consensus; at most a window
-  std::map<BlockNumber, Hash> feeding;  // taken by consensus from there, neither decided nor refused yet
+  std::deque<CertifiedBlock> fetched;   // At most a window of synced blocks that await consensus, in order.
+  std::map<BlockNumber, Hash> feeding;  // Synced blocks passed to consensus, not yet decided or rejected.
   std::vector<Hash> released;           // by the pool; fetched blocks may still need the bodies
   BlockNumber appended;
   Hash appended_header;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// PBFT's votes for numbers beyond the window, which a replica drops. While a sealer fetches blocks the others decide
-// more, and where that is more than a window each time, it would fetch for ever and never vote. So the latest of each
-// sealer are kept, and told again once the window has reached them, as a slow network might.
+// Buffers PBFT votes beyond the window, which a replica would drop. If the others decide more than a window during each
+// fetch, a syncing sealer would never catch up and vote. So each sealer's latest votes are kept and delivered when the
+// window reaches them, as a slow network might deliver them.
 #pragma once
 
 #include <deque>
@@ -18,7 +18,7 @@ class EarlyVotes {
  public:
   static constexpr std::size_t kVotesMax = 96, kBytesMax = 1u << 20;  // of one sender
 
-  // None: it is no vote for one number.
+  // Returns the block number voted on, or nothing for other messages.
   static std::optional<BlockNumber> number_of(const ordering::Message& message) {
     if (const auto* one = std::get_if<pbft::PrePrepare>(&message)) return one->proposal.head.number;
     if (const auto* one = std::get_if<pbft::Prepare>(&message)) return one->number;
@@ -34,7 +34,7 @@ class EarlyVotes {
       kept.bytes -= bytes_of(kept.votes.front());
   }
 
-  // Those up to the end of the window, if that has moved.
+  // Removes and returns the votes up to `last`, the end of the window. Returns none if the window has not moved.
   std::vector<VoteReceived> take(BlockNumber last) {
     std::vector<VoteReceived> due;
     if (std::exchange(last_, last) == last) return due;

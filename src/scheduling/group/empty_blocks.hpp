@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Blocks without transactions. Ethereum's tools wait for confirmations, which are later blocks, and an idle chain makes
-// none. So where a group wants it (GroupConfig::empty_blocks), that many empty ones follow a block with transactions,
-// at a pace, while nothing else is to be sealed; then the chain is idle again.
+// The rules for empty blocks. Ethereum's tools wait for confirmations, which an idle chain never produces. So up to
+// GroupConfig::empty_blocks empty blocks follow a non-empty one at a fixed period, while there is nothing else to seal.
 //
-// Everybody checks both before voting: how far back the last transaction stands is in the chain, and the pace in the
-// times of the blocks. An empty block that is due is work like a waiting transaction: a leader that does not make it
-// loses its view.
+// Every sealer checks the count and the period against the chain before it votes. A due empty block counts as pending
+// work: a leader that does not propose it loses its view.
 #pragma once
 
 #include <span>
@@ -21,7 +19,7 @@ class EmptyBlocks {
     if (has_transactions) last_filled_ = number;
   }
 
-  // Whether an empty proposal with this head may be voted for. Its ancestors are known here.
+  // Returns true if the replica may vote for an empty proposal with this head. Its ancestors must be known.
   bool allows(const ordering::Replica& replica, const ProposalHead& head) const {
     if (!may_follow(replica.config(), last_filled(replica, head.parent), head.number)) return false;
     const Proposal* parent = replica.find(head.parent);
@@ -29,9 +27,9 @@ class EmptyBlocks {
     return head.time_ms >= parent_time + empty_block_period(replica.config());
   }
 
-  // Since when the next block is due though it is empty; none: it is not. Nothing is under way, and `decided_at` is the
-  // time of this node's clock at which the last one was decided: members whose clocks differ agree on the pace.
-  // `ahead_max`: so far may a proposal be ahead of their clocks.
+  // Returns when an empty block became due, or nothing if none is due. No proposal may be in flight. `decided_at` is
+  // the local time of the last decision, so that members with different clocks agree on the pace. `ahead_max` is how
+  // far a proposal's time may be ahead of their clocks.
   std::optional<TimeMs> due_since(const ordering::Replica& replica, TimeMs now, TimeMs decided_at,
                                   TimeMs ahead_max) const {
     if (!may_follow(replica.config(), last_filled_, replica.decided().number + 1)) return std::nullopt;
@@ -50,7 +48,7 @@ class EmptyBlocks {
     return last_filled_;
   }
 
-  std::optional<BlockNumber> last_filled_;  // decided; none: no block that this node remembers
+  std::optional<BlockNumber> last_filled_;  // The last decided non-empty block, if this node remembers one.
 };
 
 }  // namespace hanse::group

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Which transactions a node passes on again while nothing is decided, whoever brought them: perhaps a peer passed one
-// on to this node alone and is gone.
+// Chooses transactions to gossip again while nothing is decided. Their origin does not matter: a peer may have sent one
+// to this node alone and then failed.
 #pragma once
 
 #include <algorithm>
@@ -16,8 +16,8 @@ class IdleGossip {
  public:
   void decided() { pause_ms_ = 0; }
 
-  // What a leader would take and none does: first well before the view timer blames the leader for it, then ever more
-  // seldom. An observer hears of no proposals, so it waits longer.
+  // Returns includable transactions that no leader has proposed: first well before the view times out, then with
+  // exponential back-off. An observer sees no proposals, so it waits longer.
   std::vector<Hash> due(const ordering::Replica& replica, const txpool::TxPool& pool, TimeMs now, TimeMs decided_at,
                         TimeMs view_timeout_ms) {
     const auto waits_since = pool.oldest_includable_since();
@@ -31,7 +31,7 @@ class IdleGossip {
   }
 
  private:
-  // Enough to go on: a leader that failed is no reason to repeat a backlog beside the votes.
+  // These limits suffice for progress. Resending a whole backlog after a leader failure would delay the votes.
   static constexpr std::size_t kCountMax = 100, kBytesMax = 256u << 10;
   static constexpr std::uint64_t kAnyGas = ~std::uint64_t{0};  // passing a transaction on costs its bytes, not its gas
   static constexpr TimeMs kPauseMsMax = 2'000;
@@ -41,7 +41,7 @@ class IdleGossip {
     return pool.seal(replica.decided().number + 1, kCountMax, kAnyGas, kBytesMax);
   }
 
-  // A leader that keeps its place may be busy with other transactions for ever, having missed these.
+  // A fixed leader that missed these transactions may stay busy with others indefinitely.
   static bool is_unknown_to_leader(const ordering::Replica& replica, const txpool::TxPool& pool, TimeMs waited_ms,
                                    TimeMs view_timeout_ms) {
     const auto backlog = static_cast<TimeMs>(pool.size() / replica.config().tx_count_limit);

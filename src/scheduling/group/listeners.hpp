@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Who is told how far this node is, and when. Of a new block sealers hear at once, and the observers that take their
-// blocks here, as they should or because another failed them; the others with the regular status. So a node says no
-// more when observers come that others serve.
+// Decides which peers receive this node's status, and when. A new block is announced immediately to sealers and to
+// observers that sync from this node, by assignment or as a fallback. Other peers learn of it from the periodic status,
+// so observers that other nodes serve add no announcements here.
 #pragma once
 
 #include <map>

@@ -9,13 +9,13 @@ namespace hanse::ordering {
 
 enum class Condition : std::uint8_t {
   voting,
-  observing,   // it is no sealer in this epoch
-  dissenting,  // too many others signed another result than its own; the next decision ends that
-  votes_lost,  // its log is gone, and it is silent until it can contradict nothing that it said
-  halted,      // a person is needed
+  observing,   // It is not a sealer in this epoch.
+  dissenting,  // Too many others signed a different result. The next decision ends this condition.
+  votes_lost,  // Its log is lost. It does not vote until it can no longer contradict an earlier vote.
+  halted,      // An operator must intervene.
 };
 
-// Others should not count on its votes for a while.
+// Returns true if peers should not expect the replica's votes for a while.
 constexpr bool is_silent(Condition condition) { return condition >= Condition::votes_lost; }
 
 }  // namespace hanse::ordering

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a replica asks for. Some effects go to the host as they are (group/events.hpp passes them on); the last group
-// is answered by GroupCore itself.
+// The effects that a replica emits. The first group is forwarded to the host (group/events.hpp), and GroupCore handles
+// the second.
 #pragma once
 
 #include <optional>
@@ -16,59 +16,71 @@ namespace hanse::ordering {
 
 // ---- carried out by the host ----
 struct SendVote {
-  std::optional<NodeId> to;  // none: to every sealer, and back to this core
+  std::optional<NodeId> to;  // If unset, the vote goes to every sealer, including this core.
   Message message;
-  bool needs_promise_alone = false;  // of the log: the last promise and what stands before it
+  bool needs_promise_alone = false;  // The log need only be durable up to the last promise (is_promise).
 };
+// Appends a record to the consensus log. Positions are consecutive.
 struct Persist {
   std::uint64_t position = 0;
   Record record;
-};  // positions rise by one
+};
 struct SignatureCheck {
   NodeId signer;
   Hash digest;
   Bytes signature;
 };
+// Verifies signatures. The result is good only if all are valid.
 struct Verify {
   std::uint64_t token = 0;
   std::vector<SignatureCheck> checks;
-};  // good when all are
+};
+// Executes a proposal whose parent has been executed or is in the ledger.
 struct Execute {
   Proposal proposal;
-};  // its parent was executed or is in the ledger
+};
+// Releases the state overlay of a proposal.
 struct Discard {
   Hash proposal;
-};  // its overlay may go
+};
+// Reports that the replica has stopped voting and needs an operator.
 struct Halt {
   std::string reason;
-};  // nothing is voted any more; a person is needed
+};
+// Logs a line, for example about a view change.
 struct Note {
   std::string text;
-};  // a line for the log (view changes, sync)
+};
 
 // ---- answered by GroupCore ----
+// Fetches a proposal's bodies and runs the stateless checks. The reply is on_considered().
 struct Consider {
   Proposal proposal;
-};  // get its bodies, check what needs no state; then on_considered()
+};
+// Abandons an undecided proposal. Its transactions become pending again.
 struct Forget {
   Hash proposal;
-};  // undecided and given up: its transactions wait again
+};
+// Fetches a proposal of which only the hash is known. The reply is on_proposal().
 struct FetchProposal {
   Hash proposal;
   std::vector<NodeId> from;
-};  // known by its hash alone; then on_proposal()
+};
+// Responds to a peer that votes on a block that is already decided here.
 struct AnswerDecided {
   NodeId to;
   BlockNumber number = 0;
-};  // somebody votes for what is decided here
-struct Decide {  // in order of numbers, once each; executed with the certified header
+};
+// Emitted once for each block, in order, after its execution has produced the certified header.
+struct Decide {
   Proposal proposal;
   Certificate certificate;
   ExecutionSummary summary;
 };
+// Rejects an invalid block from sync.
 struct RefuseCertified {
   BlockNumber number = 0;
-};  // a block from sync was not what it claimed
+};
 
 using Effect = std::variant<SendVote, Persist, Verify, Execute, Discard, Halt, Note, Consider, Forget, FetchProposal,
                             AnswerDecided, Decide, RefuseCertified>;

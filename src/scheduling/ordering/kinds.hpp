@@ -26,17 +26,18 @@ bool is_signed(const Message& message);
 Hash digest_of(const GroupName& group, const Message& message);
 const Proposal* proposal_in(const Message& message);
 
-// What a replica needs no more votes for, so that its host can spare the check of their signatures.
+// A replica's progress. The host uses it to skip verifying the signatures of votes that are no longer needed.
 struct Settled {
   Epoch epoch = 0;
   View view = 0;
   BlockNumber decided = 0;
   BlockNumber prepared = 0;  // in that view
 };
-bool is_too_late(const Settled& settled, const Message& message);     // it changes nothing
-bool is_of_the_past(const Settled& settled, const Message& message);  // it only shows that its sender may be behind
+bool is_too_late(const Settled& settled, const Message& message);     // The message can have no effect.
+bool is_of_the_past(const Settled& settled, const Message& message);  // It only shows that its sender may be behind.
 
-struct RecoveryPoint {  // where a replica without its log may vote again (quorum_recovery.hpp)
+// The point from which a replica that lost its log may vote again (quorum_recovery.hpp).
+struct RecoveryPoint {
   Epoch epoch = 0;
   BlockNumber decided = 0;                  // it has to decide this number first
   BlockNumber claimed = 0;                  // no higher one can have been decided
@@ -58,9 +59,9 @@ struct RestoredBackup {
     field(3, self.skips_absent);
   }
 };
-// The host writes it into a new log when the old one was lost; the record with which the replica votes again
-// supersedes it. The question is a random number: what answers it was said after the loss. With a
-// recovery point the PreparedRecords of the log are claims of others.
+// The host writes this record into a new log when the old log was lost. The record with which the replica resumes
+// voting supersedes it. `question` is a random challenge, which proves that a reply was sent after the loss. If
+// `recovery` is set, the log's PreparedRecords are other sealers' claims.
 struct VotesLostRecord {
   std::uint64_t question = 0;
   std::optional<RecoveryPoint> recovery = {};
@@ -74,16 +75,16 @@ struct VotesLostRecord {
 using Record = std::variant<pbft::VoteBound, pbft::PreparedRecord, pbft::ViewRecord, VotesLostRecord, raft::TermRecord,
                             raft::EntryRecord>;
 
-// The block that makes a record superfluous once it is durable in the ledger. None: the next such record does.
+// Returns the block that makes the record obsolete once it is durable, or nothing if the next such record does.
 std::optional<BlockNumber> number_of(const Record& record);
-std::pair<Epoch, View> epoch_and_view(const Record& record);  // that its replica had reached at least
-// The executed proposal in a record, if any. The host stores its bodies with it.
+std::pair<Epoch, View> epoch_and_view(const Record& record);  // Returns a lower bound of the writer's progress.
+// Returns the record's executed proposal, or null. The host stores the proposal's bodies with the record.
 const Proposal* proposal_in(const Record& record);
 Proposal* proposal_in(Record& record);
 // A promise covers many later messages, which then need not wait for the records after it (SendVote).
 bool is_promise(const Record& record);
 
-// How many decided blocks a replica looks back on when it starts (Start::steps).
+// Returns how many decided blocks a replica needs at startup (Start::steps).
 BlockNumber history_needed(ConsensusKind kind);
 
 }  // namespace hanse::ordering

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The way back of a group in which sealers of weight > f lost their consensus logs. They are silent and wait for
-// answers of a quorum without them, which there is not. So people carry what the other sealers know:
-// each of these makes a statement, and promises in its log to vote in no view below the one that it names; whoever has
-// the statements of all of them knows all that may have been decided. docs/CONSENSUS.md, "More lost disks than the
-// group tolerates", proves that this is enough.
+// Recovers a group in which sealers of weight > f lost their consensus logs. Those sealers wait for replies from a
+// quorum of the others, which does not exist, so operators transfer the information. Each intact sealer issues a
+// statement and promises in its log not to vote below the stated view. Together, the statements cover everything that
+// may have been decided. The proof is in docs/CONSENSUS.md, "More lost disks than the group tolerates".
 //
 // Under Raft the statements only show whose log is the most up to date, and those that lost theirs elect that sealer.
 //
@@ -19,14 +18,15 @@
 
 namespace hanse::ordering {
 
-struct LostLog {  // whose: a sealer that makes no statement
+// Identifies a sealer that issues no statement.
+struct LostLog {
   NodeId node;
-  std::uint64_t question = 0;  // of its VotesLostRecord; 0: nobody can ask that node, and it gets no recovery point
+  std::uint64_t question = 0;  // From its VotesLostRecord. 0 if it is unreachable and gets no recovery point.
   bool operator==(const LostLog&) const = default;
   static void fields(auto& self, auto&& field) { field(1, self.node), field(2, self.question); }
 };
 
-// Set when these records say that their replica does not know what it voted for.
+// Returns a value if the records show that the replica has lost its votes.
 std::optional<LostLog> lost_log_in(const NodeId& self, std::span<const Record> records);
 
 struct StatedClaim {
@@ -41,9 +41,9 @@ struct Statement {
   GroupConfig config;  // of the epoch of decided + 1
   BlockNumber decided = 0;
   Hash header;                             // of that block
-  std::optional<Certificate> certificate;  // the same; none for genesis
+  std::optional<Certificate> certificate;  // The certificate of that block. The genesis has none.
   View reached = 0;                        // the highest that it had entered or asked for
-  View view = 0;                           // it votes in no lower one any more
+  View view = 0;                           // The sealer promises not to vote in a lower view.
   std::vector<LostLog> lost;               // by node id
   std::vector<StatedClaim> claims;         // rising numbers above `decided`
   std::optional<raft::LogEnd> log = {};    // under Raft, instead of claims
@@ -56,20 +56,20 @@ struct Statement {
 Hash statement_digest(const Statement& statement);
 std::vector<SignatureCheck> signatures_of(const Statement& statement);
 
-// Whether the sealers of `lost` come back by themselves, or nothing that was decided can be missing from the statements
-// of the others, or it can.
+// The severity of a loss: the sealers recover by themselves (tolerated), the others' statements cover every decision
+// (recoverable), or decided blocks may be missing (of_blocks).
 enum class Loss : std::uint8_t { tolerated, recoverable, of_blocks };
 Loss loss_of(const GroupConfig& config, std::span<const LostLog> lost);
 
-// The next multiple above every view that others can have been in: all come to the same one without asking each other.
+// Statements promise the next multiple of this above any view in use, so that sealers agree without communicating.
 constexpr View kViewStep = 1'024;
 
 struct Promise {
   Statement statement;                     // without name and transactions
   std::optional<pbft::ViewRecord> record;  // must be durable before anybody is given the statement
 };
-// Of a replica that does not run. `view`: the one that others named, where they had got further. Made again, it says
-// the same. Errors: bad_config (names the reason: it lost its own log, is no sealer, or cannot promise that view).
+// Builds the statement of a stopped replica; repeating the call gives the same statement. Pass `view` if others stated
+// a higher view. Fails with bad_config if the replica lost its log, is not a sealer, or cannot promise that view.
 Result<Promise> promise_of(const Start& start, std::vector<LostLog> lost, std::optional<View> view,
                            View step = kViewStep);
 
@@ -77,8 +77,8 @@ struct Recovery {
   RecoveryPoint point;
   std::vector<StatedClaim> claims;  // of each number the one of the highest view
 };
-// What the sealer `self`, which lost its log, may build on. Errors: bad_config; the text names the statement that does
-// not fit, and what to do.
+// Returns the state from which `self`, which lost its log, may resume. Fails with bad_config, naming the inconsistent
+// statement and the fix.
 Result<Recovery> recovery_of(std::span<const Statement> statements, const LostLog& self);
 
 }  // namespace hanse::ordering

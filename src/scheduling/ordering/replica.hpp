@@ -3,9 +3,9 @@
 // One member's part in ordering, whatever the kind of consensus: opaque proposals go in, and decisions come out in
 // order, each with its certificate. The owner validates and executes proposals when it is asked to.
 //
-// A replica is a core. Events come in as calls and effects go out in a list, in which a send that stands after a
-// Persist leaves only when that is durable. Own votes count only when they come back through on_vote. A restart makes a
-// new replica from the records. All containers are bounded by the window and the sealers.
+// A replica is a core: events are calls, and effects are appended to a list. A send listed after a Persist must wait
+// until that record is durable. The replica's own votes count only when they return through on_vote. A restart builds a
+// new replica from the records. All containers are bounded by the window and the number of sealers.
 #pragma once
 
 #include <map>
@@ -18,7 +18,8 @@
 namespace hanse::ordering {
 
 struct Limits {
-  TimeMs view_timeout_ms = 600;  // without progress, while there is work; down to half of it where blocks are quick
+  // How long pending work may make no progress. It shrinks to as little as half when blocks are fast.
+  TimeMs view_timeout_ms = 600;
   TimeMs view_timeout_ms_max = 60'000;  // cap of the exponential back-off
   TimeMs leave_out_timeout_ms = 5'000;  // a known includable transaction may be left out that long
   TimeMs resend_ms = 200;
@@ -34,20 +35,22 @@ struct Head {  // the last decided block
   std::optional<Certificate> certificate;
 };
 
+// Describes a decided block for the leader rule.
 struct HeadStep {
   BlockNumber number = 0;
   Epoch epoch = 0;
   View first_view = 0;
-};  // a decided block, for the leader rule
+};
 
-struct Start {         // what a replica is built from
+// The state from which a replica starts.
+struct Start {
   GroupConfig config;  // of the epoch of head.number + 1
   NodeId self;
   Head head;
   std::vector<HeadStep> steps;  // of the last history_needed() blocks, rising
-  std::vector<Record> records;  // of the log: none that a block up to head.number erased
+  std::vector<Record> records;  // The log, without the records that blocks up to head.number erased.
   std::uint64_t next_position = 1;
-  TimeMs begun_ms = 0;  // when the ledger was; 0: unknown
+  TimeMs begun_ms = 0;  // When the ledger was created, or 0 if unknown.
 };
 
 class Replica {
@@ -57,7 +60,7 @@ class Replica {
   virtual ~Replica() = default;
 
   virtual void start(Effects& effects) = 0;
-  virtual void stop(Effects&) {}  // last, in good order
+  virtual void stop(Effects&) {}  // The last call before a clean shutdown.
   virtual void on_vote(const NodeId& from, const Message& message, const Bytes& signature, Effects& effects) = 0;
   virtual void on_peer_view(const NodeId& /*from*/, Epoch, View, Effects&) {}  // what a peer's status says
   virtual void on_peer_gone(const NodeId&) {}
@@ -68,7 +71,7 @@ class Replica {
   virtual void on_executed(const ExecutionSummary& summary, Effects& effects) = 0;
   virtual void on_proposal(const Proposal&, Effects&) {}
 
-  // A replica that does not know what it voted for has a question. The others answer how far they are.
+  // Returns the challenge of a replica that has lost its votes. Peers reply with their progress through on_standing.
   virtual std::optional<std::uint64_t> question() const = 0;
   virtual void on_standing(const NodeId& from, std::uint64_t question, Epoch of, BlockNumber decided, View view) = 0;
   // A restored replica also collects its peers' statuses (restore_barrier.hpp). restore_awaits() returns the members
@@ -76,22 +79,23 @@ class Replica {
   void on_member_report(const NodeId& from, const MemberReport& report);
   std::optional<std::vector<NodeId>> restore_awaits() const;
 
-  // `waiting_since`: when the oldest transaction that could be included arrived; `backlog`: blocks' worth that wait.
-  // `behind`: peers in good standing claim to have decided more.
+  // Advances time. `waiting_since` is the arrival of the oldest includable transaction, `backlog` is the pending work
+  // in blocks, and `behind` means that peers in good standing claim to have decided more.
   virtual void on_tick(TimeMs now, std::optional<TimeMs> waiting_since, std::uint64_t backlog, bool behind,
                        Effects& effects) = 0;
-  // Instead of on_tick, while this replica is told no votes: nobody is to blame for that.
+  // Replaces on_tick while the owner withholds votes from this replica, so that no peer is timed out for the pause.
   virtual void stand_still(TimeMs now) = 0;
-  // Timers keep the time of the ticks. Proposals get one that is so much earlier, or the others would let them wait.
+  // Sets how much earlier than the tick time proposals are stamped, so that peers do not defer them. Timers are
+  // unaffected.
   void set_overshoot(TimeMs overshoot_ms) { overshoot_ms_ = overshoot_ms; }
-  void note_clock(TimeMs ahead_ms) { clock_ahead_ms_ = ahead_ms; }  // of this replica's, before those of its peers
+  void note_clock(TimeMs ahead_ms) { clock_ahead_ms_ = ahead_ms; }  // Records the lead over the peers' clocks.
 
-  // Sync. takes_certified: the next call of on_certified may be this one.
+  // Returns true if the synced block with this certificate may be passed to on_certified next.
   virtual bool takes_certified(const Certificate& certificate) const = 0;
   virtual void on_certified(const Proposal& proposal, const Certificate& certificate, Effects& effects) = 0;
 
-  // Sealing: the number that this node leads and may propose now, if there is one; then propose(). `after_parent_ms`
-  // is the least between the times of the two blocks.
+  // Returns the block number that this node may propose now, if any; only then call propose(). `after_parent_ms` is the
+  // minimum difference between the timestamps of the block and its parent.
   virtual std::optional<BlockNumber> may_propose() const = 0;
   void propose(Bytes payload, Effects& effects, TimeMs after_parent_ms = 1);
 
@@ -101,12 +105,14 @@ class Replica {
   Epoch epoch() const { return config_.epoch; }
   std::optional<NodeIndex> self() const { return self_index_; }
   virtual View view() const = 0;     // Raft's term
-  virtual bool in_view() const = 0;  // false: that view has no leader yet, as far as is known here
+  virtual bool in_view() const = 0;  // Returns false while no leader of the view is known.
   virtual NodeIndex leader(BlockNumber number) const = 0;
-  virtual bool has_fixed_leader() const = 0;  // false: each sealer gets to propose what it alone holds
-  virtual BlockNumber prepared() const { return decided_.number; }  // up to there only Commits are missing
-  virtual std::string misconduct() const { return {}; }  // what a sealer did that this kind does not tolerate
-  virtual std::size_t kept() const = 0;                  // messages, certificates and proposals in memory
+  virtual bool has_fixed_leader() const = 0;  // If false, every sealer gets a turn to propose.
+  // Returns the highest number up to which only Commits are missing.
+  virtual BlockNumber prepared() const { return decided_.number; }
+  // Describes a sealer's fault that this consensus kind does not tolerate, if one was seen.
+  virtual std::string misconduct() const { return {}; }
+  virtual std::size_t kept() const = 0;                  // Counts the messages, certificates and proposals in memory.
 
   // Undecided proposals: by hash, and the undecided ancestors of a proposal, nearest first.
   const Proposal* find(const Hash& proposal) const;
@@ -132,16 +138,16 @@ class Replica {
   bool is_halted() const { return fault_ == Condition::halted; }
   Hash hash_of(const ProposalHead& head) const;
   TimeMs parent_time(const ProposalHead& head) const;
-  // All that a fetched block must be, but for its signatures.
+  // Validates a fetched block, except for its signatures.
   bool is_sound(const Proposal& proposal, const Certificate& certificate) const;
-  // Asks for the execution of a proposal that is ready for it. True once it has run and the epoch goes on.
+  // Requests execution if the proposal is ready. Returns true once it has been executed without ending the epoch.
   bool run(const Hash& proposal, const Hash& parent, Effects& effects);
-  // Each halts, and answers false, when the header that was computed here is another one.
+  // Both overloads halt the replica and return false if the locally computed header differs.
   bool check_header(const Certificate& certificate, const Hash& computed, Effects& effects);
   bool check_header(BlockNumber number, const Hash& voted, const Hash& computed, Effects& effects);
   void begin_epoch(const GroupConfig& next, Effects& effects);
   std::map<Hash, Known>::iterator forget(std::map<Hash, Known>::iterator known, Effects& effects);
-  // Whether this sealer could fall silent without stopping the group.
+  // Returns true if the group would keep its quorum without this sealer.
   bool is_dispensable() const;
   // Returns where a restored replica may vote again. It does so once, when the barrier opens.
   std::optional<RecoveryPoint> pass_restore_barrier();
@@ -163,7 +169,7 @@ class Replica {
   std::map<Hash, Known> known_;
   std::uint64_t next_token_ = 1;
   TimeMs now_ = 0, clock_ahead_ms_ = 0;
-  TimeMs begun_ms_;  // its ledger, in which it has not voted; 0: unknown, or it has
+  TimeMs begun_ms_;  // When the ledger was created. 0 if unknown, or if the replica has voted since.
 
  private:
   std::uint64_t next_position_;

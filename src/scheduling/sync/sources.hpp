@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// From whom an observer takes blocks, so that sealers do not serve all of them: the first few ask the sealers, each of
-// the others asks one that stands before it in the group's list. So the edges form a tree, and no two wait for one
-// another. The candidates of a rotating committee stand before the observers, so the next to enter ask the sealers.
+// Assigns each observer the peers that it syncs from, so that sealers need not serve them all. The first few sync from
+// the sealers, and each other observer from an earlier one in the group's list. The edges form a tree, so no two wait
+// for each other. Rotation candidates precede the observers, so the next entrants sync from the sealers.
 #pragma once
 
 #include <algorithm>
@@ -16,8 +16,8 @@ namespace hanse::sync {
 
 inline constexpr std::size_t kBranches = 4;  // observers that take their blocks from the sealers, or from one observer
 
-// The nearest source has the lowest rank; who has none is asked only for what is overdue. Empty: all are asked alike,
-// as sealers and newcomers do.
+// Maps peers to ranks, the nearest source lowest. An unranked peer is asked only for overdue blocks. The map is empty
+// for sealers and new nodes, which treat all peers equally.
 using Sources = std::map<NodeId, std::uint32_t>;
 
 inline std::vector<NodeId> followers_of(const GroupConfig& config) {
@@ -42,7 +42,7 @@ inline Sources sources_of(const GroupConfig& config, const NodeId& self) {
   return sources;
 }
 
-// Whose nearest source this node is: of the first row all sealers are.
+// Returns the nodes whose nearest source is `self`. For a sealer, these are the first level of the tree.
 inline std::vector<NodeId> listeners_of(const GroupConfig& config, const NodeId& self) {
   const std::vector<NodeId> followers = followers_of(config);
   const auto place = static_cast<std::size_t>(std::ranges::find(followers, self) - followers.begin());

@@ -7,13 +7,15 @@
 
 namespace hanse::ordering::pbft {
 
-struct VoteBound {  // no PrePrepare or Prepare of (epoch, view) has left for a number above this one
+// Promises that no PrePrepare or Prepare of (epoch, view) has been sent for a higher number.
+struct VoteBound {
   Epoch epoch = 0;
   View view = 0;
   BlockNumber number = 0;
   static void fields(auto& self, auto&& field) { field(1, self.epoch), field(2, self.view), field(3, self.number); }
 };
-struct PreparedRecord {  // stands before a Commit leaves. The host stores the bodies with it.
+// Must be durable before the Commit is sent. The host stores the bodies with it.
+struct PreparedRecord {
   Proposal proposal;
   PreparedCertificate prepared;
   Hash header;  // the header hash voted
@@ -21,17 +23,19 @@ struct PreparedRecord {  // stands before a Commit leaves. The host stores the b
     field(1, self.proposal), field(2, self.prepared), field(3, self.header);
   }
 };
-struct EarlierLife {  // of a replica whose log was lost: it may have decided up to this number in `epoch`
+// Before it lost its log, the replica may have decided up to `number` in `epoch`.
+struct EarlierLife {
   Epoch epoch = 0;
   BlockNumber number = 0;
   static void fields(auto& self, auto&& field) { field(1, self.epoch), field(2, self.number); }
 };
-struct ViewRecord {  // before anything of (epoch, view) leaves; with the NewView when entered by one
+// Must be durable before any message of (epoch, view) is sent. Includes the NewView, if one started the view.
+struct ViewRecord {
   Epoch epoch = 0;
   View view = 0;
   std::optional<NewView> entered_by;
   std::optional<View> stated_from =
-      {};  // the highest view before, when a statement promised this one (quorum_recovery.hpp)
+      {};  // The highest earlier view, if a recovery statement promised this one (quorum_recovery.hpp).
   std::optional<EarlierLife> earlier_life = {};
   static void fields(auto& self, auto&& field) {
     field(1, self.epoch), field(2, self.view), field(3, self.entered_by), field(4, self.stated_from);

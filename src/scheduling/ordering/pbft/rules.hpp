@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// When a PBFT replica may vote, as pure predicates. Each quotes its sentence of docs/CONSENSUS.md, and the planted bugs
-// beside it are ways to get that sentence wrong. They are asked of proposals that the owner has validated.
+// The PBFT voting rules as pure predicates, applied to proposals that the owner has validated. Each quotes its rule
+// from docs/CONSENSUS.md. PLANTED marks an injected bug that violates the rule.
 #pragma once
 
 #include "scheduling/ordering/condition.hpp"

@@ -15,9 +15,9 @@ namespace hanse::ordering::pbft {
 class PrepareVotes {
  public:
   void add(NodeIndex from, const Prepare& vote, const Bytes& signature);
-  // The certificate of (view, proposal), once there is a quorum.
+  // Returns the certificate of (view, proposal) once it has a quorum.
   std::optional<PreparedCertificate> quorum(const SealerSet& sealers, View view, const Hash& proposal) const;
-  // A proposal that a quorum prepared in `view`, whether or not it is known here.
+  // Returns the proposal that a quorum prepared in `view`, even if its content is unknown here.
   std::optional<Hash> quorum_proposal(const SealerSet& sealers, View view) const;
   std::vector<NodeIndex> voters(View view, const Hash& proposal) const;
   std::size_t size() const { return votes_.size(); }

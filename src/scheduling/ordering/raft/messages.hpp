@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What the sealers of a Raft group say to each other (docs/RAFT.md). An entry is acknowledged by a Commit, the only
-// message that is signed.
+// The messages between the sealers of a Raft group (docs/RAFT.md). An entry is acknowledged by a Commit, which is the
+// only signed message.
 #pragma once
 
 #include <compare>
@@ -13,7 +13,7 @@ namespace hanse::ordering::raft {
 
 using Term = View;
 
-// How far a log is. The greater one is more up to date.
+// The end of a log. A greater value is more up to date.
 struct LogEnd {
   Term term = 0;  // of the last leader whose log it adopted
   BlockNumber number = 0;
@@ -21,7 +21,7 @@ struct LogEnd {
   static void fields(auto& self, auto&& field) { field(1, self.term), field(2, self.number); }
 };
 
-// A pre-vote bears the term that its sender is in, and asks about the next one.
+// A pre-vote carries its sender's current term and applies to the next term.
 struct VoteRequest {
   Epoch epoch = 0;
   Term term = 0;
@@ -49,7 +49,7 @@ struct AppendEntry {
   Epoch epoch = 0;
   Term term = 0;
   BlockNumber inherited = 0;      // the last number of the leader's log when it was elected
-  std::optional<Proposal> entry;  // none: a heartbeat
+  std::optional<Proposal> entry;  // Unset in a heartbeat.
   bool operator==(const AppendEntry&) const = default;
   static void fields(auto& self, auto&& field) {
     field(1, self.epoch), field(2, self.term), field(3, self.inherited), field(4, self.entry);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Raft with pre-votes, in which the acknowledgement of an entry is a signed Commit with its executed result. The
-// statements that hold are in docs/RAFT.md, and the rules of voting in rules.hpp.
+// Raft with pre-votes, in which an entry is acknowledged by a signed Commit with its execution result. The invariants
+// are in docs/RAFT.md, and the voting rules in rules.hpp.
 //
 // The log is the decided blocks and the few entries above them. Block sync takes the place of snapshots. A leader
 // proposes up to one window ahead, and replicas keep two, since they may learn of a decision later than the leader.
@@ -63,7 +63,7 @@ class Raft final : public Replica {
   };
   struct Peer {
     TimeMs heard_at = 0;
-    TimeMs resend_at = 0, answer_at = 0;  // not before
+    TimeMs resend_at = 0, answer_at = 0;  // The earliest times of the next resend and reply.
   };
   struct LostVotes {
     std::uint64_t question = 0;
@@ -144,11 +144,11 @@ class Raft final : public Replica {
   NodeIndex last_proposer_ = 0;
   std::string misconduct_;  // the first one in this epoch
 
-  // Timers count the time that this replica was awake, so that it blames nobody for a pause of its own.
+  // Timers count only the time that this replica was running, so that its own pauses do not time out its peers.
   TimeMs awake_ms_ = 0;
   std::optional<TimeMs> heard_at_;  // from the leader
   TimeMs election_at_ = 0, broadcast_at_ = 0, term_entered_at_ = 0, decided_at_ = 0;
-  TimeMs level_at_ = 0;  // no peer had decided more
+  TimeMs level_at_ = 0;  // When this replica was last in sync with its peers.
   int failed_terms_ = 0;
 };
 

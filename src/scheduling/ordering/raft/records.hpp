@@ -7,7 +7,7 @@
 
 namespace hanse::ordering::raft {
 
-// Durable before anything of its term leaves. The next one supersedes it.
+// Must be durable before any message of its term is sent. The next TermRecord supersedes it.
 struct TermRecord {
   Epoch epoch = 0;
   Term term = 0;
@@ -20,7 +20,7 @@ struct TermRecord {
   }
 };
 
-// Durable before the Commit leaves.
+// Must be durable before the entry's Commit is sent.
 struct EntryRecord {
   Term term = 0;  // of the leader that sent it
   Proposal proposal;

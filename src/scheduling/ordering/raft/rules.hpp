@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// When a Raft replica may vote, as pure predicates. Each quotes its sentence of docs/RAFT.md, and the planted bugs
-// beside it are ways to get that sentence wrong.
+// The Raft voting rules as pure predicates. Each quotes its rule from docs/RAFT.md. PLANTED marks an injected bug that
+// violates the rule.
 #pragma once
 
 #include "scheduling/ordering/raft/messages.hpp"
