@@ -125,9 +125,9 @@ void SignatureCache::check(std::span<SignatureCheck> checks) {
   std::vector<std::pair<SignatureCheck*, Hash>> open;
   for (SignatureCheck& one : checks)
     if (!one.is_valid) open.emplace_back(&one, name_of(one));
-  const auto location = [this](const Hash& name) -> Hash& { return good_[std::hash<Hash>()(name) % good_.size()]; };
+  const auto slot_of = [this](const Hash& name) -> Hash& { return good_[std::hash<Hash>()(name) % good_.size()]; };
   std::unique_lock lock(mutex_);
-  std::erase_if(open, [&](const auto& one) { return *(one.first->is_valid = find_tx(one.second) == one.second); });
+  std::erase_if(open, [&](const auto& one) { return *(one.first->is_valid = slot_of(one.second) == one.second); });
   lock.unlock();
   if (open.empty()) return;
   std::vector<p256::Signature> signatures;
@@ -137,7 +137,7 @@ void SignatureCache::check(std::span<SignatureCheck> checks) {
   lock.lock();
   for (std::size_t i = 0; i < open.size(); ++i) {
     open[i].first->is_valid = good[i];
-    if (good[i]) find_tx(open[i].second) = open[i].second;
+    if (good[i]) slot_of(open[i].second) = open[i].second;
   }
 }
 

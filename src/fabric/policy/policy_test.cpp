@@ -74,7 +74,7 @@ TEST(Policy, IsGreedyAsInFabric) {
 TEST(Policy, CountsTheGroupsBelowAnImplicitOne) {
   const std::vector<PolicyPtr> below{std::make_shared<Policy>(policy_in("'A.peer'")),
                                      std::make_shared<Policy>(policy_in("'B.peer'")), nullptr};
-  const auto is_valid = [&](std::int32_t rule, const Signers& signers) {
+  const auto is_satisfied_by = [&](std::int32_t rule, const Signers& signers) {
     return Policy::from({"Writers", rule}, below).value().is_satisfied_by(signers);
   };
   const Signers one = signed_by({member("A", 1)}), two = signed_by({member("A", 1), member("B", 2)});
