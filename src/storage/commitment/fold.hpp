@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Folds changed leaves into tries. Going down, the changes are divided among the children of each branch; coming back,
-// the branch is written anew, or vanishes if it has one child left. Hashes follow in finish(), for all tries together.
+// Applies changed leaves to tries. On the way down, the changes are divided among each branch's children. On the way
+// up, the branch is rewritten, or collapsed if one child is left. finish() computes the hashes of all tries together.
 //
 // Only a leaf can be shorter than a hash: a branch that short would need two paths that share 56 nibbles.
 #pragma once
@@ -18,31 +18,31 @@ namespace hanse::commitment {
 struct LeafChange {
   Hash path;
   BytesView key;
-  BytesView value;  // empty: erased
+  BytesView value;  // An empty value erases the leaf.
 };
 
-// Sets the paths and sorts by them. Keys differ.
+// Computes each change's path and sorts by path. The keys must be distinct.
 void put_in_order(Suite suite, const Owner& owner, std::vector<LeafChange>& changes);
 
 class Fold {
  public:
-  // The value that a change leaves, given the one that it finds; empty stands for no leaf in both.
+  // Computes a leaf's new value from a change and the current value. An empty value means that there is no leaf.
   using Merge = std::function<BytesView(const LeafChange& change, BytesView found)>;
 
   Fold(const Trie& trie, TrieDiff& diff);
   ~Fold();
 
   HashPlan& plan() { return plan_; }
-  // Answers where the new root stands after finish().
+  // Applies the changes to one trie. Returns a pointer to the new root hash, which is filled in by finish().
   const Hash* add(const Owner& owner, const Hash& root, std::span<const LeafChange> changes, Merge merge = {});
-  // As add(), of a new trie that has only these leaves, all below `nibbles`: the item that its parent would hold.
+  // Builds a new subtrie below `nibbles` from these leaves, and returns the RLP item that its parent would contain.
   BytesView add_part(const Owner& owner, BytesView nibbles, std::span<const LeafChange> leaves);
   Result<void> finish();
 
  private:
   using Changes = std::span<const LeafChange>;
 
-  // A node as it was, and the children that take the places of its own, in order.
+  // An old node and its replacement children, in order.
   struct Draft {
     struct Placed {
       Placed(std::uint8_t place, const RowLayout& layout) : x(place), child(layout.child(place)) {}
@@ -67,7 +67,7 @@ class Fold {
   BytesView leaf_node(Child& leaf, std::size_t depth);
   int write_item(const Child& child, BytesView leaf_node, std::uint8_t* out);
   std::uint8_t* write_tail(const Child& child, std::uint8_t* out);
-  Node* make(BytesView key, std::size_t row_size, Draft& draft);  // for the diff
+  Node* make(BytesView key, std::size_t row_size, Draft& draft);  // Allocates a node for the diff.
 
   const Trie& trie_;
   TrieDiff& diff_;
@@ -75,7 +75,7 @@ class Fold {
   SpareNodes spare_;
   Owner owner_;
   Merge merge_;
-  std::array<std::uint8_t, kPathNibbles> nibbles_{};  // the way to where the fold stands
+  std::array<std::uint8_t, kPathNibbles> nibbles_{};  // The path to the current node.
   Bytes value_;
   std::vector<std::uint64_t> key_hashes_;
   std::optional<Error> error_;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Nodes of a trie are written before the hashes in them are known, with a hole for each; their sizes do not depend on
-// the hashes. run() then hashes all nodes of one height together, so that vector code has its lanes full, and fills the
-// holes. A leaf has height 0, any other node is higher than all that it refers to.
+// Hashes trie nodes in batches. A node's size does not depend on its children's hashes, so it is written first with a
+// hole for each hash. run() then hashes all nodes of one height together, using SIMD, and fills the holes. A leaf has
+// height 0, and any other node is higher than all nodes that it refers to.
 #pragma once
 
 #include <memory_resource>
@@ -22,25 +22,26 @@ constexpr std::uint8_t nibble_at(const std::uint8_t* path, std::size_t at) {
 }
 
 std::size_t list_head_size(std::size_t items_size);
-std::uint8_t* put_list_head(std::uint8_t* out, std::size_t items_size);  // answers where the items begin
+std::uint8_t* put_list_head(std::uint8_t* out, std::size_t items_size);  // Returns the address of the first item.
 
 class HashPlan {
  public:
   explicit HashPlan(Suite suite) : suite_(suite) {}
 
-  // Memory that lives as long as the plan.
+  // Allocates memory that lives as long as the plan.
   std::span<std::uint8_t> take(std::size_t size) {
     return {static_cast<std::uint8_t*>(arena_.allocate(size, 1)), size};
   }
   BytesView keep(BytesView bytes);
 
-  // The RLP of a leaf that has the nibbles of `path` from `depth` on.
+  // Returns the RLP of a leaf with the nibbles of `path` from `depth` on.
   BytesView leaf(BytesView path, std::size_t depth, BytesView value);
-  // The RLP of an extension, one byte for each nibble. Its last 32 bytes are the hole for its branch.
+  // Returns the RLP of an extension, given one nibble per byte. Its last 32 bytes are the hole for the branch's hash.
   std::span<std::uint8_t> extension(BytesView nibbles);
 
   void hash(BytesView node, int height, Hole into);
-  void copy(const std::uint8_t* hash, int height, Hole into);  // once that height is hashed; below 0: at once
+  // Copies the hash once `height` has been hashed, or immediately if `height` is negative.
+  void copy(const std::uint8_t* hash, int height, Hole into);
   void run();
 
  private:

@@ -19,15 +19,15 @@ inline bool holds_rows(const Owner& owner) { return owner == proof::kRowsAccount
 Hash path_of(Suite suite, const Owner& owner, BytesView key);
 BytesView without_zeros(BytesView word);
 
-// An account that has none of the four has no leaf.
+// An account whose four fields are all empty has no leaf.
 struct AccountLeaf {
   std::uint64_t nonce = 0;
   U256 balance;
   std::optional<Hash> storage_root, code_hash;
   bool operator==(const AccountLeaf&) const = default;
 
-  static AccountLeaf of(BytesView value);  // any bytes are some account; none are the empty one
-  void append_to(Bytes& value) const;      // nothing for the empty one
+  static AccountLeaf of(BytesView value);  // Accepts any input. Empty input gives the empty account.
+  void append_to(Bytes& value) const;      // Appends nothing for the empty account.
 };
 
 // Replaces `out` with the value that is hashed.

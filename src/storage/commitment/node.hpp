@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A stored node: one branch of a trie as the proofs show it, together with the leaves and extensions that hang from it,
-// so that the trie needs nothing of the flat state. Above the first branch of each trie stands a top node with a single
-// child. A node is found by its place, and believed only if it has the hash that its parent names. It never changes
-// once its fold is over, and any thread may hold it. The bytes: docs/STORAGE.md §1.
+// A stored trie node: one branch, together with the leaves and extensions directly below it, so that the trie does not
+// depend on the flat state. Above each trie's first branch is a top node with a single child. A node is keyed by its
+// path, and accepted only if it has the hash in its parent. It is immutable once its trie update has finished, and may
+// be shared between threads. The format is in docs/STORAGE.md §1.
 #pragma once
 
 #include <atomic>
@@ -18,9 +18,9 @@ namespace hanse::commitment {
 constexpr std::uint8_t kNodeTag = 0x96;   // the first byte of a node's key (storage/ledger/rows.hpp)
 constexpr std::uint8_t kTopDepth = 0xff;  // the last byte of a top node's key
 constexpr std::size_t kPathNibbles = 2 * Hash::kSize;
-constexpr std::size_t kLineBytes = 64;  // of the processor's cache; a node takes whole lines
+constexpr std::size_t kLineBytes = 64;  // The size of a CPU cache line. A node occupies whole lines.
 
-using Owner = std::optional<Address>;  // of a trie of slots or rows; none: the trie of accounts
+using Owner = std::optional<Address>;  // The account that owns a storage trie. Unset for the account trie.
 
 class NodeKey {
  public:
@@ -33,15 +33,15 @@ class NodeKey {
   std::size_t size_ = 0;
 };
 
-// What stands at a place in a trie. It borrows its bytes.
+// A view of one child of a node. It borrows its bytes.
 struct Child {
   enum Kind : std::uint8_t { none, leaf, branch };
   Kind kind = none;
   int height = -1;                     // of a branch whose hash a plan has yet to fill in
-  BytesView item;                      // as the parent's RLP holds it; empty: it has to be written anew
-  BytesView key;                       // of a leaf; of a branch the nibbles of the extension above it
+  BytesView item;                      // Its item in the parent's RLP. Empty if it must be encoded again.
+  BytesView key;                       // A leaf's key, or the nibbles of the extension above a branch.
   BytesView value;                     // of a leaf (leaf.hpp)
-  const std::uint8_t* hash = nullptr;  // of a branch; of a leaf its path, where that is known
+  const std::uint8_t* hash = nullptr;  // A branch's hash, or a leaf's path if that is known.
 };
 using Children = std::array<Child, 16>;
 
@@ -50,13 +50,13 @@ using NodePtr = boost::intrusive_ptr<const Node>;  // owners: the diff that made
 
 class Node {
  public:
-  // Whose row is still to be written; an empty row says that the node is gone. It takes the memory of `spare`, which
-  // has as many lines and no other owner.
+  // Allocates a node whose row the caller then writes. An empty row marks a deleted node. Reuses the memory of `spare`,
+  // which must have the same number of lines and no other owner.
   static boost::intrusive_ptr<Node> make(BytesView key, std::size_t row_size, NodePtr spare = nullptr);
   static std::size_t lines_for(std::size_t key_size, std::size_t row_size) {
     return (sizeof(Node) + key_size + row_size + kLineBytes - 1) / kLineBytes;
   }
-  static NodePtr parse(Suite suite, BytesView key, BytesView row);  // null: the row is malformed
+  static NodePtr parse(Suite suite, BytesView key, BytesView row);  // Returns null if the row is malformed.
 
   BytesView key() const { return {bytes(), key_size_}; }
   BytesView row() const { return {bytes() + key_size_, row_size_}; }
@@ -68,7 +68,8 @@ class Node {
   std::size_t lines() const { return lines_for(key_size_, row_size_); }
 
   BytesView rlp() const;                // of a branch
-  bool read(Children& children) const;  // of a top node only the first; false: the row is malformed
+  // Decodes the children; a top node has only the first. Returns false if the row is malformed.
+  bool read(Children& children) const;
 
   Hash hash;  // of a top node: the root
 
@@ -83,7 +84,7 @@ class Node {
   std::uint32_t key_size_, row_size_;  // both follow in the same allocation
 };
 
-// The key of a node in a table. Its hash goes with it, so that a search touches no node but the one that it finds.
+// A node key with its precomputed hash, so that a lookup touches only the node that it finds.
 struct HashedKey {
   explicit HashedKey(BytesView key) : bytes(key), hash(seeded_hash(key)) {}
   bool operator==(const HashedKey& other) const { return hash == other.hash && equal(bytes, other.bytes); }
@@ -96,8 +97,7 @@ struct HashedKey {
   std::uint64_t hash;
 };
 
-// Has the processor fetch the first lines of a node. Nodes lie all over the memory, and waiting for each in turn would
-// be most of the work.
+// Prefetches a node's first cache lines. Nodes are scattered in memory, so cache misses would otherwise dominate.
 inline void fetch(const Node* node, std::size_t lines = 1) {
   for (std::size_t i = 0; i < lines; ++i) __builtin_prefetch(reinterpret_cast<const char*>(node) + i * kLineBytes);
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The nodes of the decided state that are in memory. Each block replaces some; the store gets them only now and then,
-// all together, so a node that changes with every block is written once. Until it is stored a node cannot be evicted.
+// A write-back cache of the decided state's trie nodes. Dirty nodes are saved periodically in one batch, so a node that
+// changes in every block is written once per save. A dirty node cannot be evicted.
 //
 // The nodes that the last blocks replaced are kept for a while, for readers that are a little behind. One thread
 // changes the cache, any may read it.
@@ -24,26 +24,26 @@ class NodeCache {
         trail_bytes_max_(bytes_max / 8),
         spare_bytes_max_(bytes_max / 16) {}
 
-  NodePtr find(BytesView key, const Hash& hash) const;  // null: not in memory
-  // Has the processor fetch the nodes with these hashes of their keys, all at once. Answers how many there are.
+  NodePtr find(BytesView key, const Hash& hash) const;  // Returns null on a miss.
+  // Prefetches the nodes with these key hashes into the CPU cache, and returns how many were found.
   std::size_t prefetch(std::span<const std::uint64_t> key_hashes) const;
   std::size_t bytes() const;
-  // For the nodes that a fold makes. It gives back what it has not used.
+  // Lends recycled memory to a trie update, which returns what it has not used through add_spare().
   SpareNodes take_spare() const;
   void add_spare(SpareNodes more) const;
 
   void add(const TrieDiff& diff);
   bool must_save() const { return nodes_bytes_ > nodes_bytes_max_ && unsaved_bytes_ > nodes_bytes_max_ / 4; }
-  // The nodes that the store lacks, in the order of their keys. The caller writes them before its next trim().
+  // Returns the dirty nodes, sorted by key. The caller must write them before its next trim().
   std::vector<NodePtr> take_unsaved();
-  void trim();  // to the bound, as far as nodes are stored
+  void trim();  // Evicts saved nodes until the cache is within its limit.
 
  private:
   struct Entry {
     std::uint64_t key_hash;
     mutable NodePtr node;  // replaced only by one with the same key
     mutable std::uint32_t lines;
-    mutable std::uint32_t save;  // the one that takes it to the store
+    mutable std::uint32_t save;  // The number of the save that writes this node.
   };
   // A bare hash is equal to each key that has it.
   struct Hasher : HashedKey::Hasher {
@@ -59,7 +59,7 @@ class NodeCache {
     bool operator()(const HashedKey& key, const Entry& entry) const {
       return key.hash == entry.key_hash && equal(key.bytes, entry.node->key());
     }
-    // The address spares a wait for the key.
+    // Comparing the pointers first avoids a cache miss on the key.
     bool operator()(const TrieDiff::Written& written, const Entry& entry) const {
       return written.key_hash == entry.key_hash &&
              (written.was == entry.node || equal(written.node->key(), entry.node->key()));
@@ -68,7 +68,7 @@ class NodeCache {
       return one.key_hash == entry.key_hash && equal(one.node->key(), entry.node->key());
     }
   };
-  // By one block.
+  // The nodes that one block replaced.
   struct Replaced {
     std::vector<Entry> entries;
     NodeIndex index;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Finds nodes in a list that no longer changes, whose items have a `node` and its `key_hash`. At four bytes a cell it
-// is made in the processor's cache, which a table of the items themselves is not.
+// A hash index over an immutable list whose items have `node` and `key_hash`. Its four-byte cells fit in the CPU cache,
+// which a table of the items would not.
 #pragma once
 
 #include <bit>
@@ -23,7 +23,7 @@ class NodeIndex {
     }
   }
 
-  // Null: there is no node with that key and hash.
+  // Returns null if no node has this key and hash.
   template <class Item>
   NodePtr find(const std::vector<Item>& items, const HashedKey& key, const Hash& hash) const {
     for (std::size_t cell = cell_of(key.hash); cells_[cell] != 0; cell = cell_of(cell + 1)) {
@@ -38,7 +38,7 @@ class NodeIndex {
  private:
   std::size_t cell_of(std::uint64_t number) const { return number & (cells_.size() - 1); }
 
-  std::vector<std::uint32_t> cells_{0};  // places in the list, counted from 1
+  std::vector<std::uint32_t> cells_{0};  // One-based indices into the list.
 };
 
 }  // namespace hanse::commitment

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A fold goes down depth first, and would wait for the store once for each node that is not in memory. Here those nodes
-// are found beforehand, with one read for each level. No result depends on it: what it misses is read as ever.
+// Reads trie nodes ahead, with one batched read per level. A depth-first trie update would otherwise wait for the
+// database on every cache miss. This is only an optimisation: a node that it misses is read on demand.
 #pragma once
 
 #include <boost/unordered/unordered_flat_map.hpp>
@@ -13,10 +13,10 @@ namespace hanse::commitment {
 using ReadRows = std::function<Result<std::vector<std::optional<Bytes>>>(std::span<const Bytes> keys)>;
 using FoundNodes = boost::unordered_flat_map<HashedKey, NodePtr, HashedKey::Hasher>;  // by the key in the node
 
-// The nodes between the root and the leaves of these rows of the state, as far as they had to be read.
+// Returns the nodes that had to be read on the paths from the root to these state keys.
 FoundNodes nodes_on_ways(const Trie& trie, std::span<const BytesView> rows, const ReadRows& read);
 
-// `trie`, which reads those nodes when it first misses one in memory. It outlives the answer.
+// Returns a trie that reads all those nodes on its first cache miss. `trie` must outlive the result.
 Trie reading_together(const Trie& trie, std::function<std::vector<BytesView>()> rows, ReadRows read);
 
 }  // namespace hanse::commitment

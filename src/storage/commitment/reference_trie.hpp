@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The root of a whole state by the Yellow Paper's definition, as plainly as it can be written and with nothing of this
-// room. For tests and the simulator.
+// A direct implementation of the Yellow Paper's state root, for tests and the simulator. It shares no code with the
+// rest of this module.
 #pragma once
 
 #include <map>

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Where each child stands in the row of a node, so that one can be read, and runs of the others copied, without taking
-// them all apart.
+// The offset of each child in an encoded node, so that one child can be read and the others copied without decoding.
 #pragma once
 
 #include "storage/commitment/node.hpp"
@@ -14,11 +13,11 @@ constexpr std::size_t kRowHeadSize = 6;
 class RowLayout {
  public:
   explicit RowLayout(bool is_top = false);  // of a node without children
-  bool read(const Node& node);              // false: the row is malformed. The node outlives this object.
+  bool read(const Node& node);              // Returns false if the row is malformed. `node` must outlive this object.
 
-  std::size_t count() const { return count_; }  // of places: 16, or the one of a top node
+  std::size_t count() const { return count_; }  // Returns 16, or 1 for a top node.
   Child child(std::size_t x) const;
-  // Of the children from `first` up to `end`: their part of the RLP, and what follows the RLP for them.
+  // For the children in [first, end), these return their RLP items and their data after the RLP.
   BytesView items(std::size_t first, std::size_t end) const { return {row_ + items_[first], row_ + items_[end]}; }
   BytesView tails(std::size_t first, std::size_t end) const { return {row_ + tails_[first], row_ + tails_[end]}; }
 

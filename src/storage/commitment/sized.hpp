@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Byte strings one after another, each after its size: one byte, or ff and four bytes.
+// Length-prefixed byte strings. The length is one byte, or 0xff followed by four bytes.
 #pragma once
 
 #include <utility>
@@ -13,7 +13,7 @@ constexpr std::size_t kLongSize = 0xff;
 
 constexpr std::size_t sized_size(BytesView bytes) { return (bytes.size() < kLongSize ? 1 : 5) + bytes.size(); }
 
-// Answers where the bytes end. std::ranges::copy of libstdc++ 12 would move them one at a time.
+// Returns the end of the copy. std::ranges::copy of libstdc++ 12 would copy one byte at a time.
 inline std::uint8_t* put_bytes(std::uint8_t* out, BytesView bytes) {
   return std::copy(bytes.begin(), bytes.end(), out);
 }
@@ -31,7 +31,7 @@ inline void append_sized(Bytes& out, BytesView bytes) {
   put_sized(&out[at], bytes);
 }
 
-// Takes bytes from the front. Where there are too few it gives none, and is no longer good.
+// Consumes bytes from the front. Reading past the end returns an empty view and clears `is_good`.
 struct Cursor {
   BytesView rest;
   bool is_good = true;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Replaced nodes, kept for their memory. One thread makes nodes and another lets go of them, which is an allocator's
-// slowest way; and here it is known which memory comes next.
+// A free list of replaced nodes. One thread allocates nodes and another frees them, which is an allocator's slow path.
+// The list also knows which memory will be used next.
 #pragma once
 
 #include <vector>
@@ -12,7 +12,7 @@ namespace hanse::commitment {
 
 class SpareNodes {
  public:
-  void add(NodePtr node, std::size_t lines);  // nobody can find it any more, but one may still hold it
+  void add(NodePtr node, std::size_t lines);  // The node must be unreachable, but a reader may still hold it.
   void add(SpareNodes more);
   boost::intrusive_ptr<Node> make(BytesView key, std::size_t row_size);  // as Node::make()
   std::size_t bytes() const;

@@ -17,10 +17,10 @@ constexpr std::array<std::uint8_t, 1> kMarkValue{1};
 
 Result<TrieDiffPtr> commit(const Trie& parent, const state::StateDiff& diff);
 
-// Brings the leaves that `keys` name to what `state` holds. They are those of TrieDiff::keys, in any order and with
-// repeats.
+// Updates the leaves of `keys` to their values in `state`. The keys come from TrieDiff::keys, and may be unsorted and
+// repeated.
 Result<TrieDiffPtr> commit_keys(const Trie& base, std::vector<Bytes> keys, const state::StateReader& state);
-Result<void> split_keys(BytesView joined, std::vector<Bytes>& keys);  // adds to `keys`; corrupt
+Result<void> split_keys(BytesView joined, std::vector<Bytes>& keys);  // Appends to `keys`, or fails with corrupt.
 
 Result<proof::Nodes> account_proof(const Trie& trie, const Address& address);
 Result<proof::Nodes> storage_proof(const Trie& trie, const Address& address, const Hash& slot);

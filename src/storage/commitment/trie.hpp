@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The tries of one state, to be read by one thread at a time: a root, and the way to its nodes.
+// A read handle on the tries of one state: a root and the sources of its nodes. Use it from one thread at a time.
 #pragma once
 
 #include <functional>
@@ -12,30 +12,30 @@ namespace hanse::commitment {
 
 class NodeCache;
 
-// The node under `key` if it has that hash, else null.
+// Returns the node under `key` if it has this hash, otherwise null.
 using FindNode = std::function<Result<NodePtr>(BytesView key, const Hash& hash)>;
 
 struct Trie {
   Suite suite = Suite::standard;
   Hash root = proof::empty_root(suite);
-  FindNode find;                     // none: there are no nodes but those of the diffs
-  std::vector<TrieDiffPtr> diffs;    // on top of those
-  const NodeCache* cache = nullptr;  // where `find` looks first, if anywhere: it is told what will be asked
+  FindNode find;                     // If unset, all nodes are in `diffs`.
+  std::vector<TrieDiffPtr> diffs;    // These take precedence over `find`.
+  const NodeCache* cache = nullptr;  // The cache behind `find`, if any. It receives prefetch hints.
 
   Trie after(TrieDiffPtr diff) const;
-  // Errors: not_found where the node has been replaced since, and those of `find`.
+  // Loads a node. Fails with not_found if it has since been replaced, or with an error of `find`.
   Result<NodePtr> node(BytesView key, const std::uint8_t* hash) const;
 };
 
-// A way down one trie from its top. It keeps the nodes that the children it has given borrow from.
+// Walks down one trie. It keeps alive the nodes that the returned children borrow from.
 class Descent {
  public:
   Descent(const Trie& trie, const Owner& owner) : trie_(trie), owner_(owner) {}
 
   Result<Child> top(const Hash& root);
-  // Of `branch`, which stands below `nibbles`; its extension is added to these.
+  // Loads `branch`, which is located at `nibbles`, and appends its extension to `nibbles`.
   Result<NodePtr> open(const Child& branch, Bytes& nibbles, Children& children);
-  // The leaf at `path` if there is one; `nodes` gets the proof of that.
+  // Returns the leaf at `path`, if any. `nodes` receives the proof of inclusion or absence.
   Result<Child> find(const Hash& root, const Hash& path, proof::Nodes* nodes = nullptr);
 
  private:

@@ -15,19 +15,19 @@ class TrieDiff {
   struct Written {
     NodePtr node;
     std::uint64_t key_hash;
-    NodePtr was;  // under that key; null where there was none
+    NodePtr was;  // The previous node under this key, or null.
   };
 
   ~TrieDiff() {
     for (const Written& written : nodes) fetch(written.node.get()), fetch(written.was.get());
   }
 
-  void index() { index_.make(nodes); }  // once `nodes` is complete
+  void index() { index_.make(nodes); }  // Call this once `nodes` is complete.
   NodePtr find(const HashedKey& key, const Hash& hash) const { return index_.find(nodes, key, hash); }
 
   Hash root;
   std::vector<Written> nodes;  // their keys differ
-  Bytes keys;                  // of the state's changed leaves, each after its size (sized.hpp)
+  Bytes keys;                  // The length-prefixed state keys of the changed leaves (sized.hpp).
   std::size_t key_count = 0;
 
  private:

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The state in pieces that can be checked alone. A part is all that lies below some nibbles of one trie, and whoever
-// asks for it knows the item that its parent holds. The answer is its leaves, or, where they are too many, its first
-// branch, which tells the items of smaller parts. So the root leads to everything, and nothing is believed that it does
-// not commit to.
+// Splits the state into parts that can be verified independently. A part is the subtrie below a nibble prefix, and the
+// requester already knows its item in the parent. The response contains the leaves or, if they are too many, the first
+// branch, which gives the items of smaller parts. Everything received is thus verified against the root.
 #pragma once
 
 #include "storage/commitment/trie.hpp"
@@ -18,15 +17,15 @@ struct PartName {
 };
 
 struct Part {
-  Bytes leaves;             // key and value of each, sized (sized.hpp); of a row the row itself
+  Bytes leaves;             // Length-prefixed keys and values (sized.hpp). Table rows are included in full.
   Bytes extension, branch;  // or the nibbles down to its first branch, and the RLP of that
   static void fields(auto& self, auto&& field) {
     field(1, self.leaves), field(2, self.extension), field(3, self.branch);
   }
 };
 
-// `state` is the one that `trie` commits to. Leaves are answered up to `bytes_max`, and a single one always. Errors:
-// bad_request (no such part), and those of reading.
+// Reads a part of `trie`, which must commit to `state`. Returns the leaves if they fit in `bytes_max` or there is only
+// one. Fails with bad_request if the part does not exist, or with a read error.
 Result<Part> read_part(const Trie& trie, const state::StateReader& state, const PartName& name, std::size_t bytes_max);
 
 struct WantedPart {
@@ -41,6 +40,7 @@ struct CheckedPart {
   std::vector<WantedPart> below;  // smaller parts, or the tries of these accounts
   std::vector<Hash> codes;        // of these accounts
 };
-Result<CheckedPart> check_part(Suite suite, const WantedPart& wanted, const Part& part);  // bad_encoding
+// Verifies a received part against the wanted item. Fails with bad_encoding.
+Result<CheckedPart> check_part(Suite suite, const WantedPart& wanted, const Part& part);
 
 }  // namespace hanse::commitment

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What commands do to the encryption of a store (docs/ENCRYPTION.md). open_rocksdb() needs none of it: it encrypts
-// where an encryption.ini holds for the folder (keys/encryption/node_keys.hpp), and refuses a store that does not
-// fit.
+// Administers database encryption (docs/ENCRYPTION.md). open_rocksdb() does not need these functions: it encrypts if an
+// encryption.ini applies to the directory (keys/encryption/node_keys.hpp), and rejects a database that does not match.
 #pragma once
 
 #include <cstdint>
@@ -12,12 +11,11 @@
 
 namespace hanse::kv {
 
-// Encrypts a store that nobody has open, file by file, whether or not it is damaged. One that is encrypted stays as it
-// is. After a crash the store opens again only when this has been repeated. Errors: in_use, io, those of its keys.
+// Encrypts a closed database file by file, even a corrupt one. Does nothing if it is already encrypted. After a crash,
+// the call must be repeated before the database can be opened. Fails with in_use, io or a key error.
 Result<void> encrypt_store(const std::string& folder);
 
-// Brings a store that nobody has open under the node's newest key; an open one does that by itself. Errors: those of
-// open_rocksdb().
+// Re-encrypts a closed database under the node's newest key; an open one does so itself. Fails as open_rocksdb() does.
 Result<void> reencrypt_store(const std::string& folder);
 
 struct StoreEncryption {
@@ -28,13 +26,13 @@ struct StoreEncryption {
     encrypted,
   };
   State state = State::plain;
-  std::uint64_t file_count = 0, files_left = 0;  // the second: under an earlier key
-  std::string problem;                           // why the process that has it open does not get on
+  std::uint64_t file_count = 0, files_left = 0;  // files_left counts the files under an older key.
+  std::string problem;                           // The reason why the rotation is stalled.
 };
 
-// Changes nothing, and may run beside the node. Errors: io, corrupt, those of its keys.
+// Reads the encryption status, even while the node runs. Fails with io, corrupt or a key error.
 Result<StoreEncryption> encryption_of(const std::string& folder);
 
-bool holds_store(const std::string& folder);  // whole or not, encrypted or not
+bool holds_store(const std::string& folder);  // Also true for an incomplete or encrypted database.
 
 }  // namespace hanse::kv

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Which blocks have logs with an address or a topic, for queries that span many blocks. Behind the head, blocks are
-// gathered into sections of about 130,000 items (log_filter.hpp). A section lists the blocks of each item, in pages by
-// the item's first byte: a query reads one page of some 4 KiB a section for each address and topic, and then only
-// blocks that have them (docs/STORAGE.md, rows 93 and 94). Above the last section the filters of single blocks are
-// read, which is quick enough.
+// Indexes blocks by log address and topic, for queries over many blocks. Blocks are grouped into sections of about
+// 130,000 items (log_filter.hpp). A section lists each item's blocks, in pages keyed by the item's first byte. For each
+// address and topic, a query reads one page of about 4 KiB per section, and then only the matching blocks
+// (docs/STORAGE.md, rows 93 and 94). Above the last section it reads the per-block filters.
 //
-// Sections are made from receipts, in jobs, when there is enough for one. So writing a block pays nothing for them, and
-// a chain that was written without them gets them in time.
+// Background jobs build sections from receipts, so block writes pay nothing and existing chains are indexed over time.
 #pragma once
 
 #include <optional>
@@ -16,7 +14,8 @@
 
 namespace hanse::ledger {
 
-struct LogSection {  // of the blocks above the section before it; those below `first` have no logs
+// Covers the blocks after the previous section. Those below `first` have no logs.
+struct LogSection {
   BlockNumber first = 0, last = 0;
 };
 
@@ -24,8 +23,8 @@ class LogIndexer {
  public:
   explicit LogIndexer(std::size_t filter_bytes = 160u << 10) : filter_bytes_(filter_bytes) {}
 
-  // The rows of the next section, to be written before this is destroyed; none: too few logs have come since the last
-  // one. One call at a time, with views of one ledger, rising.
+  // Builds the next section, or returns nothing if there are too few new logs. Write the batch before destroying the
+  // indexer. Calls must not overlap, and must pass successive views of one ledger.
   Result<std::optional<kv::WriteBatch>> next(const LedgerView& view);
 
  private:
@@ -38,10 +37,10 @@ class LogIndexer {
   bool is_full_ = false;
 };
 
-// Those that have blocks from `first` to `last`, rising.
+// Returns the sections that overlap the blocks `first` to `last`, in order.
 Result<std::vector<LogSection>> log_sections(const kv::Snapshot& snapshot, BlockNumber first, BlockNumber last);
 
-// Blocks of the section that may have a log which the query asks for, rising; none: too many are.
+// Returns the section's blocks that may match the query, in order, or nothing if there are too many.
 Result<std::optional<std::vector<BlockNumber>>> blocks_with(const kv::Snapshot& snapshot, const LogSection& section,
                                                             const port::GetLogs& query);
 

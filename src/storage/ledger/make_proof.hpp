@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Proofs out of the ledger (protocol/proof/proof.hpp). Errors: not_found, not_supported (what this ledger does not
-// keep, or never committed to), too_large, and those of reading.
+// Builds proofs from the ledger (protocol/proof/proof.hpp). The functions fail with not_found, not_supported (the
+// ledger does not keep or never committed to the data), too_large or a read error.
 #pragma once
 
 #include "storage/ledger/ledger_view.hpp"
@@ -9,7 +9,7 @@
 namespace hanse::ledger {
 
 Result<proof::SignedHeader> signed_header(const LedgerView& view, BlockNumber number);
-// The ends of all epochs from `first` on that lie before that block.
+// Returns the end of each epoch from `first` on that precedes block `number`.
 Result<std::vector<proof::EpochEnd>> epoch_ends(const LedgerView& view, Epoch first, BlockNumber number);
 
 // Tries of an earlier block, with what they read from. Rebuilding them takes time, so the last ones are remembered.
@@ -21,11 +21,11 @@ struct PinnedState {
 };
 Result<PinnedState> pin_state(const std::shared_ptr<const LedgerView>& view, BlockNumber number);
 
-// Fills in the nodes and values of a claim about the state. `pin` is asked when the tries have moved on too far.
+// Fills in the nodes and values of a state claim. Calls `pin` if the current tries are too far ahead of the block.
 Result<void> prove_state(const std::shared_ptr<const LedgerView>& view, BlockNumber number, proof::Claim& claim,
                          const std::function<Result<PinnedState>()>& pin);
 
-// Of the block's transactions that ran, and their receipts.
+// Fills in a claim from the block's executed transactions and their receipts.
 Result<void> prove_transaction(Suite suite, std::span<const Transaction> transactions,
                                std::span<const Receipt> receipts, proof::TransactionClaim& claim);
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The rows of a block that are known once it ran: transactions, receipts, state and what it held before. Making them
-// takes as long as writing them, so whoever runs blocks makes them, and the one thread that writes joins them to its
-// own.
+// The database entries that a block's execution determines: transactions, receipts, state and previous values. Encoding
+// them takes as long as writing them, so the executing thread encodes them and the single writer adds them to its
+// batch.
 #pragma once
 
 #include <span>
@@ -13,18 +13,19 @@
 
 namespace hanse::ledger {
 
-struct BlockRun {  // borrowed from those who made it
+// A borrowed view of an executed block.
+struct BlockRun {
   BlockNumber number = 0;
   Suite suite = Suite::standard;
   std::span<const Transaction* const> transactions;  // of the payload, in order
-  std::span<const std::uint32_t> run;                // places of those that ran, in order
+  std::span<const std::uint32_t> run;                // The indices of the executed transactions, in order.
   std::span<const Receipt> receipts;                 // one for each of `run`
   const state::StateDiff& diff;
 };
 
 struct RunRows {
   kv::WriteBatch rows;
-  kv::WriteBatch history;  // where the ledger keeps one
+  kv::WriteBatch history;  // Used only if the ledger keeps state history.
   std::uint64_t failed_count = 0;
 };
 

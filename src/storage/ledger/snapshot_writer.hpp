@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Fills an empty store with a ledger that begins at a later block: its state, the ends of all epochs, and of the last
-// blocks what a member must know to refuse a transaction that has run. The caller has checked all of it. The store is
-// a ledger only after finish().
+// Builds a ledger from a snapshot in an empty database: the state, the end of every epoch, and the data of recent
+// blocks that replay protection needs. The caller must have verified all of it. The database is a valid ledger only
+// after finish().
 #pragma once
 
 #include "protocol/proof/verifier.hpp"
@@ -18,14 +18,14 @@ class SnapshotWriter {
 
   // `next_config` is empty unless the block ends an epoch.
   void add_signed(const proof::ProvenHeader& block, const proof::SignedHeader& signed_header, BytesView next_config);
-  // `nonce_keys`: of its native transactions that ran.
+  // `nonce_keys` belong to the block's executed native transactions.
   void add_recent(const BlockHeader& header, const Proposal& proposal, BytesView nonce_keys);
   void add_refused(BytesView keys);  // kRefusedBytes each
   Result<void> add_state(const state::StateDiff& rows);
-  Result<void> add_marks(std::vector<Address> restricted);  // once all accounts are there
+  Result<void> add_marks(std::vector<Address> restricted);  // Call this after all accounts have been added.
   Result<void> flush();
 
-  // Errors: corrupt where the state does not give `state_root`. `begun_ms`: ledger.hpp.
+  // Completes the ledger. Fails with corrupt if the state does not match `state_root`. See ledger.hpp for `begun_ms`.
   Result<std::unique_ptr<kv::KvStore>> finish(const Head& head, const Hash& state_root, TimeMs begun_ms);
 
  private:

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The state's tries in the store (docs/STORAGE.md §1). Their nodes are saved now and then, all together; each block in
-// between leaves only the keys that it changed. Folding those keys into the saved tries gives the tries of any block
-// whose state can be read: of the last one after a crash, and of an earlier one for a proof or a snapshot.
+// Persists the state tries (docs/STORAGE.md §1). Nodes are saved periodically in one batch, and each block in between
+// records only its changed keys. Applying those keys to the saved tries gives the tries of any block whose state is
+// readable: the last block after a crash, or an earlier one for a proof or snapshot.
 #pragma once
 
 #include "storage/commitment/node_cache.hpp"
@@ -13,7 +13,7 @@ namespace hanse::ledger {
 
 class LedgerView;
 
-constexpr BlockNumber kProvableBlocks = 1'024;  // so far back the changed keys are kept at least
+constexpr BlockNumber kProvableBlocks = 1'024;  // Changed keys are kept for at least this many blocks.
 
 struct SavedTries {
   BlockNumber number = 0;
@@ -24,7 +24,7 @@ struct SavedTries {
   }
 };
 
-// Nodes by their rows in a store or in a snapshot of one, which outlives the answer.
+// Returns a function that reads nodes from a database or snapshot, which must outlive the function.
 template <class Rows>
 commitment::FindNode stored_nodes(Suite suite, const Rows& rows) {
   return [suite, &rows](BytesView key, const Hash& hash) -> Result<commitment::NodePtr> {
@@ -41,21 +41,21 @@ class TrieRows {
   explicit TrieRows(std::size_t bytes_max)
       : cache_(std::make_shared<commitment::NodeCache>(bytes_max)), changes_max_(bytes_max / kBytesForAChange) {}
 
-  Result<void> restore(const LedgerView& view);  // of its last block
+  Result<void> restore(const LedgerView& view);  // Rebuilds the tries of the view's last block.
 
   const std::optional<Hash>& root() const { return root_; }  // none: the ledger has no tries
   std::shared_ptr<const commitment::NodeCache> cache() const { return cache_; }
 
-  // `earlier_keys`: of a block that is amended, the value of its row so far.
+  // Records a block's trie changes. If the block is being amended, `earlier_keys` are its keys recorded so far.
   void add(kv::WriteBatch& batch, BlockNumber number, const commitment::TrieDiff& diff, BytesView earlier_keys = {});
-  // A piece of the first state, which nobody will rebuild: its keys are not kept.
+  // Adds part of the initial state. That state is never rebuilt, so its keys are not recorded.
   void add_to_first(kv::WriteBatch& batch, BlockNumber number, const commitment::TrieDiff& diff);
   void save(kv::WriteBatch& batch, BlockNumber number);  // if anything is unsaved
   void save_every(BlockNumber blocks) { blocks_max_ = blocks; }
-  void written() { cache_->trim(); }  // all that was added
+  void written() { cache_->trim(); }  // Call this once everything added has been written.
 
  private:
-  // The work of a restart is bounded with the memory: at the usual budget to half a million changes.
+  // The memory budget also bounds the work of a restart: about half a million changes with the usual budget.
   static constexpr std::size_t kBytesForAChange = 64, kChangesForABlock = 64;
 
   const std::shared_ptr<commitment::NodeCache> cache_;  // views share it
@@ -66,10 +66,10 @@ class TrieRows {
   std::size_t unsaved_changes_ = 0;
 };
 
-// The root of the tries after that block. Errors: not_supported where there are none, or none so far back.
+// Returns the trie root after a block. Fails with not_supported if the ledger has no tries for that block.
 Result<Hash> trie_root_at(const LedgerView& view, BlockNumber number);
-// These tries, from the rows of the view alone, so that they stay readable while the chain goes on. `state` is that of
-// the block. It takes some microseconds for each key that changed between it and the last save.
+// Rebuilds a block's tries from the view alone, so that they stay readable as the chain advances. `state` must be the
+// block's state. It takes a few microseconds per key changed between the block and the last save.
 Result<commitment::Trie> rebuilt_tries(const LedgerView& view, BlockNumber number, const state::StateReader& state);
 
 // A block that was executed on the view's state, and may never be decided.
@@ -77,7 +77,7 @@ struct Undecided {
   const state::StateDiff* diff = nullptr;
   commitment::TrieDiffPtr tries;  // null: its group had none yet
 };
-// What `diff` changes in the tries, after `ancestors`, oldest first. The first block with tries reads the whole state.
+// Computes the trie changes of `diff` on top of `ancestors` (oldest first). The first block with tries reads all state.
 Result<commitment::TrieDiffPtr> commit_after(const LedgerView& view, std::span<const Undecided> ancestors,
                                              const state::StateDiff& diff);
 

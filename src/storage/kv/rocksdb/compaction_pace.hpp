@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// How writes and compactions keep pace with each other. RocksDB by itself slows and then stops all writes while a
-// family has too many young tables: for as long as a large compaction takes, and for ever where none succeeds.
+// Replaces RocksDB's write stalls. RocksDB slows and then stops all writes while any column family has too many new SST
+// files: for the duration of a large compaction, or permanently if compactions fail.
 //
-// Here writes wait for the family of rows that change, whose compactions are short, and only if they succeed. While the
-// disk has no room for the largest compaction of the other families, they make do with small ones: their reads look
-// into more tables, and everything goes on until the disk is full.
+// Here writes wait only for the family of mutable entries, whose compactions are short, and only while those succeed.
+// If the disk lacks space for their largest compaction, the other families run only small ones. Reads then touch more
+// files, but the database keeps working until the disk is full.
 #pragma once
 
 #include <rocksdb/db.h>
@@ -25,7 +25,7 @@ class CompactionPace {
   CompactionPace(rocksdb::DB& db, const Families& families, const CompactionRoom& room, const Diagnosis& diagnosis)
       : db_(db), families_(families), room_(room), diagnosis_(diagnosis) {}
 
-  void wait();  // the writer's, before each write
+  void wait();  // The writer calls this before each write.
   std::optional<DiskRoom> disk_room() const;
 
  private:

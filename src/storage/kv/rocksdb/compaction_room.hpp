@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Room on the disk for compactions. One writes its new tables before it removes the old ones, and universal compaction
-// may take all tables of a family at once. RocksDB by itself does not look at the disk first: it fills it, keeps the
-// error after there is room again, and takes the next stall for the end of the store.
+// Checks disk space for compactions. A compaction writes its output before deleting its input, which under universal
+// compaction may be a whole column family. RocksDB would fill the disk, keep the error after space is freed, and treat
+// the next stall as fatal.
 //
-// Here a compaction that has no room does not begin, and an error that its new tables meet ends that compaction alone.
-// The old tables stay, nothing is lost, and RocksDB tries again after a second.
+// Here a compaction does not start without enough space, and an error in its output fails only that compaction. The
+// input files remain, and RocksDB retries after a second.
 #pragma once
 
 #include <rocksdb/file_system.h>
@@ -26,10 +26,10 @@ class CompactionRoom final : public rocksdb::FileSystemWrapper {
   static const char* kClassName() { return "CompactionRoom"; }
   const char* Name() const override { return kClassName(); }
 
-  // Both by the thread that writes the new tables. `bytes` is what the old ones have.
+  // The compaction's thread calls both. `bytes` is the size of the input files.
   void begin(std::uint64_t bytes);
   void end(const std::string& family, bool succeeded);
-  bool succeeds(const std::string& family) const;  // the last compaction of it did, if there was one
+  bool succeeds(const std::string& family) const;  // Returns false if the family's last compaction failed.
 
   rocksdb::IOStatus NewWritableFile(const std::string& name, const rocksdb::FileOptions& options,
                                     std::unique_ptr<rocksdb::FSWritableFile>* file,
@@ -44,7 +44,7 @@ class CompactionRoom final : public rocksdb::FileSystemWrapper {
   std::set<std::string> failing_;                      // families
 };
 
-// Tells it what RocksDB does.
+// Reports the start and end of each compaction to the space check above.
 class WatchCompactions final : public rocksdb::EventListener {
  public:
   explicit WatchCompactions(std::shared_ptr<CompactionRoom> room) : room_(std::move(room)) {}

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The files of an encrypted store as RocksDB and our checks see them: with their own names, sizes and content. Keys of
-// rows, indexes and the MANIFEST are hidden like values, and a byte that was changed is a Corruption that names the
-// file.
+// A file system that presents an encrypted database with its plaintext names, sizes and contents. Keys, indexes and the
+// MANIFEST are encrypted like values. A modified byte causes a Corruption status that names the file.
 //
-// A rotation works below RocksDB, which knows nothing of it. New files take a new data key; each old one is written
-// again under it and renamed over itself, also while it is open; then the old key is dropped. At every moment KEYS has
-// the key of every file, so a crash loses nothing and the next opening goes on.
+// Key rotation is invisible to RocksDB. New files use a new data key; each old file is re-encrypted and replaced by a
+// rename, even while it is open; then the old key is dropped. KEYS always contains the key of every file, so a crash
+// loses nothing and the next open resumes the rotation.
 #pragma once
 
 #include <map>
@@ -24,12 +23,12 @@ class EncryptedFiles final : public rocksdb::FileSystemWrapper {
   const char* Name() const override { return kClassName(); }
   const EncryptedFolder& folder() const { return folder_; }
 
-  // Brings all files under a data key that is as young as the node's newest. False: tables under an earlier key are
-  // still being written, so ask again. One thread at a time. Errors: io, corrupt, bad_key (the ring is not this
-  // node's); the store goes on.
+  // Re-encrypts all files under a data key as recent as the node's newest key. Returns false if files are still being
+  // written under an older key; call it again then. Only one thread may call at a time. Fails with io, corrupt or
+  // bad_key (the key ring is another node's); the database remains usable.
   Result<bool> rotate(const encryption::NodeKeys& node, const std::stop_token& stop = {});
 
-  // For a copy of the store, which holds this lock while it works.
+  // Pauses rotation while the returned lock is held, so that the database can be copied.
   std::unique_lock<std::mutex> pause_rotation();
   Result<void> copy_beginning(const std::string& from, const std::string& to, std::uint64_t size);
   Result<void> copy_keys(const std::string& to_folder);
@@ -57,8 +56,8 @@ class EncryptedFiles final : public rocksdb::FileSystemWrapper {
   Status RenameFile(const std::string& from, const std::string& to, const Options& options, Context* context) override;
   Status Truncate(const std::string& name, std::size_t size, const Options& options, Context* context) override;
 
-  // These would write a file a second time, or go round the encryption. RocksDB 7.8 calls the first for the log that it
-  // has recovered, only to give back its spare room, and takes this answer.
+  // These would rewrite a file or bypass encryption, so they are unsupported. RocksDB 7.8 calls the first only to free
+  // the preallocated space of a recovered WAL, and tolerates the failure.
   Status ReopenWritableFile(const std::string& name, const rocksdb::FileOptions&,
                             std::unique_ptr<rocksdb::FSWritableFile>*, Context*) override {
     return refused(name);
@@ -96,8 +95,8 @@ class EncryptedFiles final : public rocksdb::FileSystemWrapper {
 
   const EncryptedFolder folder_;
   std::atomic<int> waiting_copies_ = 0;
-  std::mutex rotation_mutex_;  // first; then those of a WrittenFile; then the next one
-  mutable std::mutex mutex_;   // for what follows, and between a rotation's rename and the opening of a file
+  std::mutex rotation_mutex_;  // Lock order: rotation_mutex_, a WrittenFile's mutexes, mutex_.
+  mutable std::mutex mutex_;   // Guards the members below, and orders a rotation's rename with the opening of a file.
   StoreKeys keys_;
   std::map<std::string, std::shared_ptr<WrittenFile>> written_;  // by this process; RocksDB's writer has it too
   std::map<std::string, std::weak_ptr<OpenTable>> tables_;

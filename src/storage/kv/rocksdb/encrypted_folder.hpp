@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What lies in the folder of an encrypted store:
+// The directory of an encrypted database contains:
 //
-//   <name>.enc            each file of RocksDB
-//   KEYS                  the store's data keys, encrypted under a key of the node
-//   KEYS.converting       the same, while a plain store is being encrypted
-//   KEYS.problem          why a rotation does not get on
-//   KEYS.tmp              a file that is being written and is then renamed; one at a time
-//   CURRENT, MANIFEST-*, *.log   a plain store with nothing but the format row of kEncryptedFormatVersion. A release
-//                         that knows no encryption refuses it, where it would take the folder for damaged or new
+//   <name>.enc       each RocksDB file
+//   KEYS             the data keys, encrypted under a key of the node
+//   KEYS.converting  the data keys while a plaintext database is being encrypted
+//   KEYS.problem     the reason why a rotation is stalled
+//   KEYS.tmp         the one file that is being written and will be renamed
+// CURRENT, MANIFEST-* and *.log form a plaintext database that contains only kEncryptedFormatVersion, so that a release
+// without encryption rejects the directory instead of treating it as corrupt or new.
 #pragma once
 
 #include <rocksdb/file_system.h>
@@ -32,29 +32,29 @@ struct StoreKeys {
   std::string stored;  // the bytes of KEYS
 };
 
-// A folder on a disk. All errors name the file; those that no comment names are io.
+// Accesses such a directory. Every error names the file, and its code is io unless stated otherwise.
 class EncryptedFolder {
  public:
   EncryptedFolder(rocksdb::FileSystem& disk, std::string path) : disk_(disk), path_(std::move(path)) {}
 
   const std::string& path() const { return path_; }
   bool has(std::string_view name) const;  // "/KEYS"
-  bool is_encrypted() const;              // or in part
+  bool is_encrypted() const;              // Also true if it is partly encrypted.
   Result<std::vector<std::string>> names() const;
   Result<void> sync() const;
-  Result<void> put(std::string_view name, std::string_view bytes) const;  // whole or not at all, and durable
+  Result<void> put(std::string_view name, std::string_view bytes) const;  // Writes a file atomically and durably.
 
-  // A folder without a store gets its first key if `may_begin`. Errors: also bad_config (the store is plain, or half
-  // converted), bad_key (the node's ring lacks the key), corrupt.
+  // Loads the data keys. If there is no database and `may_begin` is set, creates the first key. Fails with bad_config
+  // (the database is plaintext or half converted), bad_key (the node's ring lacks the key) or corrupt.
   Result<StoreKeys> open_keys(const encryption::NodeKeys& node, bool may_begin) const;
   Result<StoreKeys> write_keys(const encryption::Key& node_key, encryption::KeyRing ring,
                                std::string_view name = kStoreKeys) const;
   Result<void> write_format_mark() const;
 
-  // The header of <name>.enc; none: it has none (yet), or it is gone. Errors: also corrupt.
+  // Returns the header of <name>.enc, or nothing if the file is missing or has no header yet. May fail with corrupt.
   Result<std::optional<encryption::Header>> header_of(const std::string& name) const;
 
-  // store_encryption.hpp. For the first the caller holds the folder's lock.
+  // These implement store_encryption.hpp. The caller of convert() must hold the directory's lock.
   Result<void> convert(const encryption::NodeKeys& node) const;
   Result<StoreEncryption> state(const encryption::NodeKeys& node) const;
 
@@ -69,14 +69,14 @@ class EncryptedFolder {
 // An encrypted file that is written from a source in pieces.
 class EncryptedCopy {
  public:
-  using Next = std::function<Result<BytesView>()>;  // none: there is no more, for the time being
+  using Next = std::function<Result<BytesView>()>;  // Returns an empty view if no more data is available now.
 
   static Result<EncryptedCopy> begin(rocksdb::FileSystem& disk, const std::string& path, const encryption::Key& key,
                                      encryption::Layout layout);
-  // All that `next` has, up to `size_max` bytes in all. Errors: those of `next`, io (also when it is asked to stop).
+  // Appends data from `next` up to a total of `size_max` bytes. Fails as `next` does, or with io (also when stopped).
   Result<void> add(const Next& next, std::uint64_t size_max = ~0ull, const std::stop_token& stop = {});
   Result<void> sync();    // of frames: more may follow
-  Result<void> finish();  // synced and closed
+  Result<void> finish();  // Syncs and closes the file.
 
   std::unique_ptr<rocksdb::FSWritableFile> file;
   std::unique_ptr<encryption::Encryptor> encryptor;

@@ -13,28 +13,28 @@
 
 namespace hanse::kv {
 
-// An error of reading `path`, and back. A key that the store lacks is damage: the file is not the store's.
+// Converts an error from reading `path` to a status. An unknown key is corruption: the file is another database's.
 rocksdb::IOStatus status_about(const std::string& path, const Error& error);
 Result<void> result_of(const rocksdb::Status& status);  // corrupt, io
 
 // The copies of the function share the file.
 encryption::ReadAt reader_of(std::shared_ptr<rocksdb::FSRandomAccessFile> file);
 
-// A file while it is written, and its size afterwards. A rotation puts another file and key behind a log that is open:
-// it holds both mutexes, the one for syncs first.
+// A file that is being written; its size remains available afterwards. A rotation replaces the file and key of an open
+// WAL while it holds both mutexes, sync_mutex first.
 struct WrittenFile {
   std::mutex sync_mutex, write_mutex;
   std::unique_ptr<rocksdb::FSWritableFile> file;
-  std::unique_ptr<encryption::Encryptor> encryptor;  // null: it takes no more
+  std::unique_ptr<encryption::Encryptor> encryptor;  // Null once the file accepts no more writes.
   encryption::Layout layout = encryption::Layout::frames;
   encryption::KeyId key;
-  rocksdb::IOStatus failure;  // what follows a write that failed could not be read
+  rocksdb::IOStatus failure;  // A write error is permanent, because later data would be unreadable.
   bool is_closed = false;
   std::atomic<std::uint64_t> size = 0;  // of the content
 };
 std::unique_ptr<rocksdb::FSWritableFile> encrypting(std::shared_ptr<WrittenFile> written);  // EncryptedFiles has it too
 
-// A table for all its readers. A rotation replaces it, so that the old file's space comes back.
+// An SST file shared by its readers. A rotation replaces it, so that the old file's space is freed.
 struct OpenTable {
   std::shared_mutex mutex;
   encryption::ReadAt read;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The rows of a column family that are in no table yet. RocksDB would keep them in a skip list; where keys come in no
-// order, to search it takes most of a write. Here a row is found by a hash of its key, and rows are sorted once, when
-// RocksDB makes a table of them. One thread writes, any may read meanwhile, without a lock.
+// A hash-table memtable for RocksDB. With random keys, searching the default skip list takes most of a write's time.
+// This memtable finds an entry by the hash of its key and sorts the entries once, at the flush. One thread writes, and
+// any thread may read concurrently without a lock.
 #pragma once
 
 #include <rocksdb/memtablerep.h>
@@ -15,12 +15,12 @@ namespace hanse::kv {
 
 struct HashedKeys {
   unsigned first_ordered =
-      0x100;               // keys whose first byte is not below this are in a skip list, for who reads them in order
-  bool are_dated = false;  // Rows::dated: those that differ in their number alone stand together
+      0x100;               // Keys whose first byte is at least this value go into a skip list, for ordered reads.
+  bool are_dated = false;  // Keys end in a block number (Rows::dated). The versions of a key are kept together.
   std::uint64_t (*hash)(BytesView) = [](BytesView key) { return seeded_hash(key); };
 };
 
-// Of a dated row the key without its number; a shorter key is whole.
+// Returns a versioned key without its block number. A shorter key is returned unchanged.
 BytesView without_date(BytesView key);
 
 std::shared_ptr<rocksdb::MemTableRepFactory> hashed_rows(const HashedKeys& keys);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The thread by which an open store follows its node's encryption.ini. Whoever may write that file may rotate the keys,
-// and every store of every process follows, with no message to any of them.
+// The thread with which an open database watches its node's encryption.ini. Write access to that file is enough to
+// rotate the keys: the databases of all processes pick up the change without being notified.
 #pragma once
 
 #include <thread>
@@ -10,7 +10,7 @@
 
 namespace hanse::kv {
 
-// `files` outlives the thread. What holds it up stands in KEYS.problem, and it tries again.
+// Starts the thread, which `files` must outlive. On an error it writes the cause to KEYS.problem and retries.
 std::jthread follow_keys(EncryptedFiles& files, std::string keys_file);
 
 }  // namespace hanse::kv

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A copy of a store that is open, as of one moment. RocksDB's own Checkpoint would write the copy through the files of
-// the store, whose logs count on being begun by one thread (ordered_logs.hpp); here they are only read.
+// Takes a point-in-time copy of an open database. RocksDB's Checkpoint would write through the database's file system,
+// in which only one thread may create WALs (ordered_logs.hpp). This code only reads from that file system.
 #pragma once
 
 #include <string>
@@ -16,9 +16,9 @@ namespace hanse::kv {
 
 class EncryptedFiles;
 
-// Into `folder`, which is made, on the same disk: tables never change and are linked, the rest is copied as far as it
-// counts. What was written last may lack its end, as after a crash. Any thread. Errors: io; then nothing is left there.
-// The copy of a store with `encrypted` files has its data keys.
+// Creates the target directory, which must be on the same file system. SST files are hard-linked, and other files are
+// copied up to their valid size. The last write may be truncated, as after a crash. An encrypted copy includes the data
+// keys. Thread-safe. Fails with io, and then leaves nothing behind.
 Result<void> copy_live_files(rocksdb::DB& db, EncryptedFiles* encrypted, const std::string& folder);
 
 }  // namespace hanse::kv

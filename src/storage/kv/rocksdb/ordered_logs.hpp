@@ -1,17 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Write-ahead logs that hold one unbroken sequence of batches. RocksDB syncs a log some time after it began the next
-// one, and takes the end of any log for the end of what was written: after a power cut in between, batch N is missing
-// and batch N + 1 is there. Two rules keep that from happening:
+// Keeps the write-ahead logs free of gaps. RocksDB syncs a log some time after starting the next one, and treats the
+// end of any log as the end of its writes. A power cut in between could lose batch N but keep batch N + 1. Two rules
+// prevent that:
 //
-// - A log begins when the one before it is on the disk, whole. So what a log holds implies everything before it, and
-// RocksDB's
-//   own threads find nothing left to sync in an older log. (If a sync of theirs failed, the next sync of the store
-//   would end the process.)
-// - Where batches are missing between two logs, the rest is not used. In a log that was written under the first rule
-// they were
-//   lost on the disk, which is damage. Stores of release 44a8218 were written without it: there a power cut took them,
-//   nobody was promised what followed, and the store ends before the gap.
+// - A log is created only when the previous one is fully durable. A log's content thus implies all earlier batches, and
+//   RocksDB's threads have nothing left to sync in an older log. (If such a sync failed, the database's next sync would
+//   abort the process.)
+// - Recovery stops at a gap between two logs. For logs written under the first rule, a gap is corruption. Release
+//   44a8218 lacked that rule: there a power cut caused the gap, nothing after it was acknowledged, and the database
+//   ends before it.
 #pragma once
 
 #include <rocksdb/file_system.h>
@@ -24,8 +22,7 @@
 
 namespace hanse::kv {
 
-// The first rule, for the logs of one store. They are appended to, and begun, by one thread; others may sync them
-// meanwhile.
+// Enforces the first rule for one database. One thread creates and appends to logs; others may sync concurrently.
 class OrderedLogs final : public rocksdb::FileSystemWrapper {
  public:
   explicit OrderedLogs(const std::shared_ptr<rocksdb::FileSystem>& below) : FileSystemWrapper(below) {}
@@ -36,8 +33,7 @@ class OrderedLogs final : public rocksdb::FileSystemWrapper {
                                     std::unique_ptr<rocksdb::FSWritableFile>* file,
                                     rocksdb::IODebugContext* context) override;
 
-  // All that was written before. Any thread, beside the one that writes: there RocksDB's SyncWAL would end the process
-  // when a write fails meanwhile.
+  // Syncs all earlier writes, from any thread. RocksDB's SyncWAL would abort the process if a concurrent write failed.
   rocksdb::IOStatus sync();
 
  private:
@@ -47,17 +43,17 @@ class OrderedLogs final : public rocksdb::FileSystemWrapper {
   std::shared_ptr<LogFile> newest_;  // RocksDB has it too, and closes it first
 };
 
-// Says that a batch goes into such a log. The first entry of each; readers of rows do not see it.
+// Marks a batch as written under the first rule. The mark must be its first entry, and is invisible to readers.
 void mark_ordered(rocksdb::WriteBatch& batch);
 
-// The second rule, for one opening of a store.
+// Enforces the second rule while a database is opened.
 class SequenceCheck final : public rocksdb::WalFilter {
  public:
   const char* Name() const override { return "hanse.sequence_check"; }
   WalProcessingOption LogRecordFound(unsigned long long log_number, const std::string& log_name,
                                      const rocksdb::WriteBatch& batch, rocksdb::WriteBatch* changed,
                                      bool* is_changed) override;
-  // The log before which batches were lost on the disk; empty when there is none.
+  // Returns the log that follows a gap caused by corruption, or an empty string.
   const std::string& damaged_before() const { return damaged_before_; }
 
  private:

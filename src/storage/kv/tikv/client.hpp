@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The raw keys of a cluster that begin with one prefix, which callers never see. Any thread may call; a call that gets
-// no answer in time is Code::io. Writes are not atomic, and one that failed may still arrive later.
+// A TiKV raw-mode client for the keys under one prefix, which is hidden from callers. It is thread-safe. A timeout is
+// reported as Code::io. Writes are not atomic, and a failed write may still be applied later.
 #pragma once
 
 #include <chrono>
@@ -24,16 +24,16 @@ constexpr std::uint32_t kPageRowsMax = 1'024;
 
 class Client {
  public:
-  // Connects to nothing yet. Errors: bad_config, io.
+  // Creates a client without connecting. Fails with bad_config or io.
   static Result<Client> make(const TikvCluster& cluster, std::string prefix, std::chrono::milliseconds timeout);
 
-  Result<void> put(std::span<const RawRow> rows) const;   // their keys differ
-  Result<void> erase(std::span<const Bytes> keys) const;  // may leave some without an error
-  // In rising order: of each range, the first `limit` rows in each region that it crosses. The ranges rise.
+  Result<void> put(std::span<const RawRow> rows) const;   // The keys must be distinct.
+  Result<void> erase(std::span<const Bytes> keys) const;  // Some keys may remain even on success.
+  // Returns, in key order, the first `limit` entries of each range in each region that it crosses. Ranges must ascend.
   Result<std::vector<RawRow>> scan(std::span<const RawRange> ranges, std::uint32_t limit, Fetch fetch) const;
 
   const std::string& prefix() const { return prefix_; }
-  // With the cluster's name in front of its text.
+  // Prefixes the error's text with the cluster's name.
   std::unexpected<Error> named(const Error& error) const;
 
  private:

@@ -14,10 +14,10 @@ struct TikvCluster {
   std::string ca_file, cert_file, key_file;  // PEM; all empty: no TLS
 };
 
-// `journal` takes every write before TiKV does, and says which keys of the cluster are this store's: an empty one
-// begins a new store. It gets one non-empty batch at a time, but from either of two threads; syncs and
-// when_replicated() may come meanwhile. Errors: bad_config; io (names the endpoints); corrupt (journal and cluster do
-// not belong together); newer_data.
+// Opens the database. `journal` receives every write before TiKV does, and identifies this database's keys in the
+// cluster; an empty journal starts a new database. It gets one non-empty batch at a time, from either of two threads,
+// and syncs and when_replicated() may be concurrent. Fails with bad_config, io (naming the endpoints), corrupt (the
+// journal and the cluster do not match) or newer_data.
 Result<std::unique_ptr<KvStore>> open_tikv(const TikvCluster& cluster, std::unique_ptr<KvStore> journal,
                                            const StoreMemory& most = {});
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The batches that the journal has and the cluster may lack, found by key. It has no lock; its owner has one.
+// Indexes by key the batches that are in the journal but may not be in the cluster yet. The owner must lock it.
 #pragma once
 
 #include <deque>
@@ -14,7 +14,7 @@ struct Batch {
   Sequence sequence = 0;
   Bytes encoded;                      // as in the journal
   std::vector<Change> changes;        // they point into `encoded`
-  std::uint64_t forgotten_below = 0;  // what the writer had said before it
+  std::uint64_t forgotten_below = 0;  // The pruning horizon when the batch was written.
 
   static Result<std::unique_ptr<Batch>> decode(Sequence sequence, Bytes encoded);
   std::size_t bytes() const;  // in memory, with its entries in an overlay
@@ -27,16 +27,16 @@ class Overlay {
     std::optional<Bytes> value;  // none: erased
   };
 
-  void add(std::unique_ptr<Batch> batch);  // the next one in sequence
-  // The newest change of `key` at or before `sequence`; null: there is none here.
+  void add(std::unique_ptr<Batch> batch);  // Batches must be added in sequence.
+  // Returns the newest change of `key` at or before `sequence`, or null.
   const std::optional<BytesView>* find(BytesView key, Sequence sequence) const;
-  // Likewise for the first `limit` such keys with first <= key < last.
+  // Returns such changes for the first `limit` keys in [first, last).
   std::vector<Row> range(BytesView first, BytesView last, Sequence sequence, std::size_t limit) const;
 
-  // The oldest batches up to `sequence`: one at least, and no further one once they have `bytes_max`. Each lives until
-  // it is removed.
+  // Returns the oldest batches up to `sequence`: at least one, stopping once they reach `bytes_max`. Each pointer is
+  // valid until its batch is removed.
   std::vector<const Batch*> oldest(Sequence sequence, std::size_t bytes_max) const;
-  // Takes up to `count` entries of the oldest batch away and shows them to `removed`. True: that batch is gone.
+  // Removes up to `count` entries of the oldest batch and passes each to `removed`. Returns true if the batch is gone.
   bool remove_oldest(std::size_t count, const std::function<void(const Change&)>& removed);
 
   std::size_t bytes() const { return bytes_; }

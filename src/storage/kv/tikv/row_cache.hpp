@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The newest version that the cluster has of some keys, or that it has none. What was not used for longest goes first.
-// Any thread may call.
+// A thread-safe LRU cache of the newest version of each key in the cluster. It also caches absence.
 #pragma once
 
 #include <list>
@@ -17,9 +16,9 @@ class RowCache {
  public:
   explicit RowCache(std::size_t bytes_max) : bytes_max_(bytes_max) {}
 
-  // False: it does not know what `key` held at `sequence`.
+  // Sets `value` to the value of `key` at `sequence`. Returns false on a miss.
   bool find(BytesView key, Sequence sequence, std::optional<Bytes>& value);
-  // The row is so from batch `since` on.
+  // Records the key's value from batch `since` on.
   void put(const Change& row, Sequence since);
   void erase(BytesView key);
   std::size_t bytes() const;

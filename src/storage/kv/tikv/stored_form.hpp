@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The bytes that a store on TiKV keeps in the cluster and in its journal (docs/STORAGE.md §10). What does not decode is
-// Code::corrupt. Keys of the cluster stand here without the store's prefix.
+// The formats in the TiKV cluster and the local journal (docs/STORAGE.md §10). Decoders fail with Code::corrupt.
+// Cluster keys are given without the database's prefix.
 #pragma once
 
 #include "storage/kv/kv_store.hpp"
@@ -14,21 +14,21 @@ constexpr std::size_t kPieceBytes = 256u << 10;  // TiKV refuses a write of seve
 constexpr std::size_t kKeyBytesMax = 3'500;      // escaped, it stays below the 4 KiB that every TiKV takes
 
 inline bool less(BytesView a, BytesView b) { return as_text(a) < as_text(b); }
-Bytes successor(BytesView key);  // the least key above it
+Bytes successor(BytesView key);  // Returns the smallest key above `key`.
 
 // The marks are versions of the empty key, without a value.
 enum class Space : std::uint8_t { announced = 'a', completed = 'c', rows = 'r' };
 
-// What a key of the cluster says: a batch gave `key` a value, or erased it.
+// A decoded cluster key: batch `sequence` set or erased `key`.
 struct Version {
   Space space = Space::rows;
   Bytes key;
   Sequence sequence = 0;
-  std::uint16_t piece_count = 0;  // of the value, which has one at least; 0: erased
+  std::uint16_t piece_count = 0;  // A value has at least one piece. 0 marks a tombstone.
   bool operator==(const Version&) const = default;
 };
 
-// Versions stand in the order of their keys, and those of one key newest first.
+// Encoded versions sort by key, and then newest first.
 Bytes encode_version(const Version& version);
 Result<Version> decode_version(BytesView stored);
 Bytes before_versions(Space space, BytesView key);                   // below all of `key`, above all of lesser keys
@@ -43,7 +43,7 @@ Result<BytesView> decode_piece(BytesView stored, Sequence sequence);
 
 // Rows of the journal.
 constexpr std::uint8_t kBatchTag = 0x85, kLogTag = 0x8d, kIdentityTag = 0xa0, kProgressTag = 0xa1;
-bool stays_in_journal(BytesView key);  // the consensus log, and what describes one copy of a store
+bool stays_in_journal(BytesView key);  // True for the consensus log and for the metadata of one replica.
 
 struct Change {
   BytesView key;
@@ -51,7 +51,7 @@ struct Change {
 };
 Bytes batch_key(Sequence sequence);
 void append_change(Bytes& batch, const Change& change);
-Result<std::vector<Change>> decode_changes(BytesView batch);  // they point into it
+Result<std::vector<Change>> decode_changes(BytesView batch);  // The changes borrow from `batch`.
 
 using StoreId = FixedBytes<16>;
 Bytes encode_identity(const StoreId& id);

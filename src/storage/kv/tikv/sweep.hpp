@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Goes round and round the versions in the cluster and deletes those that nobody can ask for.
+// The garbage collector. It cycles through the cluster's versions and deletes those that no reader can request.
 //
-// The newest version of a key stays even if it is an erasure: a put may arrive at any later time, from a deposed
-// process or from a request that timed out, and without the erasure above it that value would be back.
+// A key's newest version is kept even if it is a tombstone. A put from a deposed process or a timed-out request may
+// arrive at any later time, and would otherwise resurrect the value.
 #pragma once
 
 #include "storage/kv/tikv/versions.hpp"
@@ -15,20 +15,20 @@ struct Horizon {
   std::uint64_t forgotten_below = 0;
 };
 
-bool is_written_once(BytesView key);  // the sweep passes over these
+bool is_written_once(BytesView key);  // The sweep skips these keys.
 
 class Sweep {
  public:
   Sweep(const Client& client, Bytes position)
       : client_(client), pager_(client, Fetch::keys), position_(std::move(position)) {}
 
-  // Looks at about `count` more versions, or up to the end of the round. Less than a page is saved up for the next
-  // call.
+  // Visits about `count` versions, stopping at the end of the cycle. Less than a page is carried over to the next call.
   Result<void> advance(std::size_t count, const Horizon& horizon, const std::function<bool()>& stopped);
   const Bytes& position() const { return position_; }
 
  private:
-  Result<std::size_t> sweep_page(const RawRange& range, const Horizon& horizon);  // how many versions it looked at
+  // Returns the number of versions visited.
+  Result<std::size_t> sweep_page(const RawRange& range, const Horizon& horizon);
 
   const Client& client_;
   Pager pager_;

@@ -9,8 +9,9 @@
 //   min(S, flushed_), which it reads under the same lock as the overlay.
 // - The cache has a key's newest version that has left the overlay.
 //
-// A process that took over sweeps away what its predecessor may still ask for. So an answer of the cluster counts only
-// within `lease` of having seen nobody else's mark, and the sweep stays `grace` behind its own marks.
+// After a failover, the new process collects versions that its predecessor may still request. So a response from the
+// cluster is valid only within `lease` of checking for another process's mark, and the sweep stays `grace` behind this
+// process's own marks.
 //
 // Locks, in this order: write_mutex_, then rows_mutex_ or pins_mutex_, then the cache's or that of Shared. None is held
 // across a sync or a call of the cluster. tikv_store.cpp writes, read.cpp reads, flush.cpp is the thread.
@@ -39,7 +40,7 @@ struct Tuning {
 Result<std::unique_ptr<KvStore>> open_tuned(const TikvCluster& cluster, std::unique_ptr<KvStore> journal,
                                             const StoreMemory& most, const Tuning& tuning);
 
-// The error of a cluster that has less than was flushed to it.
+// Fails if the cluster has lost batches that were flushed to it.
 Result<void> check_completed(const Client& client, const Marks& marks, Sequence flushed);
 
 class TikvStore final : public KvStore {
@@ -97,9 +98,10 @@ class TikvStore final : public KvStore {
   // Lowers keys.last to where the page ends.
   Result<void> fetch_page(Pager& pager, RawRange& keys, Sequence sequence, std::uint32_t limit,
                           std::vector<Overlay::Row>& rows) const;
-  Result<void> confirm(const Result<void>& answer) const;  // whether what a fetch brought counts
+  Result<void> confirm(const Result<void>& answer) const;  // Checks that a fetched result may be used.
   Result<void> check_marks() const;
-  std::unexpected<Error> noted(const Error& error) const;  // corrupt breaks the store; others are a failure
+  // Records an error. Only corrupt breaks the database permanently.
+  std::unexpected<Error> noted(const Error& error) const;
   std::unexpected<Error> break_with(const Error& error) const;
 
   void run();
@@ -132,7 +134,7 @@ class TikvStore final : public KvStore {
   std::atomic<std::uint64_t> forgotten_below_{0};
   mutable std::atomic<Clock::time_point> marks_seen_at_{Clock::time_point::min()};
 
-  // The thread's own.
+  // Only the flush thread uses these members.
   Sequence replicated_, trimmed_;
   std::deque<std::pair<Clock::time_point, Horizon>> horizons_;  // of the flushes within the grace, and one before
   std::size_t unswept_count_ = 0;                               // versions put that the sweep has not been paid for

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Versions of rows in the cluster: writing them, and finding the one that a reader sees. A version's bytes depend on
-// its batch alone, so whoever writes it again, however late, changes nothing.
+// Writes versioned entries to the cluster and finds the version that a reader sees. A version's bytes depend only on
+// its batch, so writes are idempotent, however late they arrive.
 #pragma once
 
 #include <atomic>
@@ -21,19 +21,19 @@ struct NewVersion {
   Change change;
   Sequence sequence = 0;
 };
-// `stopped` is asked between requests; true ends it with Code::io.
+// Writes the versions. Polls `stopped` between requests, and fails with Code::io if it returns true.
 Result<void> put_versions(const Client& client, std::span<const NewVersion> versions,
                           const std::function<bool()>& stopped);
 
-// For each of `keys`, which rise, its newest version at or before `sequence`.
+// Returns each key's newest version at or before `sequence`. The keys must ascend.
 Result<std::vector<std::optional<StoredVersion>>> newest_versions(const Client& client, std::span<const BytesView> keys,
                                                                   Sequence sequence);
-// None: the version is an erasure, or a dated row below `forgotten_below` that the sweep is taking away.
+// Returns the value, or nothing for a tombstone or a history entry below `forgotten_below` that is being collected.
 Result<std::optional<Bytes>> value_of(const Client& client, StoredVersion stored,
                                       const std::atomic<std::uint64_t>& forgotten_below);
 bool is_forgotten(const Version& version, std::uint64_t forgotten_below);
 
-// A flush puts the first before its rows and the second after them.
+// A flush writes `announced` before its entries and `completed` after them.
 struct Marks {
   Sequence announced = 0;  // no version is of a later batch
   Sequence completed = 0;  // no batch up to it is missing
@@ -44,11 +44,12 @@ Result<void> put_mark(const Client& client, Space space, Sequence sequence);
 struct Page {
   std::vector<StoredVersion> versions;
   bool is_full = false;        // more may follow directly behind the last one
-  std::optional<Version> end;  // of a page that is not full: it has all below this one's key; none: all of the range
+  // A page that is not full is complete below this key, or for the whole range if this is unset.
+  std::optional<Version> end;
 };
 
-// Pages of a range, at rising places. A scan's limit holds for each region, so the first page of a long range brings
-// rows of every region. Their keys are kept as fences, and later pages ask only up to the next one.
+// Pages through a range in key order. A scan's limit applies per region, so the first page of a long range returns
+// entries from every region. Their keys are kept as fences, and later pages scan only up to the next fence.
 class Pager {
  public:
   Pager(const Client& client, Fetch fetch) : client_(client), fetch_(fetch) {}
