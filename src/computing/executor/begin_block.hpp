@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What Ethereum's forks since London do at the beginning of a block, before its first transaction, as far as it means
-// something without a beacon chain:
-// - EIP-2935: the contract that tells the hashes of the last 8,191 blocks is told that of the parent.
-// - EIP-4788: the contract of beacon roots is there and told of none, so that it reverts whatever it is asked, as for a
-// time
-//   that it does not know. A call of an address without code would succeed, with nothing for a root.
-// The contracts of deposits, withdrawals and consolidations (EIP-6110, 7002, 7251) are not there: what they took would
-// be lost.
-// Sealers whose suspension is over also get their vote back here, whether or not anybody sends a transaction about it.
+// The system calls that Ethereum makes before a block's first transaction, as far as they apply without a beacon chain:
+// - EIP-2935: the contract that serves the last 8,191 block hashes receives the parent's hash.
+// - EIP-4788: the beacon roots contract exists but receives no root, so every query reverts as for an unknown
+//   timestamp. Without code at that address, a query would succeed with an empty root.
+// The deposit, withdrawal and consolidation contracts (EIP-6110, 7002, 7251) are absent, because funds sent to them
+// would be lost. Sealers whose suspension has ended also regain their vote here, without a transaction.
 #pragma once
 
 #include "computing/executor/execute_block.hpp"
@@ -16,9 +13,9 @@
 
 namespace hanse::executor {
 
-// Before anything else of the journal. Nothing where the block is over; without the feature no contracts.
+// Must be the journal's first change. Does nothing for a finished block, and skips the contracts without the feature.
 void begin_block(const BlockContext& context, state::Journal& journal);
 
-Bytes row_read_at_beginning(BlockNumber number);  // the one that differs from block to block
+Bytes row_read_at_beginning(BlockNumber number);  // Returns the one key read here that depends on the block.
 
 }  // namespace hanse::executor

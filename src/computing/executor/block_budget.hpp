@@ -13,7 +13,7 @@ namespace hanse::executor {
 template <class Counter>
 class BasicBlockBudget {
  public:
-  // As much as `blocks` blocks may use.
+  // Creates the combined budget of `blocks` blocks.
   explicit BasicBlockBudget(const GroupConfig& config, std::uint64_t blocks = 1)
       : gas_max_(blocks * config.block_gas_limit), size_max_(blocks * kReceiptsSizeMax) {}
 
@@ -24,8 +24,8 @@ class BasicBlockBudget {
     if (size > 0) size_ += size;
   }
   bool is_exceeded() const { return gas_ > gas_max_ || size_ > size_max_; }
-  // Charges the transaction at `index`, after all before it, and tells whether the block keeps it. The first is kept
-  // whatever it takes, or it could never run.
+  // Charges the transaction at `index` and returns whether the block keeps it. Call it in order. The first transaction
+  // is always kept, because it could otherwise never run.
   bool admits(std::size_t index, const Receipt& receipt) {
     charge(receipt);
     return index == 0 || !is_exceeded();

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// For tests: a block that runs in parts beside the same block in serial order.
+// Test support that compares parallel with serial execution of a block.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -9,7 +9,7 @@
 
 namespace hanse::executor {
 
-// With three threads as with one. Answers how many parts ran.
+// Expects the same result with three threads as with one. Returns the number of partitions.
 inline std::size_t parts_as_in_order(const Chain& chain, const std::vector<Transaction>& transactions) {
   ParallelExecution parallel{.threads = 3,
                              .for_each = [](std::size_t count, const std::function<void(std::size_t)>& each) {

@@ -14,7 +14,7 @@ struct Part {
   std::vector<std::uint32_t> indices;  // of transactions in the proposal, rising
   bool begins_block = false;           // begin_block runs first; true for exactly one part of a block
   bool drops_last = false;             // the last transaction does not fit into the block: it runs and is undone
-  bool is_whole = false;               // it is the whole block, so it knows itself which one does not fit
+  bool is_whole = false;               // The partition is the whole block, so it applies the block's limits itself.
   bool operator==(const Part&) const = default;
   static void fields(auto& self, auto&& field) {
     field(1, self.indices), field(2, self.begins_block), field(3, self.drops_last), field(4, self.is_whole);
@@ -32,15 +32,15 @@ struct PartResult {
   }
 };
 
-// `transactions` is indexed as the proposal; those outside the part may be null. The run stops early once the part
-// alone exceeds the block's limits. It also charges `shared`, if there is one, and stops once that is exceeded: other
-// threads can thereby shorten the prefix that runs, but cannot change its result. So can `superseded`, which says that
-// the result has come from elsewhere. An Error is this node's own trouble.
+// Executes one partition. `transactions` is indexed like the proposal, and entries outside the partition may be null.
+// The run stops early if the partition alone exceeds the block's limits, if the optional `shared` budget (which it
+// charges) is exceeded, or if `superseded` reports a result from elsewhere. Other threads can thus shorten the executed
+// prefix, but cannot change its result. An Error is a local failure of this node.
 Result<PartResult> run_part(const BlockContext& context, std::span<const Transaction* const> transactions,
                             const state::StateReader& parent, const Part& part, SharedBudget* shared = nullptr,
                             const std::atomic<bool>* superseded = nullptr);
 
-// Checks the form of a result of `part`, not its truth. Errors: bad_encoding, too_large.
+// Decodes a result of `part` and checks its structure, not its correctness. Fails with bad_encoding or too_large.
 Result<PartResult> decode_part_result(const Part& part, BytesView encoded);
 
 // Reads the senders and receivers of `transactions` in one batch.

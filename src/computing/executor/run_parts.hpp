@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Runs the parts of a block at once, merges those that conflict and runs them again, until the results add up to what
-// serial order gives.
+// Executes the parts (partitions) of a block in parallel. Conflicting parts are merged and executed again until the
+// results equal those of serial execution.
 //
 // Why they do: suppose that no part wrote a key that another one read. By induction over serial order, each transaction
 // then reads there what it read in its part, because every earlier write to those keys was made by its own part. So it
@@ -30,15 +30,15 @@ Result<PartsOutcome> run_parts(const BlockContext& context, std::span<const Tran
                                const state::StateReader& parent, std::vector<std::vector<std::uint32_t>> partition,
                                const ForEach& for_each);
 
-// Runs the parts of one round wherever it likes, as run_part does, and gives their results in their order. It charges
-// `shared`, if there is one. Results from elsewhere must have passed decode_part_result.
+// Executes the parts of one round as run_part does, locally or remotely, and returns their results in order. It charges
+// `shared` if that is set. Remote results must have passed decode_part_result.
 using RunRound = std::function<Result<std::vector<PartResult>>(std::span<const Part* const>, SharedBudget* shared)>;
 
-// run_parts for a block of `count` transactions whose rounds `run` runs.
+// Like run_parts for a block of `count` transactions, but executes each round through `run`.
 Result<PartsOutcome> run_rounds(const GroupConfig& config, std::size_t count,
                                 std::vector<std::vector<std::uint32_t>> partition, const RunRound& run);
 
-// What other processes offer to one block.
+// The executor processes' capacity for one block.
 struct RemoteExecution {
   std::size_t threads = 1;         // how many parts can run at once, here and there
   bool takes_whole_block = false;  // a block that cannot be divided goes to `run` as one part

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Runs JavaScript that strangers wrote. It reaches the functions that it is given and nothing else of the machine, and
-// gets only so much memory. Its time is not bounded: an engine belongs into a process that can be killed. One thread.
+// Runs untrusted JavaScript with bounded memory and access to nothing but the given host functions. Its run time is not
+// bounded, so use an engine only in a process that can be killed. It is not thread-safe.
 #pragma once
 
 #include <functional>
@@ -27,21 +27,21 @@ struct Value {
   static Value of(BytesView bytes) { return {Kind::bytes, 0, bytes}; }
 };
 
-// Runs the function of that number. What the arguments borrow lives until it returns; what the answer borrows must live
-// until it is called again. An Error is thrown in the script.
+// Runs the host function with this index. The arguments are valid until it returns, and memory that the result borrows
+// must stay valid until its next call. An Error is thrown in the script.
 using HostFunction = std::function<Result<Value>(std::size_t number, std::span<const Value> arguments)>;
 
 class Engine {
  public:
-  // `objects` is JavaScript of ours, a function: it is given an object with the functions of the host, by their names,
-  // and returns one with the functions that call() calls. At most three arguments reach the host.
+  // `objects` is the source of a trusted JavaScript function. It receives an object with the host functions by name,
+  // and returns an object with the functions for call(). At most three arguments are passed to the host.
   Engine(std::string_view objects, std::span<const std::string_view> names, HostFunction host, std::size_t memory_max);
   ~Engine();
   Engine(const Engine&) = delete;
   Engine& operator=(const Engine&) = delete;
 
-  // A number, a text or nothing, until the next call. Errors: execution_failed, with the text of what was thrown and
-  // its place in what `objects` gave to eval().
+  // Returns a number, a text or nothing, valid until the next call. If the script throws, fails with execution_failed,
+  // giving the exception's text and its location in the source that `objects` passed to eval().
   Result<Value> call(std::string_view name);
 
  private:

@@ -31,21 +31,22 @@ constexpr Shape kShapes[] = {
 };
 constexpr const Shape& shape_of(Kind kind) { return kShapes[static_cast<std::size_t>(kind)]; }
 
-// Every argument has its exact size and its one encoding, and no base is the identity. Errors: bad_encoding,
-// bad_signature (it does not hold).
+// Verifies a proof. Every argument must have its exact size and canonical encoding, and no base may be the identity.
+// Fails with bad_encoding, or with bad_signature if the proof is invalid.
 Result<void> verify(Kind kind, std::span<const BytesView> arguments);
 
-// In the kinds with three commitments it follows from the first two: their sum, their product, or for `either` zero.
+// Returns the value of the third commitment: the sum or product of the first two, or zero for `either`.
 ristretto::Scalar third_value(Kind kind, const ristretto::Scalar& first, const ristretto::Scalar& second);
 
 struct Secrets {
   std::vector<ristretto::Scalar> values, blindings;
 };
-// The arguments for verify(). Errors: bad_request (counts that the kind does not have, a statement that is false).
+// Returns the arguments for verify(). Fails with bad_request if the counts do not fit the kind or the statement is
+// false.
 Result<std::vector<Bytes>> prove(Kind kind, const Secrets& secrets, std::span<const ristretto::Element> bases,
                                  const RandomSource& random);
 
-// WeDPR's H, whose logarithm to the generator nobody knows.
+// Returns WeDPR's H, whose discrete logarithm is unknown.
 ristretto::Element blinding_base();
 
 }  // namespace hanse::privacy::zkp

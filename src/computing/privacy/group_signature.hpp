@@ -33,8 +33,9 @@ struct Signature {
   BigNumber c, s_alpha, s_beta, s_x, s_delta1, s_delta2;
 };
 
-// Decoding checks sizes and costs little; what uses a point checks that it is in the group. The pairings that the
-// original keeps in its keys are written for it, and never believed. Errors: too_large, bad_encoding.
+// The decoders check only sizes; subgroup membership is checked when a point is used. The precomputed pairings in
+// group-signature-lib's keys are written for compatibility but never trusted. Decoders fail with too_large or
+// bad_encoding.
 Result<PublicKey> decode_public_key(const Curve& curve, std::string_view text);
 Result<ManagerKey> decode_manager_key(const Curve& curve, std::string_view text);
 Result<MemberKey> decode_member_key(const Curve& curve, std::string_view text);
@@ -45,7 +46,8 @@ std::string encode(const Curve& curve, const PublicKey& group, const MemberKey& 
 std::string encode(const Curve& curve, const Signature& signature);
 std::string hex_of(const Curve& curve, const Point& point);
 
-// The original does not hash the message: a signature holds for every message that begins with the same so many bytes.
+// group-signature-lib does not hash the message, so a signature is valid for all messages that share a prefix this
+// long.
 std::size_t signed_size_max(const Curve& curve);
 
 // Errors: bad_key, bad_signature, bad_request (a message that is empty or has a zero byte).
@@ -55,14 +57,14 @@ struct Group {
   PublicKey public_key;
   ManagerKey manager_key;
 };
-// The curve is one of generate_curve().
+// Creates a group. The curve must come from generate_curve().
 Group create(const Curve& curve, const RandomSource& random);
-// Errors: bad_key.
+// Issues a member key. Fails with bad_key.
 Result<MemberKey> admit(const Curve& curve, const Group& group, const RandomSource& random);
 // Errors: bad_key, bad_request (a message that the signature would not cover, or that the original cannot verify).
 Result<Signature> sign(const Curve& curve, const PublicKey& group, const MemberKey& key, std::string_view message,
                        const RandomSource& random);
-// The signer's certificate. Errors: those of verify().
+// Identifies the signer by returning its certificate. Fails as verify() does.
 Result<Point> open(const Curve& curve, const Group& group, const Signature& signature, std::string_view message);
 
 }  // namespace hanse::privacy::group

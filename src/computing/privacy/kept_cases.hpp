@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// For tests: the cases that independent implementations made and answered (tests/privacy/README.md).
+// Loads the test vectors that independent implementations produced (tests/privacy/README.md).
 #pragma once
 
 #include <fstream>
@@ -18,7 +18,7 @@ struct KeptCase {
   std::vector<std::string> arguments;
 };
 
-// The first one holds.
+// Returns the vectors of one kind. The first is always a valid case.
 inline std::vector<KeptCase> kept_cases(std::string_view kind) {
   std::ifstream file(std::string(kSourceDir) + "/tests/privacy/vectors/cases.txt");
   std::vector<KeptCase> cases;

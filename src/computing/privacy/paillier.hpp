@@ -16,7 +16,7 @@ struct SecretKey {
   BigNumber p, q;
 };
 
-// The ciphertext of the sum. Errors: bad_encoding, bad_key (also for two different keys).
+// Returns the ciphertext of the sum. Fails with bad_encoding, or with bad_key if a key is invalid or the keys differ.
 Result<Bytes> add(BytesView first, BytesView second);
 
 // The size of `value` is at most half of the modulus's: the upper residues stand for negative numbers.

@@ -3,9 +3,9 @@
 // The symmetric pairing that the PBC library calls type A, and type A1 where the order is composite: the reduced Tate
 // pairing on y² = x³ + x over F_q, q ≡ 3 (mod 4), with the distortion map (x, y) → (-x, iy).
 //
-// A stranger chooses the curve, and nothing tests that q is prime: such tests differ between versions of GMP. Over
-// another q every function still ends in bounded time with one result, and a point without an affine form counts as
-// the point at infinity. The time of a multiplication depends on its scalar.
+// The curve is untrusted input, and q is not tested for primality, because such tests differ between GMP versions. For
+// a composite q every function is still deterministic and bounded in time, and a point without an affine form counts as
+// the point at infinity. Multiplication is not constant-time.
 #pragma once
 
 #include <initializer_list>
@@ -38,10 +38,10 @@ struct Target {
 
 // Base64 of PBC's parameter text. Errors: too_large, bad_encoding, not_supported (another type), bad_key.
 Result<Curve> decode_curve(std::string_view text);
-// That text for a new curve of type A, with an order of 256 bits. `field_bits` is 512 to 2048.
+// Returns the encoding of a new type A curve with a 256-bit order. `field_bits` must be 512 to 2048.
 std::string generate_curve(std::size_t field_bits, const RandomSource& random);
 
-// Whether it is on the curve, in the group, and not at infinity.
+// Returns true if the point is on the curve, in the subgroup and not at infinity.
 bool is_in_group(const Curve& curve, const Point& point);
 
 struct Term {
@@ -58,7 +58,7 @@ Target product_of(const Curve& curve, std::initializer_list<Pair> pairs);
 // PBC's element_from_hash. It does not hash: it repeats or cuts `bytes` to the size of the limit, and halves the
 // number until it fits.
 BigNumber number_from(BytesView bytes, const BigNumber& limit);
-// The same for a point of the group; the point at infinity where none is found.
+// Maps bytes to a point of the group as PBC does. Returns the point at infinity if none is found.
 Point point_from(const Curve& curve, BytesView bytes);
 
 }  // namespace hanse::privacy::pairing

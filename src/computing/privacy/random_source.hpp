@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Where keys and nonces come from. The caller brings it, so this module stays pure and tests can be repeated.
+// The source of keys and nonces. The caller supplies it, so that this module stays pure and tests are repeatable.
 #pragma once
 
 #include <functional>

@@ -19,9 +19,9 @@ using Record = std::map<std::string, std::string, std::less<>>;
 Result<std::string> from_base64(std::string_view text, std::string_view what, std::size_t size_max);
 
 std::string encode_record(const Record& record);
-// A value is a text without escapes, or digits. A name stands once, so that no other reader finds another value.
+// Values must be digits or strings without escapes. Duplicate names are rejected, because parsers disagree on them.
 Result<Record> decode_record(std::string_view text, std::string_view what, std::size_t size_max);
 
-std::string_view member(const Record& record, std::string_view name);  // empty: there is none
+std::string_view member(const Record& record, std::string_view name);  // Returns an empty view if it is absent.
 
 }  // namespace hanse::privacy

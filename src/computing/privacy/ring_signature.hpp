@@ -16,7 +16,7 @@ namespace hanse::privacy::ring {
 constexpr std::size_t kPrimeBitsMin = 256, kPrimeBitsMax = 4096, kMemberCountMax = 128;
 constexpr std::size_t kParametersSizeMax = 8u << 10, kSignatureSizeMax = 448u << 10;
 
-// g generates the squares modulo p = 2q + 1. That p and q are prime is the word of whoever chose them.
+// g generates the squares modulo p = 2q + 1. The primality of p and q is assumed, not checked.
 struct Parameters {
   BigNumber p, q, g;
 };
@@ -45,7 +45,7 @@ std::string encode_public_key(const BigNumber& key);
 
 // Errors: bad_signature.
 Result<void> verify(const Parameters& parameters, const Signature& signature, std::string_view message);
-// The signer's position in the ring of a signature that holds.
+// Returns the signer's index in the ring of a valid signature.
 std::optional<std::size_t> signer_of(const Parameters& parameters, const Signature& signature);
 
 Parameters standard_parameters();  // the 2048-bit group of RFC 3526

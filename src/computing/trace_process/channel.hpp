@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Messages over a socket: length(4) ‖ bytes. Memory for one grows with what has come.
+// Exchanges messages over a socket as length(4) ‖ bytes. Memory is allocated only as data arrives.
 #pragma once
 
 #include <chrono>
@@ -15,7 +15,7 @@ class Channel {
  public:
   using Time = std::chrono::steady_clock::time_point;
 
-  // Closes it at the end. No `deadline`: waits for ever.
+  // Takes ownership of the socket. Without a deadline, calls may block indefinitely.
   explicit Channel(int socket, std::optional<Time> deadline = {}) : socket_(socket), deadline_(deadline) {}
   ~Channel();
   Channel(const Channel&) = delete;

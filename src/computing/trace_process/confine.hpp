@@ -6,9 +6,8 @@
 
 namespace hanse::trace_process {
 
-// Takes from this process, for good, all that its work does not need: more memory and CPU time than a trace may take,
-// new descriptors of any kind (files, sockets), other processes, and every system call but a dozen, in case the engine
-// itself has a fault. Errors: not_supported where the kernel cannot do it.
+// Sandboxes this process permanently, in case the engine has a bug. It limits memory and CPU time, and forbids new file
+// descriptors, new processes and all but a dozen system calls. Fails with not_supported if the kernel lacks support.
 Result<void> confine();
 
 }  // namespace hanse::trace_process

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What passes between the node and a process that traces: first the job, then questions of the process and the node's
-// answers in turn, until the process gives the result. Both are of one build, so the forms may change with it.
+// The protocol between the node and a tracing process. The node sends the job and responds to the process's read
+// requests until the result arrives. Both run the same binary, so the format need not be stable.
 #pragma once
 
 #include "codec/tars.hpp"
@@ -53,7 +53,7 @@ struct Row {
 };
 using Rows = std::vector<Row>;
 
-// The node's answer to a question; none: it was the result. Errors: a row that cannot be read.
+// Returns the response to a request, or nothing if the message was the result. Fails if the state cannot be read.
 Result<std::optional<Bytes>> answer_to(const FromProcess& question, const executor::BlockContext& context,
                                        const state::StateReader& state);
 

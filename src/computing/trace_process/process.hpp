@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The node's side of a process that traces. Any thread; each trace blocks its own.
+// Starts tracing processes for a node. It is thread-safe, and each trace blocks the calling thread.
 #pragma once
 
 #include <atomic>
@@ -11,9 +11,9 @@ namespace hanse::trace_process {
 
 class Processes {
  public:
-  // Runs the job, which a client's script takes part in, in a process of this very program: its main() calls serve()
-  // when it is told kArgument. Errors: rate_limited when as many run as may, execution_failed for what the script did
-  // wrong or took too much of, and those of executor::run.
+  // Runs a job with a client's script in a child process of this binary, whose main() must call serve() when given
+  // kArgument. Fails with rate_limited if too many traces are running, with execution_failed if the script fails or
+  // exceeds a limit, or as executor::run does.
   Result<std::string> trace(const executor::TraceJob& job, const state::StateReader& state);
 
  private:

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What the process does that the node starts: it is main() there.
+// The entry point of a tracing process.
 #pragma once
 
 #include <string_view>
 
 namespace hanse::trace_process {
 
-// The one argument of a program that is to trace. Its descriptor 0 is the socket to the node.
+// The only argument of a tracing process. File descriptor 0 is its socket to the node.
 inline constexpr std::string_view kArgument = "--trace-process";
 
 int serve();

@@ -24,7 +24,7 @@ struct CallFrame {
   std::string error;
   vm::Reason reason = vm::Reason::none;
   std::vector<CallLog> logs;
-  std::vector<std::size_t> calls;  // places among all frames
+  std::vector<std::size_t> calls;  // The indices of the child frames.
 };
 
 class CallTree : public vm::Tracer {
@@ -41,16 +41,16 @@ class CallTree : public vm::Tracer {
   void end(std::uint64_t gas_used, std::string_view error) override;
 
  protected:
-  // Once a run, with its first frame.
+  // Called once per run with the root frame.
   virtual void write(const CallFrame& top) = 0;
 
-  // What `bytes` of the run, beside `size` of JSON, add to the answer; false: too much.
+  // Accounts for `size` bytes of JSON and `bytes` bytes of data in the output. Returns false if it becomes too large.
   bool grows(std::size_t size, std::size_t bytes);
   const CallFrame& frame(std::size_t place) const { return frames_[place]; }
   std::size_t place_of(const CallFrame& frame) const { return static_cast<std::size_t>(&frame - frames_.data()); }
-  std::size_t running() const { return running_.back(); }  // place of the innermost that is kept
+  std::size_t running() const { return running_.back(); }  // Returns the index of the innermost recorded frame.
 
-  // Members of an open object: all that a frame says of itself, but for its logs.
+  // Writes a frame's own fields, except its logs, into an open JSON object.
   void write_frame(const CallFrame& frame);
   void write_logs(const CallFrame& frame);
 
@@ -63,7 +63,7 @@ class CallTree : public vm::Tracer {
   std::vector<CallFrame> frames_;     // in the order in which they began
   std::vector<std::size_t> running_;  // the innermost last
   std::size_t depth_ = 0;             // also of those that are not kept
-  std::size_t size_ = 0;              // of what they will be as JSON
+  std::size_t size_ = 0;              // The size of the frames as JSON.
 };
 
 }  // namespace hanse::tracing

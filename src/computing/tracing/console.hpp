@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What contracts say by `console.log` of Hardhat and Foundry: a call of an address that has no code. It is heard and
-// never answered, so that a run costs and does the same whether anybody listens.
+// Captures the `console.log` of Hardhat and Foundry, which is a call to an address without code. The call is only
+// observed, so tracing changes neither gas nor behaviour.
 #pragma once
 
 #include "computing/vm/tracer.hpp"
 
 namespace hanse::tracing {
 
-// The text of one such call, its first argument being a format where it has marks such as %s; none: the data is that of
-// no function of console.sol, or cut off.
+// Formats one such call. The first argument is a format string if it contains specifiers such as %s. Returns nothing if
+// the input is truncated or matches no function of console.sol.
 std::optional<std::string> console_text(BytesView input);
 
 class ConsoleTracer final : public vm::Tracer {
@@ -18,7 +18,7 @@ class ConsoleTracer final : public vm::Tracer {
   bool enter(std::uint8_t opcode, const vm::Callee& frame) override;
   void end(std::uint64_t, std::string_view) override {}
 
-  // What each run said, in order. One that says very much loses the rest, and its last text says so.
+  // Returns each run's messages in order. Excessive output is truncated, and the last message says so.
   const std::vector<std::vector<std::string>>& runs() const { return runs_; }
 
  private:

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A part of a frame's memory before the instruction that reads it has made the memory long enough.
+// Reads a frame's memory before the current instruction has expanded it.
 #pragma once
 
 #include <algorithm>
@@ -11,7 +11,7 @@
 
 namespace hanse::tracing {
 
-// With zeros for what lies beyond the memory; none where that is more than a megabyte, as in geth.
+// Pads with zeros beyond the end. Like geth, it returns nothing if that would take more than 1 MiB.
 inline std::optional<Bytes> memory_slice(BytesView memory, const U256& offset, const U256& size) {
   constexpr std::size_t kBeyondMax = 1u << 20;
   if (size.is_zero()) return Bytes();

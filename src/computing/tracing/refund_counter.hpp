@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a transaction has been promised back so far. An instruction knows it of its own frame alone.
+// Tracks a transaction's total gas refund. An instruction reports only the refund of its own frame.
 #pragma once
 
 #include <vector>
@@ -18,7 +18,7 @@ class RefundCounter {
   std::int64_t at(const vm::Instruction& next) { return refund_ = before_.back() + next.refund; }
 
  private:
-  std::vector<std::int64_t> before_;  // each frame that runs
+  std::vector<std::int64_t> before_;  // The total on entry to each active frame.
   std::int64_t refund_ = 0;
 };
 

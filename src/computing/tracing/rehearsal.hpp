@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What each instruction of a run costs and how it fails, learnt from a run before. geth's tracers are told both before
-// the instruction does anything; here only its end shows them.
+// Records each instruction's cost and failure in a preliminary run. geth's tracers receive both before an instruction
+// executes, but our VM knows them only afterwards.
 #pragma once
 
 #include <string>
@@ -31,7 +31,7 @@ class Rehearsal final : public vm::Tracer {
   void end(std::uint64_t, std::string_view) override {}
 
   std::uint64_t cost(std::size_t place) const { return place < costs_.size() ? costs_[place] : 0; }
-  // Asked in the order of the run; null: it does not fail.
+  // Returns the instruction's failure, or null. Calls must follow execution order.
   const Failure* failure(std::size_t place);
 
  private:

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a tracer in JavaScript can ask of the run that it watches. script_objects.cpp makes geth's objects of it.
+// The host functions through which a JavaScript tracer reads the execution. script_objects.cpp builds geth's objects on
+// them.
 #pragma once
 
 #include "computing/javascript/engine.hpp"
@@ -15,33 +16,33 @@ struct ScriptView {
   const RunPlace& place;
   state::Journal* journal = nullptr;
 
-  // Of the instruction that step() and fault() are shown; null: neither runs.
+  // The instruction passed to step() and fault(), or null outside those calls.
   const vm::Instruction* next = nullptr;
   std::uint64_t cost = 0;
   std::int64_t refund = 0;
   std::string error;  // empty: none
 
-  struct Contract {  // whose code runs, in each frame
+  struct Contract {  // The contract that executes in a frame.
     Address caller, address;
     U256 value;
     Bytes input;
   };
   std::vector<Contract> contracts;
 
-  struct Frame {  // that enter() is shown
+  struct Frame {  // The argument of enter().
     std::uint8_t opcode = 0;
     Address from, to;
     U256 value;
     std::uint64_t gas = 0;
     Bytes input;
   } frame;
-  struct FrameResult {  // and exit()
+  struct FrameResult {  // The argument of exit().
     std::uint64_t gas_used = 0;
     Bytes output;
     std::string error;
   } result;
 
-  struct Run {  // and result()
+  struct Run {  // The argument of result().
     bool creates = false;
     Address from, to, coinbase;
     U256 value, gas_price;
@@ -51,7 +52,7 @@ struct ScriptView {
     std::string error;
   } run;
 
-  // What the last answer borrows.
+  // These buffers back the last returned value.
   std::string text;
   Bytes bytes;
 };

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Who governs a group. The committee stands in the state, so that a revert undoes what a decision made of it.
+// Reads and writes a group's committee. It is stored in the state, so that a revert undoes changes to it.
 #pragma once
 
 #include "computing/precompiled/contract.hpp"
@@ -8,25 +8,25 @@
 
 namespace hanse::precompiled {
 
-// Whether a committee decides in this group; else its members are free to change everything.
+// Returns true if the group has a committee. Without one, changes need no vote.
 inline bool is_governed(const GroupConfig& config) { return config.features.has(Feature::governance); }
 
-// As the transactions before this call left it; without governors where the group is not governed.
+// Returns the committee as of this call. It has no governors in an ungoverned group.
 Result<Committee> committee_of(Call& call);
 Result<void> set_committee(Call& call, const Committee& committee);
 
-// What the vote weighs that an account casts, alone or with others; 0: it has none.
+// Returns the weight of the vote that the account casts, alone or as a co-signer, or 0 if it has no vote.
 Result<std::uint32_t> governor_weight(Call& call, const Address& account);
 // isGovernor(address), which CommitteeManager and Committee both have.
 Result<void> answer_is_governor(Call& call);
-// setSigners(address[],uint32): who signs for the caller's governor, which that governor alone decides. Answers whether
-// it holds; else more of the present signers have to ask for the same.
+// setSigners(address[],uint32) sets the signers of the caller's governor, without a committee vote. It returns true if
+// the change took effect, and false if more of the current signers must request it.
 Result<void> set_signers(Call& call);
 
-// What a function answers whose caller lacks the right.
+// The return code for a caller that lacks permission.
 constexpr std::int64_t kOnlyByCommittee = -50000;
 
-// A function that anybody may call while nobody governs; afterwards a proposal has to do it.
+// Wraps a function that anyone may call in an ungoverned group, but that needs a proposal in a governed one.
 template <Result<void> (*run)(Call&)>
 Result<void> unless_governed(Call& call) {
   return is_governed(call.config) ? answer(call, kOnlyByCommittee) : run(call);

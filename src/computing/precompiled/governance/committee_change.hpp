@@ -9,18 +9,18 @@ namespace hanse::precompiled {
 
 using Changes = std::span<const ProposedChange>;  // of one proposal; at least one
 
-// Whether they could be made as things stand, each upon what the ones before it leave; refused with the reason.
+// Checks that the changes can be applied in order to the current state. Fails with refused and the reason.
 Result<void> check_changes(Call& call, Changes changes);
 
-// Makes all of them. Answers the code of the contract that a single one changes; 0: done. After an error some may have
-// been made: the call has to be reverted.
+// Applies all changes. Returns 0 on success, or for a single change the affected contract's return code. After an error
+// some changes may have been applied, so the call must be reverted.
 Result<std::int64_t> make_changes(Call& call, Changes changes);
 
-// What holds for the thing that a change is about, and what will hold once it is made. The same: it changes nothing.
+// These return the affected value before and after a change. If they are equal, the change has no effect.
 Result<std::string> value_before(Call& call, const ProposedChange& change);
 std::string value_after(const ProposedChange& change);
 
-// What a vote computer says about a proposal: open, passed or rejected. Refused: it does not answer.
+// Calls the vote computer contract and returns open, passed or rejected. Fails with refused if it gives no result.
 Result<ProposalStatus> ask_vote_computer(Call& call, const Address& computer, std::span<const Address> agree,
                                          std::span<const Address> against);
 

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a committee votes on: one change or several, which are made together or not at all. Numbers of types and states
-// are FISCO BCOS's, whose clients show them. One proposal at a time is open for each thing that can be changed: a
-// setting, a node, an account.
+// A proposal contains one or more changes, which are applied atomically. Type and status numbers are FISCO BCOS's,
+// whose clients display them. At most one proposal is open for each setting, node or account.
 //
-// Who agrees is weighed against all governors, not only against those who voted: a change of the committee itself or of
-// the group's members needs two thirds, anything else more than half. The rates, the vote computer and the threshold of
-// a subject can ask for more. None of them has a say about thresholds, and only a threshold has one about the
-// committee, so that two thirds can always put them right.
+// Votes in favour are measured against the weight of all governors, not only of those who voted. Changing the committee
+// or the group's members needs two thirds, and anything else more than half. The rates, the vote computer and a
+// subject's threshold can require more. None of these applies to changes of thresholds, and only a threshold applies to
+// changes of the committee, so two thirds can always correct them.
 #pragma once
 
 #include <map>
@@ -49,7 +48,7 @@ struct ProposedChange {
 
 constexpr std::size_t kChangesMax = 20;  // of a proposal
 
-// Of an account: 0 normal, 1 frozen, 2 abolished.
+// Builds a change of an account's status: 0 is normal, 1 frozen and 2 abolished.
 ProposedChange status_change(const Address& account, std::uint32_t status);
 
 enum class ProposalStatus : std::uint8_t {
@@ -86,9 +85,9 @@ struct CommitteeProposal {
   std::uint64_t at = 0;  // Committee::change
   std::vector<CommitteeVote> votes;
   std::vector<ProposedChange> more;   // after the first
-  std::vector<std::string> replaced;  // of one that passed: what held before, for each change (value_before)
+  std::vector<std::string> replaced;  // If it passed, the previous value for each change (value_before).
   BlockNumber decided = 0;            // passed, rejected or withdrawn in this block
-  std::uint64_t agreed = 0, disagreed = 0, weight = 0;  // as it was decided; of all governors
+  std::uint64_t agreed = 0, disagreed = 0, weight = 0;  // The weights at the decision. `weight` is the total.
 
   std::vector<ProposedChange> changes() const {
     std::vector<ProposedChange> all{change};
@@ -102,24 +101,24 @@ struct CommitteeProposal {
   }
 };
 
-// What is changed, as clients name it: an account or a contract.
+// Returns the account or contract by which clients identify the change.
 Address resource_of(const ProposedChange& change);
-// For clients that know one change a proposal, and the types of FISCO BCOS: the first that takes most votes.
+// The first change with the highest requirement, for clients that expect one change of a FISCO BCOS type per proposal.
 struct ShownChange {
   ProposalType type = ProposalType::none;
   Address resource;
 };
 ShownChange shown_change(const CommitteeProposal& proposal);
 
-// As of a block: a deadline that is over and a proposer who left have closed it, though nobody wrote that down.
+// Returns the effective status at a block. A passed deadline or a departed proposer closes a proposal without a write.
 ProposalStatus status_at(const CommitteeProposal& proposal, const Committee& committee, BlockNumber number);
 
 std::string_view text_of(ProposalStatus status);
 
-// An account that has left, or joined again since, has no vote.
+// Returns false if the voter has left the committee since voting, even if it has joined again.
 bool counts(const CommitteeVote& vote, const Committee& committee);
 
-// What a governor says. An organisation agrees once enough of its signers do, and disagrees once they cannot any more.
+// A governor's position. An organisation agrees once enough signers do, and disagrees once that is impossible.
 enum class Opinion : std::uint8_t { none, agrees, disagrees };
 std::map<Address, Opinion> opinions_on(const CommitteeProposal& proposal, const Committee& committee);
 
@@ -129,13 +128,13 @@ struct Voters {
 };
 Voters voters_on(const CommitteeProposal& proposal, const Committee& committee);
 
-// By weight.
+// The sums of the governors' weights.
 struct Tally {
   std::uint64_t agreed = 0, voted = 0, total = 0;
 };
 Tally tally_of(const CommitteeProposal& proposal, const Committee& committee);
 
-// What a decision takes, of the weight of all governors: the most that one of its changes takes.
+// The share of the total weight that a proposal needs: the highest requirement among its changes.
 struct Requirement {
   bool two_thirds = false;
   std::uint8_t agreed = 0, voted = 0;  // percent
@@ -146,21 +145,22 @@ bool needs_two_thirds(ProposalType type);
 // For counting only: settings that decide who works in a rotating committee become changes of members.
 std::vector<ProposedChange> with_seats_as_members(std::vector<ProposedChange> changes);
 
-// Passed or rejected as soon as the votes that are missing cannot change it, else open.
+// Returns passed or rejected as soon as the outstanding votes cannot change the outcome, otherwise open.
 ProposalStatus decision_of(const Requirement& requirement, const Tally& tally);
 
-// Rows. Ids count from 1.
+// These read stored proposals. Ids start at 1.
 Result<std::uint64_t> proposal_count(Call& call);
 Result<std::optional<CommitteeProposal>> proposal_of(Call& call, std::uint64_t id);
-// 0: none. `name`: as in ProposedChange, where one resource stands for several things.
+// Returns the latest proposal's id, or 0. `name` (as in ProposedChange) distinguishes subjects that share a resource.
 Result<std::uint64_t> last_proposal_for(Call& call, ProposalType type, const Address& resource,
                                         std::string_view name = {});
 
 constexpr BlockNumber kVotingBlocks = 604'800;  // what FISCO BCOS's SDK asks for
 constexpr BlockNumber kVotingBlocksMax = 10'000'000;
 
-// A proposal of the caller, who agrees to it: where that is enough, the changes are made in the same call. Answers the
-// id. Refused: he is no governor, one for the same thing is open, or the changes cannot be made one after the other.
+// Creates a proposal with the caller's vote in favour and returns its id. If that vote suffices, the changes are
+// applied in the same call. Fails with refused if the caller is not a governor, a proposal on the same subject is open,
+// or the changes cannot be applied in order.
 Result<std::uint64_t> propose(Call& call, std::vector<ProposedChange> changes,
                               BlockNumber voting_blocks = kVotingBlocks);
 Result<void> vote(Call& call, std::uint64_t id, bool agrees);
@@ -168,7 +168,7 @@ Result<void> withdraw(Call& call, std::uint64_t id);
 // Removes the caller's vote in favour of an open proposal, if there is one. A proposal that is left without a vote in
 // favour is withdrawn.
 Result<void> retract_vote(Call& call, std::uint64_t id);
-// Counts once more, for what has changed since the last vote. Whoever calls it decides nothing.
+// Recounts the votes to reflect changes since the last vote. The outcome does not depend on the caller.
 Result<ProposalStatus> settle(Call& call, std::uint64_t id);
 
 }  // namespace hanse::precompiled

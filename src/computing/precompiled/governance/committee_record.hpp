@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What FISCO BCOS's contracts do not tell: all that was proposed, voted and changed, and how a committee decides. Lists
-// stand side by side, as in getCommitteeInfo.
+// Views that FISCO BCOS's contracts lack: the full record of proposals, votes and changes, and the committee's decision
+// rules. They return parallel arrays, as getCommitteeInfo does.
 #pragma once
 
 #include "computing/precompiled/governance/committee_proposal.hpp"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Who seals, who observes and who is suspended, in a configuration that is being changed.
+// Edits the sealers, observers and suspensions of a group configuration.
 #pragma once
 
 #include <optional>
@@ -21,18 +21,18 @@ enum class MemberRefusal : std::int32_t {
 };
 std::string_view text_of(MemberRefusal refusal);
 
-std::optional<NodeId> node_in(std::string_view text);  // 128 digits and nothing in front of them, as in the original
+std::optional<NodeId> node_in(std::string_view text);  // Parses 128 hex digits without a prefix, as FISCO BCOS does.
 std::optional<Weight> weight_in(const U256& number);
 bool is_observer(const GroupConfig& config, const NodeId& node);
-Sealer* sealer_of(GroupConfig& config, const NodeId& node);  // working or a candidate; null: neither
+Sealer* sealer_of(GroupConfig& config, const NodeId& node);  // Finds a working or candidate sealer, or returns null.
 
-// Each changes the configuration or says why not.
+// Each function changes the configuration, or returns the reason why it cannot.
 MemberRefusal add_sealer(GroupConfig& config, const NodeId& node, Weight weight, Weight term_weight);
 MemberRefusal add_observer(GroupConfig& config, const NodeId& node);
 MemberRefusal remove_member(GroupConfig& config, const NodeId& node);
 
-// A sealer without a vote for a time. It observes, and the setting "suspended.<node id>" holds the other three numbers.
-// Whatever else is decided about the node ends the suspension, and the node stays what that makes of it.
+// A sealer that is temporarily an observer. The setting "suspended.<node id>" stores the three numbers. Any other
+// decision about the node ends the suspension and determines its role.
 struct Suspension {
   NodeId node;
   BlockNumber last_block = 0;  // without its vote
@@ -42,11 +42,11 @@ constexpr std::string_view kSuspended = "suspended.";
 std::optional<Suspension> read_suspension(const Setting& setting);
 std::vector<Suspension> suspensions_of(const GroupConfig& config);
 MemberRefusal suspend(GroupConfig& config, const NodeId& node, BlockNumber first_block, BlockNumber last_block);
-// As block `number` leaves it, where a suspension ends with that block: the node seals again. None: nothing ends.
+// Returns the configuration with the sealers restored whose suspension ends at block `number`, or nothing if none does.
 std::optional<GroupConfig> after_suspensions(const GroupConfig& config, BlockNumber number);
 
-// Refused: the sealer would weigh more than all others together, or, by rules 0 of the committee, the group could bear
-// the loss of any sealer before and not of this one.
+// Fails with refused if the sealer would outweigh all others together. Under committee rules 0, it fails if the group
+// tolerated the loss of any sealer before but would not tolerate the loss of this one.
 Result<void> check_weight_of(const NodeId& sealer, const GroupConfig& before, const GroupConfig& after,
                              std::uint8_t committee_rules);
 

@@ -9,12 +9,12 @@
 
 namespace hanse::precompiled {
 
-enum class AccountStatus : std::uint8_t { normal = 0, frozen = 1, abolished = 2 };  // numbers of the clients
-enum class AccessRule : std::uint8_t { none = 0, allow_list = 1, deny_list = 2 };   // the same
+enum class AccountStatus : std::uint8_t { normal = 0, frozen = 1, abolished = 2 };  // Clients depend on these numbers.
+enum class AccessRule : std::uint8_t { none = 0, allow_list = 1, deny_list = 2 };   // Clients depend on these numbers.
 
 constexpr std::int64_t kNotAuthorised = -50000, kNoSuchRule = -51003, kIsContract = -51900;
 
-// A function of a contract that answers in another way where nobody governs.
+// Dispatches to `governed` if the group has a committee, otherwise to `open`.
 template <Result<void> (*governed)(Call&), Result<void> (*open)(Call&)>
 Result<void> either(Call& call) {
   return is_governed(call.config) ? governed(call) : open(call);
@@ -22,11 +22,11 @@ Result<void> either(Call& call) {
 
 using Selector = FixedBytes<4>;  // of a method
 
-// Beside its account, of an address.
+// The permissions of an address, stored separately from its account.
 struct Permissions {
   std::optional<Address> admin;  // of a contract
   AccountStatus status = AccountStatus::normal;
-  BlockNumber frozen_until = 0;  // the last block in which single governors may have frozen an account; 0: none has
+  BlockNumber frozen_until = 0;  // The last block of a freeze by individual governors, or 0.
   Bytes rules;                   // of a contract's methods: selector(4) rule(1), in order
 
   static void fields(auto& self, auto&& field) {
@@ -36,7 +36,7 @@ struct Permissions {
     return frozen_until != 0 && number > frozen_until ? AccountStatus::normal : status;
   }
   AccessRule rule_of(const Selector& method) const;
-  Result<void> set_rule(const Selector& method, AccessRule rule);  // refused: there are too many
+  Result<void> set_rule(const Selector& method, AccessRule rule);  // Fails with refused beyond kMethodRulesMax.
 };
 constexpr std::size_t kMethodRulesMax = 1000;  // of a contract
 
@@ -47,7 +47,7 @@ constexpr std::string_view kDeployRightTable = "deploy rights";  // empty → ru
 // Each rule has a list of its own. The value of a right is one byte: 1, opened, or 0, closed.
 Bytes method_right_key(const Address& contract, const Selector& method, AccessRule rule, const Address& account);
 Bytes deploy_right_key(AccessRule rule, const Address& account);
-// Whether a rule lets somebody pass whose right is `right`; none: it was neither opened nor closed.
+// Returns true if the rule admits an account with this stored right. An unset right was neither opened nor closed.
 bool admits(AccessRule rule, const std::optional<BytesView>& right);
 
 // A delegation (EIP-7702) does not make an account a contract.
@@ -57,9 +57,10 @@ Result<Permissions> permissions_of(Call& call, const Address& address);
 Result<void> set_permissions(Call& call, const Address& address, const Permissions& permissions);
 Result<AccessRule> deploy_rule(Call& call);
 
-// What proposals change, by their type. The number is the code that execResult tells; an error reverts. Each `check`
-// says whether the change could be made as things stand.
-Result<void> check_deploy_rule(Call& call, std::uint32_t rule);  // 21; refused: it holds already
+// These implement proposals; the trailing comments give the ProposalType. A setter returns the code that execResult
+// reports, and an error reverts the call. Each check tests whether the change can be applied to the current state.
+// 21; fails with refused if the rule is already in force
+Result<void> check_deploy_rule(Call& call, std::uint32_t rule);
 Result<std::int64_t> set_deploy_rule(Call& call, std::uint32_t rule);
 Result<std::int64_t> set_deploy_right(Call& call, const Address& account, bool is_open);  // 22
 Result<void> check_admin(Call& call, const Address& contract, const Address& admin);      // 31

@@ -7,7 +7,7 @@
 
 namespace hanse::precompiled {
 
-// In place of a signature: the function that answers every selector which no other has.
+// Used instead of a signature for the function that handles all unknown selectors.
 constexpr std::string_view kFallback = "fallback";
 
 Contract paillier();             // 0x5003
