@@ -14,11 +14,13 @@
 
 namespace hanse::amop {
 
-using Answered = std::move_only_function<void(Answer)>;  // at most once, from any thread; dropped: the node ends
-using Read = std::move_only_function<void()>;            // once, from any thread; dropped: the client has left
+// Called at most once, from any thread. It is dropped uncalled if the node stops.
+using Answered = std::move_only_function<void(Answer)>;
+// Called once, from any thread. It is dropped uncalled if the client has left.
+using Read = std::move_only_function<void()>;
 
-// What reaches a client. `read` is called once it has the message: what it has not read yet is bounded. May be called
-// for a moment after its Client is gone.
+// A client's callbacks. Call `read` once the client has the message, because unread data is bounded. The callbacks may
+// still be invoked briefly after the Client is destroyed.
 struct Listener {
   std::function<void(std::uint64_t number, const Message&, Read read)> request;  // to answer() under that number
   std::function<void(const Message&, Read read)> broadcast;
@@ -29,7 +31,7 @@ SessionNonce random_nonce();
 
 class Broker {
  public:
-  // One session with a client. It leaves when its last owner goes, which may be after the broker.
+  // A client session. It ends when its last owner releases it, which may be after the broker is destroyed.
   struct Client {
     std::uint64_t id = 0;
     SessionNonce nonce;
@@ -38,13 +40,14 @@ class Broker {
   virtual ~Broker() = default;
 
   virtual std::shared_ptr<Client> join(Listener listener) = 0;
-  // To all topics that it wants (subscriptions.hpp). False: too many messages wait, and nothing changes.
+  // Replaces the client's topics (subscriptions.hpp). Returns false and changes nothing if too many messages are
+  // queued.
   [[nodiscard]] virtual bool subscribe(Client& client, std::vector<std::string> topics) = 0;
   virtual void request(Client& client, Message message, Answered answered) = 0;
   virtual void answer(Client& client, std::uint64_t number, Answer answer) = 0;
   virtual void broadcast(Client& client, Message message) = 0;
 
-  // Private topics (access_list.hpp): what a key of this client signs, once for each topic; and an owner's list.
+  // For private topics (access_list.hpp), a client signs the challenge once per topic, and an owner sets the list.
   virtual Challenge challenge(const Client& client) const = 0;
   virtual void prove(Client& client, SignedTopic topic, std::move_only_function<void(Result<Rights>)> done) = 0;
   virtual void set_list(Client& client, SignedList list, std::move_only_function<void(Result<void>)> done) = 0;

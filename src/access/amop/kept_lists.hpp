@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The access lists of private topics on the disk, a file each: a node that starts again takes no older ones than it
-// knew.
+// Persists the access lists of private topics, one per file, so that a restarted node accepts no older version.
 #pragma once
 
 #include <string>
@@ -13,9 +12,9 @@ namespace hanse::amop {
 
 class KeptLists {
  public:
-  explicit KeptLists(std::string folder) : folder_(std::move(folder)) {}  // empty: nothing is kept
+  explicit KeptLists(std::string folder) : folder_(std::move(folder)) {}  // An empty path disables persistence.
 
-  std::vector<SignedList> load() const;  // those that can be read; who signed them is not checked
+  std::vector<SignedList> load() const;  // Returns the readable lists without verifying their signatures.
   Result<void> keep(const SignedList& list) const;
 
  private:

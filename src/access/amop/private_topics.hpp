@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Who may use private topics (access_list.hpp), as far as this process knows: the lists of their owners, which keys its
-// clients have, and whether a key of another process is what it says. A part of the router's core. All of it is
-// bounded, also the signatures that are checked: each is checked once, and of each party so many a second.
+// The part of the router core that authorises private topics (access_list.hpp). It tracks the owners' lists and the
+// keys of local clients, and verifies key proofs from other processes. All state is bounded. Each signature is verified
+// once, under a rate limit per party.
 #pragma once
 
 #include <deque>
@@ -17,7 +17,7 @@ namespace hanse::amop {
 
 struct PrivateLimits {
   std::size_t lists_max = 4'096;
-  std::size_t lists_of_process_max = 1'024;  // that one process brought, or all clients here
+  std::size_t lists_of_process_max = 1'024;  // Per source process. All local clients count as one source.
   std::size_t keys_max = 16'384;             // one for each topic of each client
   std::size_t keys_of_client_max = 256;
   std::size_t signatures_per_second = 2'000;
@@ -29,24 +29,24 @@ class PrivateTopics {
   PrivateTopics(Identity self, std::uint64_t instance, PrivateLimits limits = {});
   void pass_to(TimeMs now) { now_ = std::max(now_, now); }
 
-  // Lists. True: it is news, and counts. Errors: those of check_list, refused (an older version), rate_limited (a
-  // bound).
+  // Stores a list and returns true if it is new. Fails as check_list does, with refused for an older version, or with
+  // rate_limited if a limit is reached.
   Result<bool> take(const Party& from, SignedList list);
-  void restore(SignedList list);                        // of an earlier run; what is damaged is left out
+  void restore(SignedList list);                        // Loads a persisted list, and ignores it if it is invalid.
   std::uint64_t digest() const { return digest_ | 1; }  // equal where processes know the same lists; not 0
   std::vector<SignedList> lists() const;
 
-  // Clients here. Errors of prove(): bad_request, bad_signature, rate_limited.
+  // Registers a local client's key. Fails with bad_request, bad_signature or rate_limited.
   Result<Rights> prove(ClientId client, const std::string& topic, KeyProof proof);
   const KeyProof* publisher(ClientId client, const std::string& topic) const;  // null: it may not publish
   const KeyProof* subscriber(ClientId client, const std::string& topic) const;
   std::vector<std::string> topics_of(ClientId client) const;  // that it proved a key for
 
-  // Clients of another process, which runs as `instance`.
+  // These check a client of another process, which runs as `instance`.
   bool is_publisher(const ProcessId& process, std::uint64_t instance, const std::string& topic, const KeyProof& proof);
   bool is_subscriber(const ProcessId& process, std::uint64_t instance, const std::string& topic, const KeyProof& proof);
 
-  void forget(const Party& party);  // it has left; its lists stay
+  void forget(const Party& party);  // Drops a departed party's state, but keeps its lists.
 
  private:
   struct KnownList {
@@ -76,7 +76,7 @@ class PrivateTopics {
   net::TokenBucket checks_;
   std::map<Party, net::TokenBucket> checks_of_;
   std::map<Hash, std::optional<Address>>
-      signers_;  // the last ones elsewhere, by what was said; none: a wrong signature
+      signers_;  // Caches the signers of recent remote proofs. An unset address marks an invalid signature.
   std::deque<Hash> signers_in_order_;
 };
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The identity of a node whose keys may be in devices: no loop of the network waits for one.
+// The identity of a node whose keys may be in signing devices. No I/O loop blocks on a device.
 #pragma once
 
 #include "access/gateway/hello.hpp"
@@ -8,8 +8,8 @@
 
 namespace hanse::gateway {
 
-// As identity_of() of hello.hpp. The proofs of all groups are asked for at once; without one of them there is no hello.
-// `requests` outlives the gateway, and is closed before that stops.
+// Like identity_of() in hello.hpp. It requests the proofs of all groups concurrently, and sends no hello if any fails.
+// `requests` must outlive the gateway and be closed before the gateway stops.
 NodeIdentity identity_of(std::string chain_id, std::function<NodeKeys()> keys, DeviceRequests& requests);
 
 }  // namespace hanse::gateway

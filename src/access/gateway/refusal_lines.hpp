@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Which refused sessions the log tells of. Whoever is refused comes again every few seconds, mostly from another port:
-// one line is enough until he has stayed away for a minute. A stranger cannot fill the log either. A value; time is
-// handed in.
+// Deduplicates and rate-limits log lines about rejected sessions. A rejected peer retries every few seconds, usually
+// from another port, so it is logged again only after a minute's absence. The caller supplies the time.
 #pragma once
 
 #include <map>
@@ -23,8 +22,8 @@ class RefusalLines {
 
   explicit RefusalLines(Time now) : rate_(kPerSecond, now) {}
 
-  // Whether the log is to have this line, which names the peer and why it is refused. `by_port`: nothing else tells the
-  // peer apart from others on its machine.
+  // Records a rejection and returns true if `line`, which names the peer and the reason, should be logged. Set
+  // `by_port` if only the port distinguishes the peer from others on its host.
   bool take(std::string_view line, bool by_port, Time now) {
     if (told_.size() >= kToldMax) std::erase_if(told_, [&](const auto& one) { return now - one.second > kAwayFor; });
     if (told_.size() >= kToldMax) told_.clear();
@@ -48,7 +47,7 @@ class RefusalLines {
   }
 
   net::TokenBucket rate_;
-  std::map<std::string, Time> told_;  // when it came last
+  std::map<std::string, Time> told_;  // When each line last occurred.
 };
 
 }  // namespace hanse::gateway

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A call that waits for its reply, for threads of their own: never for an io thread or a strand.
+// Sends a request and blocks until the reply arrives. Never call it on an I/O thread or a strand.
 #pragma once
 
 #include <future>

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Which node an RPC service asks for a group, and what happens to a call whose node is lost.
+// Routes an RPC service's calls to the nodes of each group, and fails over when a node is lost.
 //
 // All calls of a group go to one node, so that a client reads what it wrote. Another node takes over when that one is
 // gone, halted or catching up, but only once it has the highest block that this service has shown; calls wait for that
 // for up to a second. A call whose node is lost is repeated at each other node at most once. That is safe for every
 // request of the node port: all but one only read, and a transaction runs once however often it is submitted.
 //
-// Without a node a client's call fails at once. The calls of subscriptions wait until a node is back, so that their
-// sessions stay and miss no block. No socket and no clock decides here. Any thread.
+// If no node is available, a client's call fails immediately. Subscription calls wait for a node instead, so that their
+// sessions survive and miss no block. Routing depends on no socket or clock. The class is thread-safe.
 #pragma once
 
 #include <bitset>
@@ -41,22 +41,24 @@ class Balancer {
   static constexpr std::size_t kNodesMax = 64;
   enum class WithoutNode : std::uint8_t { fail, wait };
 
-  // `nodes` are their names for the log. Call ids follow from `seed`. `metrics` outlives it.
+  // `nodes` are names for the log, and `seed` determines the call ids. `metrics` must outlive the balancer.
   Balancer(const std::vector<GroupName>& groups, const std::vector<std::string>& nodes, std::uint64_t seed,
            Registry& metrics, Log log);
   ~Balancer() { stop(); }
 
-  std::size_t place_of(const GroupName& name);                    // a group that it does not know is added
-  std::optional<bool> is_running(std::size_t group);              // at any node; none: no node that is up has the group
-  GroupPorts ports(std::size_t group, WithoutNode without_node);  // they are not used after the balancer has gone
+  // Returns the group's index, adding the group if it is unknown.
+  std::size_t place_of(const GroupName& name);
+  // Returns whether any node runs the group, or nothing if no connected node hosts it.
+  std::optional<bool> is_running(std::size_t group);
+  GroupPorts ports(std::size_t group, WithoutNode without_node);  // The result must not outlive the balancer.
 
-  // A node counts once its states are known, which are those of `hosted`, in order.
+  // Registers a node. It receives calls once set_states() has given the states of `hosted`, in the same order.
   void node_up(std::size_t node, std::shared_ptr<Channel> channel, std::vector<GroupName> hosted);
   void set_states(std::size_t node, std::vector<GroupState> states,
-                  std::vector<GroupName> hosted = {});  // empty: the same
+                  std::vector<GroupName> hosted = {});  // If empty, the groups are unchanged.
   void node_down(std::size_t node);                     // ends its channel
-  void advance(TimeMs passed_ms);                       // several times a second
-  void stop();  // every call, under way or still to come, hears that the service stops
+  void advance(TimeMs passed_ms);                       // Call this several times per second.
+  void stop();  // Fails all pending and future calls.
 
  private:
   struct Node {
@@ -83,7 +85,7 @@ class Balancer {
   using CallPtr = std::unique_ptr<Call>;
   struct Target {
     std::size_t node = 0;
-    std::uint16_t group = 0;  // its place at that node
+    std::uint16_t group = 0;  // The group's index at that node.
     GroupState state;
   };
 
@@ -98,7 +100,7 @@ class Balancer {
   std::optional<Error> why_not_held(Call& call);
 
   CallLog log_;
-  std::mutex mutex_;  // of all that follows, except the names of nodes
+  std::mutex mutex_;  // Guards the members below, except the node names.
   std::vector<Group> groups_;
   std::vector<Node> nodes_;
   std::vector<CallPtr> held_;

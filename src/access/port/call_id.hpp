@@ -13,7 +13,7 @@ namespace hanse::port {
 
 struct CallId {
   std::string text;
-  bool is_logged = false;  // its client asked for lines in the logs, also when all goes well
+  bool is_logged = false;  // The client requested logging even on success.
   static void fields(auto& self, auto&& field) { field(1, self.text), field(2, self.is_logged); }
 };
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What an operator sees of the calls between a site's processes: a histogram of all, and a line for each that was slow,
-// failed for a cause inside the site, or whose client asked for it. At level debug every call has a line. Any thread.
+// Records the calls between a site's processes in a histogram. It logs calls that were slow, failed inside the site or
+// were marked by the client, and at debug level all calls. It is thread-safe.
 #pragma once
 
 #include <chrono>
@@ -12,7 +12,7 @@
 
 namespace hanse::port {
 
-// The client is not to blame for these.
+// Returns true for errors that the site caused, not the client.
 constexpr bool is_site_failure(Code code) { return code == Code::unreachable || code == Code::internal; }
 
 class CallLog {
@@ -29,7 +29,7 @@ class CallLog {
   Histogram& seconds_;
   Counter& failures_;
   const Log log_;
-  std::mutex mutex_;  // of the next two
+  std::mutex mutex_;  // Guards the next two members.
   Clock::time_point second_began_;
   std::size_t line_count_ = 0;
 };

@@ -3,8 +3,8 @@
 // Calls and notices between two processes, in both directions, as frames of bytes (docs/WIRE.md §9). A channel has no
 // socket and no clock: its owner hands it frames and the time, so the simulator runs it as a process does.
 //
-// A call ends exactly once: by its reply, by its deadline or by the channel's end, whichever is first. What comes later
-// is dropped. A channel never repeats anything. Any thread; no reply is given under its lock.
+// A call completes exactly once: with its reply, at its deadline or when the channel closes. Late replies are dropped,
+// and nothing is retried. The channel is thread-safe and never invokes a reply under its lock.
 #pragma once
 
 #include <atomic>
@@ -39,18 +39,18 @@ enum class PortId : std::uint8_t {
 };
 enum class FrameKind : std::uint8_t { notice, call, reply, error };
 
-// How a frame waits for a reader that is behind. Ordered frames leave after all others, in their order.
+// How a frame is queued for a slow reader. Ordered frames are sent after all others, in order.
 struct Delivery {
   bool is_ordered = false;
-  bool may_drop = false;  // else the link ends when the frame finds no room
+  bool may_drop = false;  // If false, a full queue closes the link.
 };
 
 struct Head {
   FrameKind kind = FrameKind::notice;
   std::uint64_t sequence = 0;  // of a call, which its reply repeats
   PortId port = PortId::link;
-  std::uint16_t request = 0;  // its place in the port's list
-  std::uint16_t group = 0;    // its place in the node's hello
+  std::uint16_t request = 0;  // The index in the interface's list of requests.
+  std::uint16_t group = 0;    // The index in the node's hello.
   BlockNumber number = 0;     // of a reply: the group's latest block
   CallId id;
   static void fields(auto& self, auto&& field) {
@@ -70,16 +70,16 @@ using Serve = std::function<void(const Head& head, BytesView body, RawReply repl
 // Shared by its link and by those who call through it.
 class Channel : public std::enable_shared_from_this<Channel> {
  public:
-  // Queues a frame and does not call back. False: it was dropped.
+  // Queues a frame without calling back. Returns false if the frame was dropped.
   using Write = std::function<bool(BytesView head, SharedBytes body, Delivery delivery)>;
   explicit Channel(Write write) : write_(std::move(write)) {}
 
-  // The channel's own errors: unreachable, timeout, rate_limited, too_large.
+  // Sends a request. The channel itself may fail it with unreachable, timeout, rate_limited or too_large.
   void call(Head head, SharedBytes body, TimeMs timeout_ms, RawReply reply, Delivery delivery = {.may_drop = true});
   void notify(const Head& head, SharedBytes body, Delivery delivery) { write(head, std::move(body), delivery); }
 
   Result<void> receive(BytesView encoded_head, Bytes body, const Serve& serve);  // after an error the link must end
-  void advance(TimeMs passed_ms);                                                // ends the calls whose time is over
+  void advance(TimeMs passed_ms);                                                // Fails the calls that have timed out.
   void close(const std::string& why);  // ends all calls; `write` is not called once it has returned
   std::size_t call_count() const;      // under way, in both directions
 
@@ -95,7 +95,7 @@ class Channel : public std::enable_shared_from_this<Channel> {
   void answer(std::uint64_t sequence, Result<EncodedReply> result);
 
   std::atomic<std::size_t> served_ = 0, served_bytes_ = 0;  // calls of the other side that have no answer yet
-  mutable std::mutex mutex_;                                // of all that follows
+  mutable std::mutex mutex_;                                // Guards the members below.
   Write write_;                                             // empty: closed
   std::string closed_because_;
   TimeMs now_ms_ = 0, next_deadline_ms_ = 0;  // from the channel's start

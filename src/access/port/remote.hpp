@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The node port and the health port of a group, from one process to another: callers that encode, and the node's side,
-// which decodes and checks.
+// Carries a group's node and health interfaces between processes. Callers encode requests, and the node decodes and
+// validates them.
 #pragma once
 
 #include "access/port/caller.hpp"
@@ -27,7 +27,7 @@ struct EncodedCall {
 using Transport = std::function<void(EncodedCall call, RawReply reply)>;
 GroupPorts remote(const Transport& transport);
 
-// A request that no façade would make is refused: an RPC service may ask what its clients may, and no more.
+// Handles a request. It rejects requests that no client API would make, so an RPC service has only its clients' rights.
 void serve(const GroupPorts& group, bool runs_scripts, const Head& head, BytesView body, RawReply reply);
 
 GroupPorts encoded(GroupPorts group);  // both sides of the codec in one process, for tests

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Exactly one reply. Whoever holds a OneReply owes an answer; one that is dropped unanswered, as in the queues of a
-// node that stops, answers `unreachable` by itself. So it must not be dropped under a lock that its receiver may take.
+// A callback that is invoked exactly once. If it is destroyed uncalled, as in the queues of a stopping node, it replies
+// with `unreachable`. So never destroy it under a lock that its receiver may take.
 #pragma once
 
 #include <concepts>

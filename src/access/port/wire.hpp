@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The requests of a port as bytes and back, from their `fields`. A request without a `Reply` is a notice. One that has
-// a `kDelivery` waits on the link in that way.
+// Encodes and dispatches the requests of a service interface, using their `fields`. A request without a `Reply` is a
+// one-way notice. An optional `kDelivery` member sets how it is queued.
 #pragma once
 
 #include <tuple>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What the call tracer wrote, as a list in the order in which the calls began.
+// Flattens the call tracer's output into a list, ordered by the start of each call.
 #pragma once
 
 #include <optional>
@@ -13,7 +13,7 @@
 namespace hanse::rpc {
 
 struct TracedCall {
-  std::uint32_t transaction = 0;  // its place in the trace of a block
+  std::uint32_t transaction = 0;  // The transaction's index in a block trace.
   std::uint32_t depth = 0;
   std::string type;  // the instruction: "CALL", "CREATE2", "SELFDESTRUCT"
   Address from;
@@ -27,7 +27,7 @@ struct TracedCall {
   bool creates() const { return type.starts_with("CREATE"); }
 };
 
-// Of a transaction's trace or a block's. Errors: bad_encoding.
+// Parses the trace of a transaction or block. Fails with bad_encoding.
 Result<std::vector<TracedCall>> list_calls(const std::string& trace);
 
 }  // namespace hanse::rpc

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Bytes between one group and the clients of this process (docs/USAGE.md). Replies and sessions may outlive their
-// group, so they share the counters, which stand in no registry. Any thread.
+// Counts the bytes between one group and this process's clients (docs/USAGE.md). Replies and sessions may outlive their
+// group, so they share the counters, which are in no registry. It is thread-safe.
 #pragma once
 
 #include <memory>

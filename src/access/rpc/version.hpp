@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Which program this is. One small generated object knows it (cmake/version.cmake).
+// The version of this binary, defined in a small generated file (cmake/version.cmake).
 #pragma once
 
 namespace hanse {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Messages to and from other clients by topic (AMOP), over one session with a node. For programs that wait for each
-// answer; not for several threads at once.
+// A blocking AMOP client, which exchanges messages by topic over one session with a node. It is not thread-safe.
 #pragma once
 
 #include <chrono>
@@ -19,25 +18,26 @@ namespace hanse::sdk {
 
 struct AmopNews {
   amop::Message message;
-  std::string sequence;  // of a request, for answer(); empty: a broadcast
+  std::string sequence;  // Identifies a request for answer(). Empty for a broadcast.
 };
 
 class AmopClient {
  public:
-  // "http://host:port", a node's native port. Errors: those of WebSocketClient::connect, bad_config.
+  // Connects to a node's native port at "http://host:port". Fails with bad_config, or as WebSocketClient::connect does.
   static Result<AmopClient> connect(const std::string& url);
 
-  // Private topics. A key is shown once for each topic, before its first use. Errors: refused (with the node's words),
-  // not_supported (a node of an earlier release).
+  // Proves ownership of a key. Call it once per private topic, before using the topic. Fails with refused (with the
+  // node's message), or with not_supported on an older node.
   Result<amop::Rights> show_key(const KeyPair& key, const std::string& topic);
   Result<void> set_list(const KeyPair& owner, amop::AccessList list);
 
-  Result<void> subscribe(const std::vector<std::string>& topics);  // all that it wants
-  // To one subscriber; its answer, or a status of the node's (access/amop/message.hpp) with its text.
+  Result<void> subscribe(const std::vector<std::string>& topics);  // Replaces all subscriptions.
+  // Sends to one subscriber. Returns its response, or the node's status and text (access/amop/message.hpp).
   Result<amop::Answer> request(const amop::Message& message);
   Result<void> broadcast(const amop::Message& message);
 
-  Result<std::optional<AmopNews>> next(std::chrono::milliseconds within);  // none: nothing came in time
+  // Returns the next message, or nothing on a timeout.
+  Result<std::optional<AmopNews>> next(std::chrono::milliseconds within);
   Result<void> answer(const AmopNews& request, const amop::Answer& answer);
 
  private:
@@ -51,7 +51,8 @@ class AmopClient {
   explicit AmopClient(net::WebSocketClient socket) : socket_(std::move(socket)) {}
   Result<void> send(rpc::fisco::WireType type, std::string_view payload, std::string sequence = {},
                     std::int16_t status = 0);
-  Result<std::optional<Received>> receive(Time until);  // none: nothing came. What other clients say is also in news_
+  // Returns nothing on a timeout. Messages from other clients are also queued for next().
+  Result<std::optional<Received>> receive(Time until);
   Result<std::optional<Received>> ask(rpc::fisco::WireType type, std::string_view payload,
                                       std::chrono::milliseconds within);
   Result<std::string> ask_about_private(rpc::fisco::WireType type, std::string_view payload);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What the processes of a site are told of one another (docs/CONFIG.md).
+// The configuration that connects the processes of a site (docs/CONFIG.md).
 #pragma once
 
 #include <array>
@@ -10,8 +10,8 @@
 
 namespace hanse::site {
 
-// The name in a certificate of the site's authority begins with its owner's role: "node0", "rpc1", "gateway0".
-// A standby is a node to all that link with it; only the commands tell the two apart.
+// A site certificate's name starts with its owner's role: "node0", "rpc1", "gateway0". Links treat a standby as a node;
+// only the commands distinguish the two.
 enum class Role : std::uint8_t { rpc, gateway, executor, node, standby };
 constexpr std::string_view name_of(Role role) {
   constexpr std::array<std::string_view, 5> kNames{"rpc", "gateway", "executor", "node", "standby"};
@@ -24,7 +24,8 @@ constexpr bool is_name_for(Role role, std::string_view name) {
 
 struct LinkSettings {
   std::string ca_file, cert_file, key_file;  // PEM, of the site's own authority
-  std::uint32_t silence_ms = 800;            // then a node gives up a gateway, and an RPC service a node
+  // The heartbeat timeout: of a node for a gateway, and of an RPC service for a node.
+  std::uint32_t silence_ms = 800;
 };
 
 struct NodeSettings {
@@ -41,7 +42,7 @@ struct ExecutorSettings {
   // `twice`: a result counts when two executors agree on it. `once`: an executor is trusted like the node.
   enum class Check : std::uint8_t { twice, once };
   Check check = Check::twice;
-  bool node_executes = true;  // false: only what is too light to send, and what its executors fail to do
+  bool node_executes = true;  // If false, it executes only work that is too small to send or that executors fail.
   bool operator==(const ExecutorSettings&) const = default;
 };
 

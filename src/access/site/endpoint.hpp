@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What stands at one end of a link inside a site, from the hellos until the link ends. All calls, and the destructor,
-// are on the link's thread; the simulator makes them without one.
+// The handler at one end of a site link, from the handshake until the link closes. All calls and the destructor run on
+// the link's thread. The simulator calls them directly.
 #pragma once
 
 #include "access/port/channel.hpp"

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A node's side of its gateway services. All of them show the node's certificate and instance, so to a peer the site is
-// one process with several addresses, of which it keeps one session as it does with any process. The hub signs their
-// hellos, routes each message to the gateway that has the session, and tells each gateway whom the others hold: when
-// one is lost, the others dial its peers at once. After a gateway has joined, peers are handed over until all have a
-// fair share.
+// A node's side of its gateway services. They all present the node's certificate and instance, so a peer sees one
+// process with several addresses and keeps one session with it. The hub signs their hellos and routes each message to
+// the gateway with the session. It tells each gateway which peers the others serve, so that they dial a failed
+// gateway's peers immediately. When a gateway joins, peers are handed over until the load is balanced.
 //
 // It has no socket and no clock. All endpoints are called on one thread; the functions of PeerNetwork on any.
 #pragma once
@@ -20,21 +19,22 @@
 namespace hanse::site {
 
 struct RelayedGroup : gateway::GroupMembership {
-  std::function<std::optional<std::vector<NodeId>>()> members;  // all for whom is_member holds; none: everybody
+  // Lists the nodes for which is_member is true, or returns nothing if it is true for all.
+  std::function<std::optional<std::vector<NodeId>>()> members;
   bool is_stopped = false;
 };
 
 class GatewayHub final : public gateway::PeerNetwork {
  public:
-  // `tls` is what the files of `config` hold; the simulator has none.
+  // `tls` is loaded from the files in `config`. It is null in the simulator.
   GatewayHub(gateway::GatewayConfig config, std::shared_ptr<const net::TlsContext> tls, gateway::NodeIdentity node,
              std::vector<RelayedGroup> groups, gateway::ProcessMessages processes);
 
-  // The endpoint goes before the hub. A gateway that does not follow the groups has to link again when one starts.
+  // Adds a gateway. The hub must outlive the endpoint. Without `follows_groups`, it must reconnect when a group starts.
   std::unique_ptr<Endpoint> join(std::shared_ptr<port::Channel> channel, bool follows_groups = true);
-  std::size_t gateway_count() const;  // that listen
+  std::size_t gateway_count() const;  // Counts the gateways that are listening.
 
-  // On the endpoints' thread. A group keeps its place and its callbacks when it stops.
+  // Call these on the endpoints' thread. A stopped group keeps its index and callbacks.
   void add_group(RelayedGroup group);
   void start_group(const std::string& group_id, const NodeId& node_id);
   void stop_group(const std::string& group_id);
@@ -70,7 +70,7 @@ class GatewayHub final : public gateway::PeerNetwork {
   void tell_held_elsewhere();
   void hand_over_one();
   void drop_old_messages();
-  void unpark(const Hash& process, port::Channel* to);  // under the lock; null: they are dropped
+  void unpark(const Hash& process, port::Channel* to);  // Requires the lock. Drops the messages if `to` is null.
 
   std::size_t index_of(const std::string& group_id) const;
   void assign(port::Channel& channel) const;  // under the lock

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What the processes of a site say to each other beside the node port and the health port (docs/WIRE.md §9). A
-// message's place in its list and its tags are its form on the wire, so both only grow.
+// The messages between a site's processes, other than the node and health interfaces (docs/WIRE.md §9). A message's
+// index in its list and its field tags are the wire format, so both are append-only.
 #pragma once
 
 #include "access/amop/broker.hpp"
@@ -96,7 +96,8 @@ struct Neighbours {
   std::vector<gateway::Neighbour> processes;
   static void fields(auto& self, auto&& field) { field(1, self.processes); }
 };
-struct Deliver : ClientMessage {  // the reply says that the client has read it
+// The reply confirms that the client has read the message.
+struct Deliver : ClientMessage {
   using Reply = std::monostate;
   std::optional<std::uint64_t> number;  // for Respond; none: a broadcast
   amop::Message message;
@@ -104,7 +105,7 @@ struct Deliver : ClientMessage {  // the reply says that the client has read it
 };
 using ToRpcWire = port::Wire<port::PortId::to_rpc, std::tuple<GroupStates, ClientTls, Neighbours, Deliver>>;
 
-// ---- from a gateway. A group is named by its place in the node's hello; later groups follow these.
+// ---- from a gateway. A group is identified by its index in the node's hello; later groups are appended.
 
 struct ProveSession {
   using Reply = Bytes;  // the hello for the peer
@@ -131,7 +132,8 @@ struct ProcessChanged {
   bool is_connected = false;
   static void fields(auto& self, auto&& field) { field(1, self.process), field(2, self.is_connected); }
 };
-struct ProcessMessage {  // from that process, and in the other direction to it
+// A message from `process` or, in the other direction, to it.
+struct ProcessMessage {
   static constexpr port::Delivery kDelivery = kOrderedMayDrop;
   Hash process;
   BytesView message;
@@ -144,7 +146,8 @@ struct GroupOutlook {  // gateway::Outlook
     field(1, tars::required(self.names)), field(2, tars::required(self.two_processes));
   }
 };
-struct GatewayReport {  // the first one says that the gateway listens
+// The first report signals that the gateway is listening.
+struct GatewayReport {
   static constexpr port::Delivery kDelivery = kOrdered;
   std::vector<gateway::Neighbour> neighbours;
   std::vector<GroupOutlook> groups;
@@ -162,7 +165,8 @@ struct AssignedGroup {
   bool is_stopped = false;
   static void fields(auto& self, auto&& field) { field(1, self.name), field(2, self.is_stopped); }
 };
-struct Assignment {  // the node's [p2p]; a later one changes the lists, TLS and the groups
+// The node's [p2p] settings. A later assignment updates the lists, TLS and the groups.
+struct Assignment {
   static constexpr port::Delivery kDelivery = kOrdered;
   gateway::Instance instance;
   std::vector<NodeId> node_ids;  // by group

@@ -13,23 +13,25 @@ namespace hanse::site {
 
 class NodeDialer {
  public:
-  // `on_ended` is called on the control loop after each link or attempt, before its io threads go.
+  // `on_ended` runs on the control loop after each link or attempt, before its I/O threads are destroyed.
   NodeDialer(net::HostPort node, std::size_t thread_count, LinkSide side, std::function<void()> on_ended = [] {});
   ~NodeDialer() { stop(); }
 
-  void add_standby(net::HostPort standby);  // before start(): the two are dialed in turn, and the primary answers
+  // Call this before start(). The two addresses are dialed alternately, and the current primary accepts.
+  void add_standby(net::HostPort standby);
   void start();
   void stop();  // ends the link and its endpoint
   void post(net::Task task) { control_.post(std::move(task)); }
-  void set_tls(std::shared_ptr<const net::TlsContext> tls);  // of later links
+  void set_tls(std::shared_ptr<const net::TlsContext> tls);  // Applies to future links.
 
   // On the control loop.
   const std::shared_ptr<net::IoPool>& io() const { return io_; }
-  void close(const Error& why);  // the present link, for a cause that will not pass soon
+  void close(const Error& why);  // Closes the current link because of a persistent error.
 
   // Any thread. A link is ready when the service has all that it needs from the node.
   void set_ready();
-  std::optional<std::string> trouble() const;  // none: it is ready. The commands look for "host:port:" in it
+  // Returns why the link is not ready, or nothing. Commands search the text for "host:port:".
+  std::optional<std::string> trouble() const;
   void wait_for_first_attempt(std::chrono::steady_clock::time_point until) const;
 
  private:
@@ -40,7 +42,7 @@ class NodeDialer {
   };
 
   void dial();
-  std::chrono::milliseconds choose_next(const Error& why);  // answers when to dial it
+  std::chrono::milliseconds choose_next(const Error& why);  // Returns the delay before the next dial.
   void on_dialed(const std::shared_ptr<net::Link>& link);
   void on_ended(const Error& why);
 
@@ -48,11 +50,11 @@ class NodeDialer {
   const std::size_t thread_count_;
   const LinkSide side_;
   const std::function<void()> on_ended_;
-  net::LinkConfig config_;           // of the control loop
-  std::vector<Target> targets_;      // the same; the first is dialed next
-  std::shared_ptr<net::IoPool> io_;  // the same; second owner: a gateway
+  net::LinkConfig config_;           // Only the control loop uses this member and the next two.
+  std::vector<Target> targets_;      // The first target is dialed next.
+  std::shared_ptr<net::IoPool> io_;  // The second owner is a gateway.
 
-  mutable std::mutex mutex_;  // of the next five
+  mutable std::mutex mutex_;  // Guards the next five members.
   mutable std::condition_variable changed_;
   std::shared_ptr<net::Link> link_;  // second owner: its pending operations
   std::optional<std::string> trouble_ = "not linked yet";

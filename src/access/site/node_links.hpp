@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What both kinds of service have: a dialer for each node of their configuration.
+// A service's dialers, one for each configured node.
 #pragma once
 
 #include "access/site/node_dialer.hpp"
@@ -10,16 +10,16 @@ namespace hanse::site {
 
 class NodeLinks {
  public:
-  struct Callbacks {  // as in LinkSide and NodeDialer; `node` is its place in the configuration
+  struct Callbacks {  // See LinkSide and NodeDialer. `node` is the index in the configuration.
     std::function<std::unique_ptr<Endpoint>(std::size_t node, NodeDialer& dialer, const Peer& peer)> on_open;
     std::function<void(std::size_t node)> on_ended = [](std::size_t) {};
   };
 
-  // Dials nobody yet. `metrics` outlives it. Errors: bad_config, bad_certificate.
+  // Creates the dialers without dialing. `metrics` must outlive them. Fails with bad_config or bad_certificate.
   Result<void> open(const ServiceConfig& config, std::size_t threads_per_link, Registry& metrics, const Log& log,
                     const Callbacks& callbacks);
-  void start();  // returns when each node was tried once
-  void stop();   // ends every link; problems() may still be asked
+  void start();  // Blocks until each node has been tried once.
+  void stop();   // Closes all links. problems() remains usable.
   Result<void> reload_certificates(const ServiceConfig& config);
 
   std::vector<port::Problem> problems(port::Severity severity) const;  // one for each node without a link

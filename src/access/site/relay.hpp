@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The gateway that a gateway service runs for one node, for as long as their link stands. The node tells it all that
-// `[p2p]` tells the gateway of an Air node, so peers, lists and certificates are kept in one place. Without the node
-// its port is closed and its sessions end, as those of an Air node that has stopped.
+// The gateway that a gateway service runs for one node while their link is up. The node sends it the `[p2p]` settings,
+// so peers, lists and certificates are configured in one place. Without the node, the port and its sessions close, as
+// if an Air node had stopped.
 #pragma once
 
 #include <set>
@@ -14,8 +14,8 @@ namespace hanse::site {
 
 class Relay {
  public:
-  // `metrics` and `dialer` outlive it. It goes on the dialer's control loop, after the link.
-  // Unless it `shares_metrics` with the relay of another node, it drops those of a group that stops.
+  // `metrics` and `dialer` must outlive the relay, which is destroyed on the control loop after the link. It removes a
+  // stopped group's metrics unless it `shares_metrics` with another node's relay.
   Relay(net::HostPort listen_at, Peer node, NodeDialer& dialer, Registry& metrics, bool shares_metrics, Log log);
   ~Relay();
 
@@ -26,7 +26,7 @@ class Relay {
   void handle(const Release& release);
   void handle(const Send& send);
   void handle(const ProcessMessage& message);
-  void report();  // if anything has changed
+  void report();  // Sends the node a report if anything has changed.
 
  private:
   Result<void> assign(Assignment assignment);  // on the control loop
@@ -46,7 +46,8 @@ class Relay {
   const Log log_;
   GatewayReport reported_;
 
-  std::shared_mutex told_mutex_;                          // of the next three, which the gateway's threads ask
+  // Guards the next three members, which the gateway's threads read.
+  std::shared_mutex told_mutex_;
   std::vector<std::optional<std::set<NodeId>>> members_;  // by group; none: everybody
   std::vector<AssignedGroup> groups_;
   std::set<Hash> held_elsewhere_;

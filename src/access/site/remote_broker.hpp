@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// AMOP for the clients of an RPC service. The router is that of one node, for as long as that one is linked:
-// other organisations then see one process with one set of topics, as with an Air node, and private topics pass no
-// third router. Topics and the proofs of keys are kept here too and given to each router that takes over, so a client
-// need not notice. A proof holds only for the node that it was made for: at another one its client must connect again.
+// AMOP for the clients of an RPC service. It uses one node's router while that node is linked, so other organisations
+// see one process with one set of topics, and private topics pass through no third router. Topics and key proofs are
+// also kept here and replayed to each router that takes over. A proof is valid only for the node that it was made for,
+// so its client must reconnect after a switch to another node.
 #pragma once
 
 #include "access/amop/subscriptions.hpp"
@@ -46,11 +46,11 @@ class RemoteBroker final : public amop::Broker, public std::enable_shared_from_t
   void choose_router();
   void restore(const auto& request, const Session& session);
 
-  // Messages leave under it, so that none overtakes a change of the router. A call that is refused at once comes back
-  // under it.
+  // Messages are sent under this lock, so that none overtakes a router change. It is recursive because a call that is
+  // rejected immediately replies under it.
   mutable std::recursive_mutex mutex_;
-  std::map<std::size_t, Router> linked_;  // by the node's place in the list
-  Router router_;                         // without a channel: the last one, which is away
+  std::map<std::size_t, Router> linked_;  // Keyed by node index.
+  Router router_;                         // The current router, or the last one if it has no channel.
   std::map<std::uint64_t, Session> sessions_;
   amop::Subscriptions subscriptions_;
   std::uint64_t last_client_ = 0;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The last messages that a group sent through its gateways. What a lost gateway had in hand, and what was sent until
-// another one had the session, is sent once more: a transaction that only this node knows would else wait for seconds.
-// A group takes a message twice without harm. A value.
+// Keeps a group's recent outgoing messages. When a gateway fails, the messages that it may have lost and those sent
+// before another gateway took over are resent. A transaction known only to this node would otherwise wait for seconds.
+// Groups tolerate duplicate messages.
 #pragma once
 
 #include <deque>

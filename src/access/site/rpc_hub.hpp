@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A node's side of its RPC services: it serves the ports of its groups and its AMOP router, and keeps each service told
-// of what its façades need without asking. It has no socket. Endpoints may be called on different threads.
+// A node's side of its RPC services. It serves the groups' interfaces and the AMOP router, and pushes the state that
+// the client APIs need. It has no socket. Endpoints may be called on different threads.
 #pragma once
 
 #include <deque>
@@ -26,26 +26,26 @@ struct RpcOffer {
   bool runs_scripts = false;
 };
 
-// Outlives its endpoints, and the groups' last reply.
+// The hub must outlive its endpoints and the groups' last reply.
 class RpcHub {
  public:
   RpcHub(RpcOffer offer, Registry& metrics, Log log)
       : offer_(std::move(offer)), log_(metrics, std::move(log)), groups_(offer_.groups.begin(), offer_.groups.end()) {}
 
-  // A service that does not follow the groups hears only of the first `fixed_group_count`: those of the node's hello.
+  // Adds a service. If it cannot follow group changes, it sees only the first `fixed_group_count`, those in the hello.
   std::unique_ptr<Endpoint> join(std::shared_ptr<port::Channel> channel, std::string name,
                                  std::optional<std::size_t> fixed_group_count = {});
-  void add_group(ServedGroup group);  // it keeps its place when it stops
+  void add_group(ServedGroup group);  // A stopped group keeps its index.
   std::size_t service_count() const;
   void set_client_tls(net::TlsFiles files);  // for the port of FISCO BCOS's clients
 
  private:
   class RpcEnd;
-  const ServedGroup* group_at(std::size_t place) const;  // null: none
+  const ServedGroup* group_at(std::size_t place) const;  // Returns null for an unknown index.
 
   const RpcOffer offer_;
   port::CallLog log_;
-  mutable std::mutex mutex_;  // of the next three
+  mutable std::mutex mutex_;  // Guards the next three members.
   std::deque<ServedGroup> groups_;
   std::vector<std::shared_ptr<port::Channel>> channels_;
   ClientTls client_tls_;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The two processes that stand in front of a site's nodes. Neither has a disk or a node key. Each starts without its
-// nodes, dials them, and says at /readyz which are missing. Signals and waiting are the caller's.
+// The RPC and gateway services in front of a site's nodes. Neither has a database or a node key. Each starts without
+// its nodes, dials them, and reports missing ones at /readyz. The caller handles signals and waits for shutdown.
 #pragma once
 
 #include "access/site/config.hpp"
@@ -10,15 +10,14 @@ namespace hanse::site {
 
 class Service {
  public:
-  // When it returns, the service listens and is linked to the nodes that answered at once. Errors: bad_config,
-  // bad_certificate, io (a taken port, named).
+  // Returns once the service listens and is linked to the nodes that responded immediately. Fails with bad_config,
+  // bad_certificate or io (naming a port that is in use).
   static Result<std::unique_ptr<Service>> start(const ServiceConfig& config);
-  virtual ~Service() = default;  // an RPC service first answers the requests that it has taken
+  virtual ~Service() = default;  // An RPC service first completes the requests that it has accepted.
 
-  // Reads the files of TLS again, and goes on in a new log file if the present one was moved away. An error is logged
-  // and changes nothing.
+  // Reloads the TLS files, and reopens the log file if it was rotated. An error is logged and changes nothing.
   virtual void reload() = 0;
-  // An RPC service serves the groups of `config` from now on, beside those that it has.
+  // Makes an RPC service serve the groups in `config` in addition to its current ones.
   virtual void add_groups(const ServiceConfig& /*config*/) {}
 };
 

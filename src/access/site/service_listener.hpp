@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The port of a node at which its services of one role dial in. A node knows no list of them: whoever has a certificate
-// of that role from the site's authority is let in, so a service is added or moved without touching the node.
+// Accepts a node's services of one role. Any process with a certificate for that role from the site's CA is accepted,
+// so services can be added or moved without reconfiguring the node.
 #pragma once
 
 #include <condition_variable>
@@ -19,7 +19,7 @@ class ServiceListener {
                                                         std::size_t thread_count, LinkSide side);
   ~ServiceListener();  // ends every link and its endpoint
 
-  void set_tls(const std::shared_ptr<const net::TlsContext>& tls);  // ends the links that it does not admit
+  void set_tls(const std::shared_ptr<const net::TlsContext>& tls);  // Also closes the links that `tls` rejects.
   net::IoLoop& first_loop() { return io_.at(0); }
   std::uint16_t port() const { return listener_->port(); }
 
@@ -28,9 +28,9 @@ class ServiceListener {
   void accept(const std::shared_ptr<net::Link>& link);
   void log_refusal(const std::string& text);
 
-  net::IoPool io_;  // first: what lives on its loops goes before it
+  net::IoPool io_;  // Declared first, so that it outlives everything on its loops.
   const LinkSide side_;
-  std::mutex mutex_;  // of the next four
+  std::mutex mutex_;  // Guards the next four members.
   std::condition_variable link_ended_;
   std::set<std::shared_ptr<net::Link>> links_;  // second owner: their pending operations
   gateway::RefusalLines refusal_lines_{std::chrono::steady_clock::now()};

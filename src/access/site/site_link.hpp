@@ -15,12 +15,12 @@ struct Peer {
   std::string name;  // in its certificate
   Hello hello;
   std::shared_ptr<port::Channel> channel;
-  std::size_t groups_told = 0;  // by our own hello
+  std::size_t groups_told = 0;  // The number of groups in our own hello.
 };
 
 struct LinkSide {
   Hello hello;                  // our own
-  Role peer_role = Role::node;  // the only one that is let in
+  Role peer_role = Role::node;  // The only role that is accepted.
   net::LinkConfig config;
   Registry& metrics;  // outlives the links
   Log log;
@@ -32,11 +32,11 @@ struct LinkSide {
 Result<net::LinkConfig> link_config(const LinkSettings& settings, Role own, Role peer);
 
 void publish_expiry(const net::TlsContext& tls,
-                    Registry& metrics);  // of its certificate or authority, whichever is first
+                    Registry& metrics);  // Publishes the earlier of the certificate's and the CA's expiry times.
 Gauge& link_up_metric(Registry& metrics, const std::string& to);
 
-// On the link's loop. `side` outlives the link. `label` names the peer in metrics. `on_closed` comes once, after the
-// endpoint has gone; `was_open` says whether there was one.
+// Runs a link; call it on the link's loop. `side` must outlive the link, and `label` names the peer in metrics.
+// `on_closed` is called once, after the endpoint is destroyed; `was_open` tells whether an endpoint existed.
 void run_link(const std::shared_ptr<net::Link>& link, const LinkSide& side, std::string label,
               std::function<void(const Error& why, bool was_open)> on_closed);
 

@@ -32,10 +32,10 @@ inline constexpr std::size_t kGrpcMessageBytesMax = 100u << 20;
 
 class GrpcConnection;
 
-// Shared by its connection, until it ends, and by whoever answers it.
+// One call. It is shared by its handler and, until the call ends, by its connection.
 class GrpcStream {
  public:
-  // Set before the loop goes on. All are dropped at the end, so they may hold the stream.
+  // Set these before returning to the loop. They are cleared when the stream ends, so they may capture it.
   std::function<void(std::string)> on_message;
   std::function<void()> on_half_close;            // the client has sent all
   std::function<void()> on_drained;               // nothing is queued
@@ -43,7 +43,7 @@ class GrpcStream {
 
   // Each does nothing once the stream has been finished or has ended.
   void send(std::string_view message);
-  void finish(GrpcStatus status = {});  // after what is queued; a client sends no status
+  void finish(GrpcStatus status = {});  // Ends the stream after the queued messages. A client sends no status.
   void cancel(GrpcStatus why = {GrpcCode::cancelled, "the call was cancelled"});
 
   bool is_open() const { return connection_ != nullptr && !last_status_; }
@@ -70,26 +70,27 @@ using GrpcStreamPtr = std::shared_ptr<GrpcStream>;
 using GrpcHandler = std::function<void(const GrpcStreamPtr&)>;
 using GrpcMethods = std::map<std::string, GrpcHandler, std::less<>>;  // by path: "/package.Service/Method"
 
-// For a method that takes one message.
+// Adapts the handler of a method that takes a single request message.
 GrpcHandler with_request(std::function<void(const GrpcStreamPtr&, std::string request)> handler);
-// Sends the one answer of a call, or its failure.
+// Sends a unary call's response or error.
 void answer(GrpcStream& stream, GrpcAnswer answer);
 
-// A server asks for a client's certificate, and takes any or none: what it means is the handler's affair.
+// Creates a server context that requests a client certificate but accepts any or none. The handler must check it.
 Result<std::shared_ptr<const TlsContext>> grpc_server_tls(const PemFile& certificate, const PemFile& key);
 // Creates a server context whose handshake fails unless the client has a certificate from one of `client_cas`.
 Result<std::shared_ptr<const TlsContext>> grpc_mutual_tls(const PemFile& client_cas, const PemFile& certificate,
                                                           const PemFile& key);
-// A client checks the server against `authorities`, and against `host` unless that is empty.
+// Creates a client context that verifies the server against the CAs and, unless it is empty, against `host`.
 Result<std::shared_ptr<const TlsContext>> grpc_client_tls(const PemFile& authorities, const std::string& host,
                                                           const PemFile& certificate, const PemFile& key);
 
 struct GrpcServerConfig {
   HostPort address;
-  std::shared_ptr<const TlsContext> tls;        // none: plain
-  std::size_t connection_count_max = 4096;      // then a new one takes the place of one without calls
-  std::size_t incoming_bytes_max = 512u << 20;  // of messages that have come in part, on all connections
-  std::chrono::seconds arrival_time{60};        // of a message that has begun, and a second more for each 128 KiB
+  std::shared_ptr<const TlsContext> tls;        // Null means plaintext.
+  std::size_t connection_count_max = 4096;      // At the limit, a new connection evicts an idle one.
+  std::size_t incoming_bytes_max = 512u << 20;  // Limits the partly received messages of all connections.
+  // The time allowed to receive a started message, plus one second per 128 KiB.
+  std::chrono::seconds arrival_time{60};
 };
 
 class GrpcServer {
@@ -113,7 +114,7 @@ class GrpcClient {
   GrpcClient(IoLoop& loop, HostPort address, std::shared_ptr<const TlsContext> tls)
       : loop_(loop), address_(std::move(address)), tls_(std::move(tls)) {}
   GrpcClient(const GrpcClient&) = delete;
-  ~GrpcClient();  // its streams end, later
+  ~GrpcClient();  // Its streams end asynchronously.
 
   GrpcStreamPtr open(const std::string& path, std::optional<std::chrono::milliseconds> time_max = {});
   // Replies with the first message that comes back.

@@ -29,15 +29,15 @@ class GrpcConnection : public std::enable_shared_from_this<GrpcConnection> {
   GrpcConnection(const GrpcConnection&) = delete;
   ~GrpcConnection();
 
-  void watch();  // from here on deadlines count; on a server for as long as there are any
+  void watch();  // Starts enforcing deadlines. A server checks only while there are any.
   void begin(Tcp::socket socket);
   void close(const std::string& why);
   Clock::time_point idle_since() const { return streams_.empty() ? idle_since_ : Clock::time_point::max(); }
   bool takes_calls() const { return !is_closed_ && nghttp2_session_check_request_allowed(session_) != 0; }
   GrpcStreamPtr open(const std::string& path, std::optional<std::chrono::milliseconds> time_max);
 
-  bool count_unread(std::size_t bytes);  // false: the client has too much to read already
-  void queue(GrpcStream& stream);        // it has more to send
+  bool count_unread(std::size_t bytes);  // Returns false if the client already has too much unread data.
+  void queue(GrpcStream& stream);        // Schedules the stream's pending output.
   void reset(GrpcStream& stream, GrpcStatus why);
   std::size_t status_bytes_max() const;
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Our own certificates, each with its key, sorted by what they are good for. For the sources of this module.
+// This process's certificates and keys, grouped by purpose. Only this module's sources include it.
 #pragma once
 
 #include "access/net/tls/tls.hpp"
@@ -14,10 +14,10 @@ struct TlsCredentials {
     x509::Pkey key;
   };
   Pair standard, signing, encryption;
-  std::vector<x509::X509Handle> standard_chain, sm_chain;  // they lead to the authorities
+  std::vector<x509::X509Handle> standard_chain, sm_chain;  // The intermediate certificates.
 
-  // The first certificate that is not for SM2 is the standard one. Those for SM2 are told apart by their key usage, and
-  // keys may stand in any order. Errors: as TlsContext::from_files.
+  // Loads the credentials. The first non-SM2 certificate is the standard one, and SM2 certificates are distinguished by
+  // key usage. Keys may be in any order. Fails as TlsContext::from_files does.
   static Result<TlsCredentials> from(const PemFile& certificates, const PemFile& keys);
 
   X509* shown_in(TlsProtocol protocol) const {
@@ -25,7 +25,7 @@ struct TlsCredentials {
   }
 };
 
-// Of SM2 certificates that are no authority's (GB/T 20518).
+// These classify SM2 end-entity certificates (GB/T 20518).
 bool is_for_signing(X509* certificate);
 bool is_for_encryption(X509* certificate);
 

@@ -24,8 +24,8 @@ constexpr std::string_view name_of(TlsProtocol protocol) {
   return kTlsProtocolNames.at(static_cast<std::size_t>(protocol));
 }
 
-// In the order that a listener prefers. ECDHE with CBC is last, because the clients of FISCO BCOS offer it and cannot
-// complete it: they send their authority where their certificate for encryption belongs.
+// The suites are listed in the server's order of preference. ECDHE with CBC is last, because FISCO BCOS's clients offer
+// it but cannot complete it: they send their CA certificate in the position of the encryption certificate.
 struct TlcpSuite {
   std::string_view name;
   std::uint16_t number;
@@ -36,13 +36,14 @@ inline constexpr std::array<TlcpSuite, 4> kTlcpSuites{
     TlcpSuite{"ECC_SM4_CBC_SM3", 0xe013, false}, TlcpSuite{"ECDHE_SM4_CBC_SM3", 0xe011, true}};
 constexpr std::uint16_t kSm4GcmSm3 = 0x00c6, kSm4CcmSm3 = 0x00c7;  // the suites of RFC 8998
 
-// An item of a list of protocols, in any letter case: a protocol's name, or a suite's for TLCP with that suite.
+// Parses an item of a protocol list, ignoring case. A TLCP suite's name selects TLCP with that suite.
 std::optional<TlsProtocol> protocol_named(std::string_view item);
-// The suites of TLCP that such a list allows, separated by colons.
+// Returns the TLCP suites that the list allows, separated by colons.
 std::string tlcp_suites_in(std::span<const std::string> items);
 
-// None: more bytes are needed, never more than one record. What is no handshake counts as TLS, which then refuses it.
-// A client that offers the suites of RFC 8998 behind others of TLS 1.3 gets those others.
+// Detects the protocol from a ClientHello. Returns nothing if it needs more bytes, at most one record. Other input
+// counts as TLS, which then rejects it. A client that lists other TLS 1.3 suites before those of RFC 8998 gets standard
+// TLS.
 std::optional<TlsProtocol> protocol_of_hello(BytesView received);
 
 }  // namespace hanse::net

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a TlsEngine asks of the library that speaks a protocol: OpenSSL for TLS (tls_openssl.cpp), Tongsuo for the two
-// with SM2 (tls_tongsuo.cpp). For the sources of this module.
+// The interface between TlsEngine and a TLS library: OpenSSL for TLS (tls_openssl.cpp), and Tongsuo for the two SM2
+// protocols (tls_tongsuo.cpp). Only this module's sources include it.
 #pragma once
 
 #include "access/net/tls/tls_credentials.hpp"
@@ -19,12 +19,13 @@ class TlsSession {
   virtual Status read(std::span<std::uint8_t> plaintext, std::size_t& count) = 0;
   // Returns the SSL_R_ code of the last failure, or 0. Both libraries use OpenSSL's numbers. take_reason() clears it.
   virtual int reason_code() const = 0;
-  virtual std::string take_reason() = 0;        // of the failure just before
-  virtual bool write(BytesView plaintext) = 0;  // false: the session is lost
-  virtual bool renew_key() = 0;                 // false: the protocol cannot
+  virtual std::string take_reason() = 0;        // Describes the last failure.
+  virtual bool write(BytesView plaintext) = 0;  // Returns false if the session has failed.
+  virtual bool renew_key() = 0;                 // Returns false if the protocol has no key update.
   virtual void close() = 0;
   virtual bool is_established() const = 0;
-  virtual TlsVerdict judge_again() = 0;  // the pipe has another trust; the time of certificates does not count
+  // Verifies the peer against the pipe's new trust store, ignoring validity periods.
+  virtual TlsVerdict judge_again() = 0;
   virtual const X509* peer_certificate() const = 0;
   virtual std::string suite() const = 0;
   virtual Hash export_key(std::string_view label) const = 0;

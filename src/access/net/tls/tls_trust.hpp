@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Whom TLS lets in: those whom one of our authorities certified and none of their revocation lists names. For the
-// sources of this module.
+// The trust store. A peer is accepted if one of our CAs issued its certificate and no CRL revokes it. Only this
+// module's sources include it.
 #pragma once
 
 #include <openssl/x509.h>
@@ -14,33 +14,34 @@
 
 namespace hanse::net {
 
-// What is wrong with one certificate, which belongs to whoever asked or to the store: a code of OpenSSL's
-// (X509_V_ERR_…), or X509_V_OK.
+// The result of a verification: X509_V_OK or an X509_V_ERR_… code. `certificate` is borrowed from the caller or the
+// store.
 struct TlsVerdict {
   int code = X509_V_OK;
   const X509* certificate = nullptr;
 
   bool good() const { return code == X509_V_OK; }
-  Error explain() const;  // bad_certificate or refused (revoked), in words that say what to do
+  Error explain() const;  // Returns bad_certificate, or refused for a revocation, with a message that gives the fix.
 };
 
 class TlsTrust {
  public:
   enum class Time : std::uint8_t { counts, does_not_count };
-  enum class Encryption : std::uint8_t { none, anywhere, second };  // where a certificate for it must stand
+  // Where the encryption certificate must appear in the presented chain.
+  enum class Encryption : std::uint8_t { none, anywhere, second };
 
   // Errors: as TlsContext::from_files.
   static Result<TlsTrust> from(const TlsFiles& files, TlsPeers peers);
 
   TlsPeers peers() const { return peers_; }
   X509_STORE* store() const { return store_.get(); }
-  // Of a chain that OpenSSL found good, with the certificate that was shown first and an authority last.
+  // Checks usage and revocation of a chain that OpenSSL has verified. The leaf is first and the CA last.
   TlsVerdict judge(const STACK_OF(X509) * chain) const;
-  // Of a certificate and those that were shown with it.
+  // Verifies a certificate's chain, revocation status and usage. `others` are the certificates presented with it.
   TlsVerdict judge(X509* certificate, STACK_OF(X509) * others, Time time) const;
-  // Of all that was shown with SM2, the certificate for signing first. `role` is ours.
+  // Verifies the certificates of an SM2 handshake, the signing certificate first. `role` is this side's role.
   TlsVerdict judge_sm(std::span<const x509::X509Handle> shown, TlsRole role, Encryption encryption, Time time) const;
-  // Of a certificate and those that lead to its authority. `purpose`: an X509_PURPOSE_… that all must allow.
+  // Verifies the chain to a CA and its revocation status. Every certificate must allow `purpose`, an X509_PURPOSE_….
   TlsVerdict judge_issuers(X509* certificate, std::span<const x509::X509Handle> others, Time time,
                            int purpose = 0) const;
   TlsVerdict judge_use(X509* certificate) const;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A WebSocket client (RFC 6455) for programs that wait: the command line and tests. It has no thread of its own, so it
-// answers a server's pings only while it sends or receives. Not for several threads at once.
+// A blocking WebSocket client (RFC 6455) for the CLI and tests. It has no thread, so it responds to pings only while
+// sending or receiving. It is not thread-safe.
 #pragma once
 
 #include <chrono>
@@ -22,9 +22,9 @@ class WebSocketClient {
   ~WebSocketClient();
   WebSocketClient(WebSocketClient&&) noexcept;
 
-  // One message, binary or text. After an error nothing more can be sent or received. Errors: unreachable, timeout.
+  // Sends one message. Fails with unreachable or timeout, after which the client is unusable.
   Result<void> send(std::string_view bytes, std::chrono::milliseconds within, bool binary = true);
-  // The next message of at most kMessageBytesMax; none: there was none in time. Errors: unreachable.
+  // Returns the next message of at most kMessageBytesMax, or nothing on a timeout. Fails with unreachable.
   Result<std::optional<std::string>> receive(std::chrono::milliseconds within);
 
   static constexpr std::size_t kMessageBytesMax = 64u << 20;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The groups of a native port as they come and go, and the clients that are told of it. Any thread.
+// Tracks the groups served by the native API, and notifies clients of new ones. It is thread-safe.
 #pragma once
 
 #include <mutex>
@@ -19,7 +19,8 @@ class GroupDirectory {
   void add(const GroupEndpoint& endpoint);
   void remove(std::string_view group_id);
   Snapshot snapshot() const;
-  Snapshot follow(std::weak_ptr<const Listener> client);  // the client hears of each group that comes after these
+  // Returns the current groups and subscribes the client to later ones.
+  Snapshot follow(std::weak_ptr<const Listener> client);
 
  private:
   const std::uint32_t receipt_timeout_ms_;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A session takes messages that are longer than a JSON-RPC request may be: clients send each other up to 16 MiB (AMOP).
-// A request that is too long is answered, and not read: a client that is hung up on has no connection for ten seconds.
+// Rejects oversized JSON-RPC requests on a session, which must accept AMOP messages of up to 16 MiB. The request gets
+// an error without being parsed, because a disconnected client would be offline for ten seconds.
 #pragma once
 
 #include <optional>
@@ -10,10 +10,10 @@
 
 namespace hanse::rpc::fisco {
 
-// What the SDKs send and take at most.
+// The largest message that the SDKs send or accept.
 inline constexpr std::size_t kMessageBytesMax = 32u << 20;
 
-// The answer to a request of more than `bytes_max`; none: the message is no such request.
+// Returns the error response if the message is a request larger than `bytes_max`, otherwise nothing.
 std::optional<std::string> refusal_of_long_request(std::string_view message, std::size_t bytes_max);
 
 }  // namespace hanse::rpc::fisco
