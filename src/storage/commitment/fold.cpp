@@ -70,15 +70,15 @@ void put_in_order(Suite suite, const Owner& owner, std::vector<LeafChange>& chan
   changes = std::move(sorted);
 }
 
-Fold::Fold(const Trie& trie, TrieDiff& diff) : trie_(trie), diff_(diff), plan_(trie.suite) {
+TrieUpdate::TrieUpdate(const Trie& trie, TrieDiff& diff) : trie_(trie), diff_(diff), plan_(trie.suite) {
   if (trie_.cache != nullptr) spare_ = trie_.cache->take_spare();
 }
 
-Fold::~Fold() {
+TrieUpdate::~TrieUpdate() {
   if (trie_.cache != nullptr) trie_.cache->add_spare(std::move(spare_));
 }
 
-const Hash* Fold::add(const Owner& owner, const Hash& root, std::span<const LeafChange> changes, Merge merge) {
+const Hash* TrieUpdate::add(const Owner& owner, const Hash& root, std::span<const LeafChange> changes, Merge merge) {
   owner_ = owner, merge_ = std::move(merge);
   const Hash& empty = proof::empty_root(trie_.suite);
   const NodeKey key(owner);
@@ -92,7 +92,7 @@ const Hash* Fold::add(const Owner& owner, const Hash& root, std::span<const Leaf
   return &empty;
 }
 
-BytesView Fold::add_part(const Owner& owner, BytesView nibbles, std::span<const LeafChange> leaves) {
+BytesView TrieUpdate::add_part(const Owner& owner, BytesView nibbles, std::span<const LeafChange> leaves) {
   owner_ = owner, merge_ = {};
   std::ranges::copy(nibbles, nibbles_.begin());
   Child part;
@@ -103,13 +103,13 @@ BytesView Fold::add_part(const Owner& owner, BytesView nibbles, std::span<const 
   return item;
 }
 
-Result<void> Fold::finish() {
+Result<void> TrieUpdate::finish() {
   if (error_) return std::unexpected(*error_);
   plan_.run();
   return {};
 }
 
-bool Fold::load(BytesView key, const std::uint8_t* hash, Draft& draft) {
+bool TrieUpdate::load(BytesView key, const std::uint8_t* hash, Draft& draft) {
   if (error_) return false;
   auto node = trie_.node(key, hash);
   if (!node) return error_ = node.error(), false;
@@ -119,7 +119,7 @@ bool Fold::load(BytesView key, const std::uint8_t* hash, Draft& draft) {
 
 // The branches on the ways of these changes from that depth on, as far as their keys can be guessed: an extension ends
 // the guessing. One by one, each would be a wait for the memory.
-void Fold::prefetch(std::size_t depth, Changes changes) {
+void TrieUpdate::prefetch(std::size_t depth, Changes changes) {
   if (trie_.cache == nullptr) return;
   std::array<std::uint8_t, kPathNibbles> nibbles;
   for (; depth < kPathNibbles; ++depth) {
@@ -133,13 +133,13 @@ void Fold::prefetch(std::size_t depth, Changes changes) {
   }
 }
 
-const std::uint8_t* Fold::path_of_leaf(Child& leaf) {
+const std::uint8_t* TrieUpdate::path_of_leaf(Child& leaf) {
   if (leaf.hash == nullptr) leaf.hash = plan_.keep(path_of(trie_.suite, owner_, leaf.key)).data();
   return leaf.hash;
 }
 
 // Finds the nibble at which the changes and what stands here part ways. There stands a branch, or one is put there.
-void Fold::fold(Child& at, std::size_t depth, Changes changes) {
+void TrieUpdate::fold(Child& at, std::size_t depth, Changes changes) {
   const LeafChange &first = changes.front(), &last = changes.back();
   if (changes.size() == 1 && (at.kind == Child::none || (at.kind == Child::leaf && equal(at.key, first.key))))
     return fold_leaf(at, first);
@@ -165,14 +165,14 @@ void Fold::fold(Child& at, std::size_t depth, Changes changes) {
   close_branch(at, depth, fork, draft);
 }
 
-void Fold::fold_leaf(Child& at, const LeafChange& change) {
+void TrieUpdate::fold_leaf(Child& at, const LeafChange& change) {
   at.value = merge_ ? merge_(change, at.value) : change.value;
   if (at.value.empty()) at = {};
   else at.kind = Child::leaf, at.item = {}, at.key = change.key, at.hash = change.path.bytes.data();
 }
 
 // `pushed_down` stood where the branch is put, and becomes its child.
-void Fold::fold_children(std::size_t fork, Draft& draft, const Draft::Placed* pushed_down, Changes changes) {
+void TrieUpdate::fold_children(std::size_t fork, Draft& draft, const Draft::Placed* pushed_down, Changes changes) {
   const bool are_many = changes.size() > kPrefetchedMax && draft.was;
   while (!changes.empty()) {
     const std::uint8_t x = nibbles_[fork] = nibble_of(changes.front(), fork);
@@ -187,7 +187,7 @@ void Fold::fold_children(std::size_t fork, Draft& draft, const Draft::Placed* pu
   if (pushed_down != nullptr) draft.placed.push_back(*pushed_down);
 }
 
-void Fold::close_branch(Child& at, std::size_t depth, std::size_t fork, Draft& draft) {
+void TrieUpdate::close_branch(Child& at, std::size_t depth, std::size_t fork, Draft& draft) {
   const NodeKey key(owner_, {nibbles_.data(), fork});
   const BytesView extension = plan_.keep(BytesView(nibbles_).subspan(depth, fork - depth));
   unsigned present = draft.layout.present;
@@ -206,7 +206,7 @@ void Fold::close_branch(Child& at, std::size_t depth, std::size_t fork, Draft& d
 }
 
 // A branch keeps its key, which is its whole way from the root; only its extension grows.
-Child Fold::moved_up(Child only, std::uint8_t x, BytesView extension) {
+Child TrieUpdate::moved_up(Child only, std::uint8_t x, BytesView extension) {
   only.item = {};
   if (only.kind == Child::leaf) return only;
   const auto longer = plan_.take(extension.size() + 1 + only.key.size());
@@ -218,14 +218,14 @@ Child Fold::moved_up(Child only, std::uint8_t x, BytesView extension) {
 }
 
 // Empty unless it is a leaf that has to be written anew.
-BytesView Fold::leaf_node(Child& leaf, std::size_t depth) {
+BytesView TrieUpdate::leaf_node(Child& leaf, std::size_t depth) {
   if (leaf.kind != Child::leaf || !leaf.item.empty()) return {};
   hashed_value(trie_.suite, owner_, leaf.value, value_);
   return plan_.leaf({path_of_leaf(leaf), Hash::kSize}, depth, value_);
 }
 
 // `depth` is that of the children. A top node has one, and its RLP is that child's item alone.
-std::pair<const Node*, int> Fold::write(BytesView key, Draft& draft, std::size_t depth) {
+std::pair<const Node*, int> TrieUpdate::write(BytesView key, Draft& draft, std::size_t depth) {
   const RowLayout& old = draft.layout;
   const bool is_top = old.count() == 1;
   boost::container::static_vector<BytesView, 16> leaf_nodes;
@@ -262,7 +262,7 @@ std::pair<const Node*, int> Fold::write(BytesView key, Draft& draft, std::size_t
 }
 
 // Answers the height after which the item is complete.
-int Fold::write_item(const Child& child, BytesView leaf_node, std::uint8_t* out) {
+int TrieUpdate::write_item(const Child& child, BytesView leaf_node, std::uint8_t* out) {
   if (child.kind == Child::none) return *out = kEmptyItem, -1;
   if (!child.item.empty()) return put_bytes(out, child.item), -1;
   if (child.kind == Child::leaf && leaf_node.size() < Hash::kSize) return put_bytes(out, leaf_node), -1;
@@ -275,14 +275,14 @@ int Fold::write_item(const Child& child, BytesView leaf_node, std::uint8_t* out)
   return child.height + 1;
 }
 
-std::uint8_t* Fold::write_tail(const Child& child, std::uint8_t* out) {
+std::uint8_t* TrieUpdate::write_tail(const Child& child, std::uint8_t* out) {
   out = put_sized(out, child.key);
   if (child.kind == Child::leaf) return put_sized(out, child.value);
   plan_.copy(child.hash, child.height, out);
   return out + Hash::kSize;
 }
 
-Node* Fold::make(BytesView key, std::size_t row_size, Draft& draft) {
+Node* TrieUpdate::make(BytesView key, std::size_t row_size, Draft& draft) {
   auto node = spare_.make(key, row_size);
   Node* const made = node.get();
   diff_.nodes.push_back({std::move(node), HashedKey(key).hash, std::move(draft.was)});

@@ -24,13 +24,13 @@ struct LeafChange {
 // Computes each change's path and sorts by path. The keys must be distinct.
 void put_in_order(Suite suite, const Owner& owner, std::vector<LeafChange>& changes);
 
-class Fold {
+class TrieUpdate {
  public:
   // Computes a leaf's new value from a change and the current value. An empty value means that there is no leaf.
   using Merge = std::function<BytesView(const LeafChange& change, BytesView found)>;
 
-  Fold(const Trie& trie, TrieDiff& diff);
-  ~Fold();
+  TrieUpdate(const Trie& trie, TrieDiff& diff);
+  ~TrieUpdate();
 
   HashPlan& plan() { return plan_; }
   // Applies the changes to one trie. Returns a pointer to the new root hash, which is filled in by finish().

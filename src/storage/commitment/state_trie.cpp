@@ -107,7 +107,7 @@ class Commit {
 
   const Trie& parent_;
   const std::shared_ptr<TrieDiff> diff_ = std::make_shared<TrieDiff>();
-  Fold fold_;
+  TrieUpdate fold_;
   std::vector<LeafChange> accounts_;  // they are added in the order of their addresses
   std::map<Address, std::vector<LeafChange>> slots_;
   std::map<Address, const Hash*> storage_roots_;

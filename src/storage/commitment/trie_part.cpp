@@ -74,7 +74,7 @@ Result<void> check_hash(Suite suite, const WantedPart& wanted, std::vector<LeafC
   const auto& [owner, nibbles] = wanted.name;
   const Trie empty{suite};
   TrieDiff nodes;
-  Fold fold(empty, nodes);
+  TrieUpdate fold(empty, nodes);
   if (holds_rows(owner))
     for (LeafChange& leaf : leaves) leaf.value = without_zeros(fold.plan().keep(hash_of(suite, leaf.value)));
   put_in_order(suite, owner, leaves);
