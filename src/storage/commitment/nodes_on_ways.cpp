@@ -114,7 +114,7 @@ FoundNodes nodes_on_ways(const Trie& trie, std::span<const BytesView> rows, cons
   return Ways(trie, rows).read_all(read);
 }
 
-Trie reading_together(const Trie& trie, std::function<std::vector<BytesView>()> rows, ReadRows read) {
+Trie with_read_ahead(const Trie& trie, std::function<std::vector<BytesView>()> rows, ReadRows read) {
   Trie together = trie;
   together.find = [&trie, rows = std::move(rows), read = std::move(read), found = std::optional<FoundNodes>()](
                       BytesView key, const Hash& hash) mutable -> Result<NodePtr> {

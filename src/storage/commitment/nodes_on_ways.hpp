@@ -17,6 +17,6 @@ using FoundNodes = boost::unordered_flat_map<HashedKey, NodePtr, HashedKey::Hash
 FoundNodes nodes_on_ways(const Trie& trie, std::span<const BytesView> rows, const ReadRows& read);
 
 // Returns a trie that reads all those nodes on its first cache miss. `trie` must outlive the result.
-Trie reading_together(const Trie& trie, std::function<std::vector<BytesView>()> rows, ReadRows read);
+Trie with_read_ahead(const Trie& trie, std::function<std::vector<BytesView>()> rows, ReadRows read);
 
 }  // namespace hanse::commitment

@@ -91,12 +91,12 @@ TEST(StateTrie, ReadsTheNodesOfAChangeLevelByLevel) {
     return ++together, rows;
   };
   const auto rows = [&] { return keys; };
-  EXPECT_EQ(commit(reading_together(counted, rows, read), changes).value()->root, root);
+  EXPECT_EQ(commit(with_read_ahead(counted, rows, read), changes).value()->root, root);
   EXPECT_EQ(alone, 0u);
   EXPECT_LE(together, 14u);  // down the accounts, then down the slots
 
   const ReadRows refuse = [](std::span<const Bytes>) { return fail(Code::io, "away"); };
-  EXPECT_EQ(commit(reading_together(counted, rows, refuse), changes).value()->root, root);
+  EXPECT_EQ(commit(with_read_ahead(counted, rows, refuse), changes).value()->root, root);
 }
 
 TEST(StateTrie, ProvesWhatIsThereAndWhatIsNot) {

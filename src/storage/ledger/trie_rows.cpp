@@ -137,7 +137,7 @@ Result<commitment::Trie> rebuilt_tries(const LedgerView& view, BlockNumber numbe
   auto keys = keys_changed(view, std::min(number, (*saved)->number), std::max(number, (*saved)->number));
   if (!keys) return pass(keys);
   const auto rows = [&] { return std::vector<BytesView>(keys->begin(), keys->end()); };
-  const auto diff = commitment::commit_keys(commitment::reading_together(stored, rows, rows_in(view)), *keys, state);
+  const auto diff = commitment::commit_keys(commitment::with_read_ahead(stored, rows, rows_in(view)), *keys, state);
   if (!diff && diff.error().code != Code::not_found) return pass(diff);
   if (!diff || (*diff)->root != *root)
     return fail(Code::corrupt, "ledger: the state of block {} does not give the root that it was stored with", number);
@@ -156,7 +156,7 @@ Result<commitment::TrieDiffPtr> commit_after(const LedgerView& view, std::span<c
     return keys;
   };
   if (parent.find || !parent.diffs.empty())
-    return commitment::commit(commitment::reading_together(parent, rows, rows_in(view)), diff);
+    return commitment::commit(commitment::with_read_ahead(parent, rows, rows_in(view)), diff);
   auto all = whole_state(view);
   if (!all) return pass(all);
   for (const Undecided& ancestor : ancestors) *all = state::StateDiff::merged(*ancestor.diff, *all);
