@@ -53,7 +53,7 @@ std::vector<std::uint32_t> order_of(std::span<const Hash> paths) {
 
 }  // namespace
 
-void put_in_order(Suite suite, const Owner& owner, std::vector<LeafChange>& changes) {
+void sort_by_path(Suite suite, const Owner& owner, std::vector<LeafChange>& changes) {
   std::vector<BytesView> messages;
   messages.reserve(changes.size());
   for (const LeafChange& change : changes) messages.push_back(change.key);

@@ -22,7 +22,7 @@ struct LeafChange {
 };
 
 // Computes each change's path and sorts by path. The keys must be distinct.
-void put_in_order(Suite suite, const Owner& owner, std::vector<LeafChange>& changes);
+void sort_by_path(Suite suite, const Owner& owner, std::vector<LeafChange>& changes);
 
 class TrieUpdate {
  public:

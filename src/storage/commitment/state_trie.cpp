@@ -59,7 +59,7 @@ class Commit {
 
   Result<TrieDiffPtr> finish() {
     if (auto folded = fold_slots(); !folded) return pass(folded);
-    put_in_order(parent_.suite, {}, accounts_);
+    sort_by_path(parent_.suite, {}, accounts_);
     const Hash* root = fold_.add({}, parent_.root, accounts_, std::bind_front(&Commit::merge, this));
     if (auto folded = fold_.finish(); !folded) return pass(folded);
     diff_->root = *root;
@@ -87,7 +87,7 @@ class Commit {
       Descent descent(parent_, {});
       const auto found = descent.find(parent_.root, path_of(parent_.suite, {}, address));
       if (!found) return pass(found);
-      put_in_order(parent_.suite, address, changes);
+      sort_by_path(parent_.suite, address, changes);
       const Hash root = AccountLeaf::of(found->value).storage_root.value_or(proof::empty_root(parent_.suite));
       storage_roots_[address] = fold_.add(address, root, changes);
       if (!std::ranges::binary_search(std::span(accounts_).first(own_count), as_text(address), {}, text_of_key))

@@ -77,7 +77,7 @@ Result<void> check_hash(Suite suite, const WantedPart& wanted, std::vector<LeafC
   TrieUpdate fold(empty, nodes);
   if (holds_rows(owner))
     for (LeafChange& leaf : leaves) leaf.value = without_zeros(fold.plan().keep(hash_of(suite, leaf.value)));
-  put_in_order(suite, owner, leaves);
+  sort_by_path(suite, owner, leaves);
   if (leaves.empty() || std::ranges::adjacent_find(leaves, {}, &LeafChange::path) != leaves.end())
     return wrong("has no leaves, or one twice");
   for (std::size_t at = 0; at < nibbles.size(); ++at)
