@@ -289,7 +289,7 @@ class HashedRows final : public rocksdb::MemTableRep {
     return link.older;
   }
   bool is_ordered(BytesView key) const { return !key.empty() && key[0] >= shared_->keys.first_ordered; }
-  BytesView group_of(BytesView key) const { return shared_->keys.are_dated ? without_date(key) : key; }
+  BytesView group_of(BytesView key) const { return shared_->keys.are_dated ? without_version(key) : key; }
 
   // The first one in order that is not before `wanted`, or, where `after` is given, that is behind it.
   const char* first_from(const Slice& wanted, const char* after = nullptr) const {
@@ -395,7 +395,7 @@ class Factory final : public rocksdb::MemTableRepFactory {
 
 }  // namespace
 
-BytesView without_date(BytesView key) { return key.size() > kDateSize ? key.first(key.size() - kDateSize) : key; }
+BytesView without_version(BytesView key) { return key.size() > kDateSize ? key.first(key.size() - kDateSize) : key; }
 
 std::shared_ptr<rocksdb::MemTableRepFactory> hashed_rows(const HashedKeys& keys) {
   return std::make_shared<Factory>(keys);

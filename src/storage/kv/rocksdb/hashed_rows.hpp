@@ -21,7 +21,7 @@ struct HashedKeys {
 };
 
 // Returns a versioned key without its block number. A shorter key is returned unchanged.
-BytesView without_date(BytesView key);
+BytesView without_version(BytesView key);
 
 std::shared_ptr<rocksdb::MemTableRepFactory> hashed_rows(const HashedKeys& keys);
 

@@ -61,7 +61,7 @@ class ForgetDated final : public rocksdb::CompactionFilter {
   explicit ForgetDated(std::uint64_t below) : below_(below) {}
   const char* Name() const override { return "hanse.forget_dated"; }
   bool Filter(int, const rocksdb::Slice& key, const rocksdb::Slice&, std::string*, bool*) const override {
-    const BytesView row = view(key), rest = without_date(row);
+    const BytesView row = view(key), rest = without_version(row);
     return rest.size() < row.size() && read_be<std::uint64_t>(row.data() + rest.size()) < below_;
   }
 
@@ -85,8 +85,8 @@ class ForgetDatedNow final : public rocksdb::CompactionFilterFactory {
 class WithoutDate final : public rocksdb::SliceTransform {
  public:
   const char* Name() const override { return "hanse.without_date"; }
-  rocksdb::Slice Transform(const rocksdb::Slice& key) const override { return slice(without_date(view(key))); }
-  bool InDomain(const rocksdb::Slice& key) const override { return without_date(view(key)).size() < key.size(); }
+  rocksdb::Slice Transform(const rocksdb::Slice& key) const override { return slice(without_version(view(key))); }
+  bool InDomain(const rocksdb::Slice& key) const override { return without_version(view(key)).size() < key.size(); }
 };
 
 class RocksSnapshot final : public Snapshot {
@@ -137,7 +137,7 @@ class RocksSnapshot final : public Snapshot {
     options.iterate_upper_bound = &upper;
     // Within one of them a dated row is found without sorting those that are in no table yet.
     options.prefix_same_as_start =
-        Families::is_dated(first) && std::ranges::equal(without_date(first), without_date(last));
+        Families::is_dated(first) && std::ranges::equal(without_version(first), without_version(last));
     options.total_order_seek = !options.prefix_same_as_start;
     const std::unique_ptr<rocksdb::Iterator> at(db_.NewIterator(options, families_.of(first)));
     for (at->Seek(slice(first)); more && at->Valid(); at->Next()) more = visit(view(at->key()), view(at->value()));
