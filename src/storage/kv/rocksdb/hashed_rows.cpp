@@ -133,7 +133,7 @@ class HashedRows final : public rocksdb::MemTableRep {
     Slot& slot = table_.load(std::memory_order_relaxed)->find(hash);
     const Link before{slot.newest.load(std::memory_order_relaxed)};
     if (before.older == nullptr) slot.hash = hash, ++key_count_;
-    if (shared_->keys.are_dated) note_date(slot, key, before.older != nullptr);
+    if (shared_->keys.are_versioned) note_date(slot, key, before.older != nullptr);
     std::memcpy(entry - sizeof before, &before, sizeof before);
     slot.newest.store(entry, std::memory_order_release);
     ++row_count_;
@@ -289,7 +289,7 @@ class HashedRows final : public rocksdb::MemTableRep {
     return link.older;
   }
   bool is_ordered(BytesView key) const { return !key.empty() && key[0] >= shared_->keys.first_ordered; }
-  BytesView group_of(BytesView key) const { return shared_->keys.are_dated ? without_version(key) : key; }
+  BytesView group_of(BytesView key) const { return shared_->keys.are_versioned ? without_version(key) : key; }
 
   // The first one in order that is not before `wanted`, or, where `after` is given, that is behind it.
   const char* first_from(const Slice& wanted, const char* after = nullptr) const {
@@ -305,7 +305,7 @@ class HashedRows final : public rocksdb::MemTableRep {
       const int order = compare_(entry, wanted);
       if (order > 0 || (order == 0 && after == nullptr)) {
         if (best == nullptr || compare_(entry, best) < 0) best = entry;
-        if (!shared_->keys.are_dated) return best;
+        if (!shared_->keys.are_versioned) return best;
       } else if (dates_rise_.load(std::memory_order_relaxed) && std::ranges::lexicographical_compare(found, key)) {
         break;
       }

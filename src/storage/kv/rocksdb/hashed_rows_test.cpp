@@ -55,7 +55,7 @@ class HashedRowsTest : public testing::TestWithParam<Case> {
   std::string any_key(std::uint64_t step) {
     const std::uint64_t date = random_.chance(1, 50) ? random_.below(step + 1) : step / 10;
     Bytes key{static_cast<std::uint8_t>(0x10 * random_.below(16)), 0, 0, static_cast<std::uint8_t>(random_.below(20))};
-    append_be(key, GetParam().keys.are_dated ? date : random_.below(30));
+    append_be(key, GetParam().keys.are_versioned ? date : random_.below(30));
     return std::string(as_text(key));
   }
   void write(const std::string& key, std::uint64_t step) {
@@ -94,7 +94,7 @@ class HashedRowsTest : public testing::TestWithParam<Case> {
     at->SeekForPrev(key);
     EXPECT_EQ(at->Valid() ? at->key().ToString() : "none",
               behind == moment.rows.begin() ? "none" : std::prev(behind)->first);
-    if (!GetParam().keys.are_dated) return;
+    if (!GetParam().keys.are_versioned) return;
     options.total_order_seek = false;
     options.prefix_same_as_start = true;
     const std::unique_ptr<rocksdb::Iterator> in_group(db_->NewIterator(options));
@@ -140,11 +140,11 @@ TEST_P(HashedRowsTest, LookupsKeepNoMemory) {
 
 INSTANTIATE_TEST_SUITE_P(Kv, HashedRowsTest,
                          testing::Values(Case{"all", {}}, Case{"some", {.first_ordered = 0x80}},
-                                         Case{"none", {.first_ordered = 0}}, Case{"dated", {.are_dated = true}},
-                                         Case{"some_dated", {.first_ordered = 0x80, .are_dated = true}},
+                                         Case{"none", {.first_ordered = 0}}, Case{"dated", {.are_versioned = true}},
+                                         Case{"some_dated", {.first_ordered = 0x80, .are_versioned = true}},
                                          Case{"few_hashes", {.first_ordered = 0x80, .hash = kFew}},
-                                         Case{"dated_and_few_hashes", {.are_dated = true, .hash = kFew}},
-                                         Case{"dated_and_one_hash", {.are_dated = true, .hash = kOneForAll}}),
+                                         Case{"dated_and_few_hashes", {.are_versioned = true, .hash = kFew}},
+                                         Case{"dated_and_one_hash", {.are_versioned = true, .hash = kOneForAll}}),
                          [](const auto& info) { return std::string(info.param.name); });
 
 // A batch changes rows of each kind. Who reads meanwhile sees all of one batch, and the dated rows up to it.

@@ -377,7 +377,7 @@ rocksdb::ColumnFamilyOptions options_of(const std::string& name, const rocksdb::
   if (rows == Rows::dated) {
     family.compaction_filter_factory = std::make_shared<ForgetDatedNow>(forgotten_below);
     family.prefix_extractor = std::make_shared<const WithoutDate>();
-    family.memtable_factory = hashed_rows({.are_dated = true});
+    family.memtable_factory = hashed_rows({.are_versioned = true});
     family.level0_file_num_compaction_trigger = kDatedTables;
     table.whole_key_filtering = false;
   }
