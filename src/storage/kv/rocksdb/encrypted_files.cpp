@@ -247,7 +247,7 @@ Result<bool> EncryptedFiles::rewrite(const std::string& name, WrittenFile* log, 
   return true;
 }
 
-Result<bool> EncryptedFiles::bring_under(const Key& key, const std::string& name, const std::stop_token& stop) {
+Result<bool> EncryptedFiles::reencrypt_file(const Key& key, const std::string& name, const std::stop_token& stop) {
   const std::string path = folder_.path() + "/" + name;
   std::shared_ptr<WrittenFile> open;
   {
@@ -296,7 +296,7 @@ Result<bool> EncryptedFiles::rotate(const encryption::NodeKeys& node, const std:
   }
   bool is_done = true;
   for (const std::string& name : names) {
-    const auto brought = bring_under(key, name, stop);
+    const auto brought = reencrypt_file(key, name, stop);
     if (!brought) return brought;
     is_done &= *brought;
     paused.unlock();

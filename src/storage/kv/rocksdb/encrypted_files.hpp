@@ -89,7 +89,7 @@ class EncryptedFiles final : public rocksdb::FileSystemWrapper {
   void forget(const std::string& name);
 
   Result<void> set_keys(const encryption::Key& node_key, encryption::KeyRing ring);
-  Result<bool> bring_under(const encryption::Key& key, const std::string& name, const std::stop_token& stop);
+  Result<bool> reencrypt_file(const encryption::Key& key, const std::string& name, const std::stop_token& stop);
   Result<bool> rewrite(const std::string& name, WrittenFile* log, std::uint64_t size_max, const std::stop_token& stop);
   Result<bool> rename_over(const std::string& name);
 
