@@ -59,7 +59,7 @@ void sort_by_path(Suite suite, const Owner& owner, std::vector<LeafChange>& chan
   for (const LeafChange& change : changes) messages.push_back(change.key);
   std::vector<Hash> paths(changes.size());
   hash_each(suite, messages, paths);
-  if (holds_rows(owner)) {
+  if (is_rows_trie(owner)) {
     const std::vector<Hash> slots = paths;
     std::ranges::copy(slots, messages.begin());
     hash_each(suite, messages, paths);

@@ -29,7 +29,7 @@ AccountParts parts_of(BytesView value) {
 
 Hash path_of(Suite suite, const Owner& owner, BytesView key) {
   const Hash once = hash_of(suite, key);
-  return holds_rows(owner) ? hash_of(suite, once) : once;
+  return is_rows_trie(owner) ? hash_of(suite, once) : once;
 }
 
 BytesView without_zeros(BytesView word) {

@@ -14,7 +14,7 @@
 
 namespace hanse::commitment {
 
-inline bool holds_rows(const Owner& owner) { return owner == proof::kRowsAccount; }
+inline bool is_rows_trie(const Owner& owner) { return owner == proof::kRowsAccount; }
 
 Hash path_of(Suite suite, const Owner& owner, BytesView key);
 BytesView without_zeros(BytesView word);

@@ -43,7 +43,7 @@ class Commit {
   void add_other(BytesView key, const std::optional<BytesView>& value) {
     if (key[0] == 's') {
       const Address owner = Address::of(key.subspan(1));
-      if (holds_rows(owner)) return;  // only a developer can set those
+      if (is_rows_trie(owner)) return;  // only a developer can set those
       slots_[owner].push_back({{}, key.subspan(kAddressEnd), without_zeros(value.value_or(BytesView()))});
     } else if (key[0] == 't' || key[0] == kMarkTag) {
       const BytesView hash = value ? fold_.plan().keep(hash_of(parent_.suite, *value)) : BytesView();

@@ -60,7 +60,7 @@ class LeafReader {
 
 // Two values must never hash alike and give different rows.
 bool is_canonical(Suite suite, const Owner& owner, BytesView key, BytesView value) {
-  if (holds_rows(owner))
+  if (is_rows_trie(owner))
     return !key.empty() && (key[0] == 't' || (key[0] == kMarkTag && key.size() == 1 + Address::kSize));
   if (owner) return key.size() == Hash::kSize && !value.empty() && value.size() <= Hash::kSize && value[0] != 0;
   const AccountLeaf leaf = AccountLeaf::of(value);
@@ -75,7 +75,7 @@ Result<void> check_hash(Suite suite, const WantedPart& wanted, std::vector<LeafC
   const Trie empty{suite};
   TrieDiff nodes;
   TrieUpdate fold(empty, nodes);
-  if (holds_rows(owner))
+  if (is_rows_trie(owner))
     for (LeafChange& leaf : leaves) leaf.value = without_zeros(fold.plan().keep(hash_of(suite, leaf.value)));
   sort_by_path(suite, owner, leaves);
   if (leaves.empty() || std::ranges::adjacent_find(leaves, {}, &LeafChange::path) != leaves.end())
@@ -109,7 +109,7 @@ Result<CheckedPart> check_leaves(Suite suite, const WantedPart& wanted, BytesVie
   CheckedPart checked;
   for (const auto& [path, key, value] : leaves) {
     if (!owner) add_account(Address::of(key), AccountLeaf::of(value), checked);
-    else if (!holds_rows(owner)) checked.rows.put(state::slot_key(*owner, Hash::of(key)), U256::from_be(value).to_be());
+    else if (!is_rows_trie(owner)) checked.rows.put(state::slot_key(*owner, Hash::of(key)), U256::from_be(value).to_be());
     else if (key[0] == kMarkTag) checked.marked.push_back(Address::of(key.subspan(1)));
     else checked.rows.put(key, value);
   }
@@ -154,7 +154,7 @@ Result<Part> read_part(const Trie& trie, const state::StateReader& state, const 
   }
   if (!at) return pass(at);
   if (at->kind == Child::none || nibbles != name.nibbles) return fail(Code::bad_request, "the state has no such part");
-  LeafReader reader(descent, holds_rows(name.owner) ? &state : nullptr, bytes_max);
+  LeafReader reader(descent, is_rows_trie(name.owner) ? &state : nullptr, bytes_max);
   const auto fits = reader.add_below(*at, nibbles);
   if (!fits) return pass(fits);
   if (*fits) return Part{.leaves = std::move(reader.leaves)};
