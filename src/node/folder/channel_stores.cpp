@@ -34,7 +34,7 @@ bool ChannelFiles::has_settings() const {
 
 std::vector<ChannelStore> ChannelFiles::stores() const {
   std::vector<ChannelStore> all = listed_in(data_folder());
-  std::erase_if(all, [this](const ChannelStore& store) { return !kv::holds_store(folder_of(store)); });
+  std::erase_if(all, [this](const ChannelStore& store) { return !kv::contains_store(folder_of(store)); });
   return all;
 }
 

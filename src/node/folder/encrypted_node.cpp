@@ -65,7 +65,7 @@ std::vector<StoreFolder> stores_of(const NodeConfig& config) {
   for (const ChannelStore& store : channels.stores())
     stores.push_back({fs::path(channels.folder_of(store)).lexically_normal()});
   for (const std::string& path : entries_of_groups(config))
-    if (const std::string name = fs::path(path).filename(); kv::holds_store(path))
+    if (const std::string name = fs::path(path).filename(); kv::contains_store(path))
       stores.push_back({path, name.contains('.') && !name.ends_with(".fetched")});
   return stores;
 }

@@ -33,6 +33,6 @@ struct StoreEncryption {
 // Reads the encryption status, even while the node runs. Fails with io, corrupt or a key error.
 Result<StoreEncryption> encryption_of(const std::string& folder);
 
-bool holds_store(const std::string& folder);  // Also true for an incomplete or encrypted database.
+bool contains_store(const std::string& folder);  // Also true for an incomplete or encrypted database.
 
 }  // namespace hanse::kv
