@@ -42,10 +42,10 @@ class Overlay {
   std::size_t bytes() const { return bytes_; }
 
  private:
-  using Place = std::pair<std::string_view, Sequence>;  // the key, and the complement of the sequence: newest first
+  using VersionedKey = std::pair<std::string_view, Sequence>;  // the key, and the complement of the sequence: newest first
 
   std::deque<std::unique_ptr<Batch>> batches_;
-  std::map<Place, std::optional<BytesView>> entries_;
+  std::map<VersionedKey, std::optional<BytesView>> entries_;
   std::size_t removed_count_ = 0;  // of the oldest batch's changes
   std::size_t bytes_ = 0;
 };
