@@ -21,12 +21,12 @@ namespace {
 constexpr int kProcessesMax = 2;  // each may take a core and a gigabyte
 constexpr std::size_t kMessageMax = tracing::kTraceBytesMax + 1024;
 
-class Place {  // of one among those that run
+class ProcessSlot {  // of one among those that run
  public:
-  explicit Place(std::atomic<int>& running) : running_(running), is_free_(++running <= kProcessesMax) {}
-  ~Place() { --running_; }
-  Place(const Place&) = delete;
-  Place& operator=(const Place&) = delete;
+  explicit ProcessSlot(std::atomic<int>& running) : running_(running), is_free_(++running <= kProcessesMax) {}
+  ~ProcessSlot() { --running_; }
+  ProcessSlot(const ProcessSlot&) = delete;
+  ProcessSlot& operator=(const ProcessSlot&) = delete;
   bool is_free() const { return is_free_; }
 
  private:
@@ -92,7 +92,7 @@ Error why_gone(int status) {
 }  // namespace
 
 Result<std::string> Processes::trace(const executor::TraceJob& job, const state::StateReader& state) {
-  const Place place(running_);
+  const ProcessSlot place(running_);
   if (!place.is_free())
     return fail(Code::rate_limited, "{} tracers in JavaScript run already, and no more may at once; try again",
                 kProcessesMax);
