@@ -47,7 +47,7 @@ void GroupCore::Parts::on(const Tick& tick, Effects& effects) {
   now = std::max(now, tick.now_ms);
   replica->set_overshoot(overshoot = tick.overshoot_ms);
   if (decided_at == 0) decided_at = now;
-  if (is_held_up()) replica->stand_still(now);
+  if (is_held_up()) replica->on_paused_tick(now);
   else
     replica->on_tick(now, waiting_since(), pool.size() / std::max(replica->config().tx_count_limit, 1u),
                      sync.highest_known() > replica->decided().number, asked);

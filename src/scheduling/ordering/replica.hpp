@@ -84,7 +84,7 @@ class Replica {
   virtual void on_tick(TimeMs now, std::optional<TimeMs> waiting_since, std::uint64_t backlog, bool behind,
                        Effects& effects) = 0;
   // Replaces on_tick while the owner withholds votes from this replica, so that no peer is timed out for the pause.
-  virtual void stand_still(TimeMs now) = 0;
+  virtual void on_paused_tick(TimeMs now) = 0;
   // Sets how much earlier than the tick time proposals are stamped, so that peers do not defer them. Timers are
   // unaffected.
   void set_overshoot(TimeMs overshoot_ms) { overshoot_ms_ = overshoot_ms; }

@@ -34,7 +34,7 @@ class Pbft final : public Replica {
   void on_standing(const NodeId& from, std::uint64_t question, Epoch of, BlockNumber decided, View view) override;
   void on_tick(TimeMs now, std::optional<TimeMs> waiting_since, std::uint64_t backlog, bool behind,
                Effects& effects) override;
-  void stand_still(TimeMs now) override;
+  void on_paused_tick(TimeMs now) override;
   bool takes_certified(const Certificate& certificate) const override;
   void on_certified(const Proposal& proposal, const Certificate& certificate, Effects& effects) override;
   std::optional<BlockNumber> may_propose() const override;

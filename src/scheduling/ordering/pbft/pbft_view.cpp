@@ -381,7 +381,7 @@ bool Pbft::view_timer_expired(std::optional<TimeMs> waiting_since, std::uint64_t
   return too_long;
 }
 
-void Pbft::stand_still(TimeMs now) {
+void Pbft::on_paused_tick(TimeMs now) {
   now_ = std::max(now_, now);
   progress_at_ = view_entered_at_ = now_;
   if (view_change_quorum_at_) view_change_quorum_at_ = now_;

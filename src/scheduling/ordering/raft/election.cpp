@@ -142,7 +142,7 @@ void Raft::step_down(std::string_view reason, Effects& effects) {
   election_at_ = awake_ms_ + election_timeout() + stagger();
 }
 
-void Raft::stand_still(TimeMs now) { now_ = std::max(now_, now); }
+void Raft::on_paused_tick(TimeMs now) { now_ = std::max(now_, now); }
 
 // A leader whose session has ended need not be waited for. If the others still hear it, they refuse the pre-vote.
 void Raft::on_peer_gone(const NodeId& peer) {
