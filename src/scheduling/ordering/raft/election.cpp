@@ -125,9 +125,9 @@ void Raft::on_tick(TimeMs now, std::optional<TimeMs>, std::uint64_t, bool behind
   if (is_halted()) return;
   if (hears_leader() && !undecided_in_flight() && awake_ms_ - term_entered_at_ > 4 * election_timeout())
     failed_terms_ = 0;
-  if (!behind) level_at_ = awake_ms_;
+  if (!behind) in_sync_at_ = awake_ms_;
   if (is_leader() && !hears_majority()) step_down("no majority answers", effects);
-  if (is_leader() && awake_ms_ - std::max(level_at_, decided_at_) > 4 * election_timeout())
+  if (is_leader() && awake_ms_ - std::max(in_sync_at_, decided_at_) > 4 * election_timeout())
     step_down("it does not keep up with the others", effects);
   if (votes() && !is_leader() && !successor_ && !behind && awake_ms_ >= election_at_) ask_for_pre_votes(effects);
   if (awake_ms_ >= broadcast_at_) broadcast_role(effects);

@@ -148,7 +148,7 @@ class Raft final : public Replica {
   TimeMs awake_ms_ = 0;
   std::optional<TimeMs> heard_at_;  // from the leader
   TimeMs election_at_ = 0, broadcast_at_ = 0, term_entered_at_ = 0, decided_at_ = 0;
-  TimeMs level_at_ = 0;  // When this replica was last in sync with its peers.
+  TimeMs in_sync_at_ = 0;  // When this replica was last in sync with its peers.
   int failed_terms_ = 0;
 };
 
