@@ -38,7 +38,7 @@ const Proposal* proposal_in(const Message& message) {
   return nullptr;
 }
 
-bool is_too_late(const Settled& settled, const Message& message) {
+bool is_redundant_vote(const Settled& settled, const Message& message) {
   const auto* vote = std::get_if<pbft::Prepare>(&message);
   return vote && vote->epoch == settled.epoch && vote->view == settled.view && vote->number > settled.decided &&
          vote->number <= settled.prepared;

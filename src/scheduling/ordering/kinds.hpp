@@ -33,7 +33,7 @@ struct Settled {
   BlockNumber decided = 0;
   BlockNumber prepared = 0;  // in that view
 };
-bool is_too_late(const Settled& settled, const Message& message);     // The message can have no effect.
+bool is_redundant_vote(const Settled& settled, const Message& message);     // The message can have no effect.
 bool is_of_the_past(const Settled& settled, const Message& message);  // It only shows that its sender may be behind.
 
 // The point from which a replica that lost its log may vote again (quorum_recovery.hpp).

@@ -61,7 +61,7 @@ void Incoming::check_votes(std::vector<Decoded>& messages) const {
   };
   std::erase_if(messages, [&](Decoded& message) {
     const auto* vote = vote_in(message);
-    return vote && is_too_late(settled, vote->message);
+    return vote && is_redundant_vote(settled, vote->message);
   });
   std::vector<Decoded*> votes;
   std::vector<SignedBy> signatures;
