@@ -146,7 +146,7 @@ void Consenter::handle(const NodeId& from, SignedVote vote) {
   const group::GroupStatus now = core_->status();
   const ordering::Settled settled{now.epoch, now.view, now.decided, now.prepared};
   if (ordering::is_redundant_vote(settled, vote.message)) return;
-  if (ordering::is_signed(vote.message) && !ordering::is_of_the_past(settled, vote.message) &&
+  if (ordering::is_signed(vote.message) && !ordering::is_stale_vote(settled, vote.message) &&
       !cache_.verify(vote_check(from, id_of(from), ordering::digest_of(name_, vote.message), vote.signature)))
     return;
   step(group::VoteReceived{from, std::move(vote.message), std::move(vote.signature)});

@@ -44,7 +44,7 @@ bool is_redundant_vote(const Settled& settled, const Message& message) {
          vote->number <= settled.prepared;
 }
 
-bool is_of_the_past(const Settled& settled, const Message& message) {
+bool is_stale_vote(const Settled& settled, const Message& message) {
   const auto number = [](const auto& vote) -> std::optional<BlockNumber> {
     if constexpr (requires { vote.number; }) return vote.number;
     else if constexpr (requires { vote.proposal.head; }) return vote.proposal.head.number;

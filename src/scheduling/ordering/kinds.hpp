@@ -34,7 +34,7 @@ struct Settled {
   BlockNumber prepared = 0;  // in that view
 };
 bool is_redundant_vote(const Settled& settled, const Message& message);     // The message can have no effect.
-bool is_of_the_past(const Settled& settled, const Message& message);  // It only shows that its sender may be behind.
+bool is_stale_vote(const Settled& settled, const Message& message);  // It only shows that its sender may be behind.
 
 // The point from which a replica that lost its log may vote again (quorum_recovery.hpp).
 struct RecoveryPoint {

@@ -67,7 +67,7 @@ void Incoming::check_votes(std::vector<Decoded>& messages) const {
   std::vector<SignedBy> signatures;
   for (Decoded& message : messages) {
     const auto* vote = vote_in(message);
-    if (!vote || !ordering::is_signed(vote->message) || is_of_the_past(settled, vote->message)) continue;
+    if (!vote || !ordering::is_signed(vote->message) || is_stale_vote(settled, vote->message)) continue;
     votes.push_back(&message);
     signatures.push_back({message.from, ordering::digest_of(group_, vote->message), vote->signature});
   }
