@@ -36,19 +36,19 @@ class Listeners {
   }
   void appended(BlockNumber number) {
     appended_ = number;
-    has_news_ = true;
+    has_new_block_ = true;
   }
 
   Audience to_tell(TimeMs now) {
     const bool regular = now - all_told_at_ >= kRegularMs;
-    if (!regular && (!has_news_ || now - told_at_ < kPauseMs)) return {};
+    if (!regular && (!has_new_block_ || now - told_at_ < kPauseMs)) return {};
     Audience audience;
     for (const auto& [peer, asked_at] : asked_at_)
       if (appended_ - asked_at < kBlocks || always_.contains(peer)) audience.some.push_back(peer);
     audience.all = regular || audience.some.size() == asked_at_.size();
     if (audience.all) all_told_at_ = now;
     told_at_ = now;
-    has_news_ = false;
+    has_new_block_ = false;
     return audience;
   }
 
@@ -60,7 +60,7 @@ class Listeners {
   std::map<NodeId, BlockNumber> asked_at_;  // of connected peers: the last block here when they asked
   BlockNumber appended_ = 0;
   TimeMs told_at_ = 0, all_told_at_ = 0;
-  bool has_news_ = false;
+  bool has_new_block_ = false;
 };
 
 }  // namespace hanse::group
