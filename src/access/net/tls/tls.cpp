@@ -46,9 +46,9 @@ Error describe(int reason_code, const std::string& reason) {
 }
 
 // Of what we show in that protocol.
-TlsVerdict judge_own(const TlsTrust& trust, const TlsCredentials& own, TlsProtocol protocol, TlsTrust::Time time) {
+TlsVerifyResult judge_own(const TlsTrust& trust, const TlsCredentials& own, TlsProtocol protocol, TlsTrust::Time time) {
   const auto& chain = protocol == TlsProtocol::tls ? own.standard_chain : own.sm_chain;
-  TlsVerdict verdict = trust.judge_issuers(own.shown_in(protocol), chain, time);
+  TlsVerifyResult verdict = trust.judge_issuers(own.shown_in(protocol), chain, time);
   if (verdict.good() && protocol == TlsProtocol::tlcp)
     verdict = trust.judge_issuers(own.encryption.certificate.get(), chain, time);
   return verdict.good() ? trust.judge_use(own.shown_in(protocol)) : verdict;
@@ -173,7 +173,7 @@ std::vector<Hash> TlsContext::certificate_hashes() const {
 
 Result<void> TlsContext::check_own_certificate() const {
   for (const Offer& offer : offers_)
-    if (const TlsVerdict verdict = judge_own(*trust_, *own_, offer.protocol, TlsTrust::Time::counts); !verdict.good())
+    if (const TlsVerifyResult verdict = judge_own(*trust_, *own_, offer.protocol, TlsTrust::Time::counts); !verdict.good())
       return std::unexpected(verdict.explain());
   return {};
 }
@@ -244,7 +244,7 @@ Result<void> TlsEngine::judge_by(std::shared_ptr<const TlsContext> context) {
   if (context == judge_) return {};
   judge_ = std::move(context);
   pipe_.trust = judge_->trust_.get();
-  const TlsVerdict verdict = session_ ? session_->judge_again() : TlsVerdict();
+  const TlsVerifyResult verdict = session_ ? session_->judge_again() : TlsVerifyResult();
   if (!verdict.good()) return std::unexpected(verdict.explain());
   return {};
 }

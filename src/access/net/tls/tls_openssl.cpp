@@ -44,8 +44,8 @@ int on_verified(int good, X509_STORE_CTX* check) {
   const auto* ssl = static_cast<SSL*>(X509_STORE_CTX_get_ex_data(check, SSL_get_ex_data_X509_STORE_CTX_idx()));
   auto& pipe = *static_cast<TlsPipe*>(SSL_get_app_data(ssl));
   if (good && X509_STORE_CTX_get_error_depth(check) > 0) return good;
-  const TlsVerdict verdict = good ? pipe.trust->judge(X509_STORE_CTX_get0_chain(check))
-                                  : TlsVerdict{X509_STORE_CTX_get_error(check), X509_STORE_CTX_get_current_cert(check)};
+  const TlsVerifyResult verdict = good ? pipe.trust->judge(X509_STORE_CTX_get0_chain(check))
+                                  : TlsVerifyResult{X509_STORE_CTX_get_error(check), X509_STORE_CTX_get_current_cert(check)};
   if (verdict.good()) return good;
   X509_STORE_CTX_set_error(check, verdict.code);
   pipe.certificate_problem = verdict.explain();
@@ -91,7 +91,7 @@ class OpensslSession final : public TlsSession {
     ERR_clear_error();
   }
   bool is_established() const override { return SSL_is_init_finished(ssl_.get()) == 1; }
-  TlsVerdict judge_again() override {
+  TlsVerifyResult judge_again() override {
     CHECK(SSL_set1_verify_cert_store(ssl_.get(), pipe_.trust->store()) == 1);
     X509* const peer = SSL_get0_peer_certificate(ssl_.get());
     if (!peer) return {};

@@ -34,7 +34,7 @@ std::string subject_of(const X509* certificate) {
   return x509::text_of(text);
 }
 
-Error TlsVerdict::explain() const {
+Error TlsVerifyResult::explain() const {
   if (!certificate) return {Code::bad_certificate, X509_verify_cert_error_string(code)};
   const std::string who = fmt::format("the certificate of {}", subject_of(certificate));
   const auto because = [&](std::string why) { return Error{Code::bad_certificate, who + ' ' + std::move(why)}; };
@@ -113,56 +113,56 @@ bool TlsTrust::is_revoked(X509* certificate, const X509* issuer) const {
   return false;
 }
 
-TlsVerdict TlsTrust::find_revoked(const STACK_OF(X509) * chain) const {
+TlsVerifyResult TlsTrust::find_revoked(const STACK_OF(X509) * chain) const {
   for (int i = 0; i + 1 < sk_X509_num(chain); ++i)
     if (X509* const one = sk_X509_value(chain, i); is_revoked(one, sk_X509_value(chain, i + 1)))
       return {X509_V_ERR_CERT_REVOKED, one};
   return {};
 }
 
-TlsVerdict TlsTrust::judge_use(X509* certificate) const {
+TlsVerifyResult TlsTrust::judge_use(X509* certificate) const {
   if (peers_ == TlsPeers::nodes && !is_of_a_node(certificate)) return {X509_V_ERR_INVALID_PURPOSE, certificate};
   return {};
 }
 
-TlsVerdict TlsTrust::judge(const STACK_OF(X509) * chain) const {
-  const TlsVerdict use = judge_use(sk_X509_value(chain, 0));
+TlsVerifyResult TlsTrust::judge(const STACK_OF(X509) * chain) const {
+  const TlsVerifyResult use = judge_use(sk_X509_value(chain, 0));
   return use.good() ? find_revoked(chain) : use;
 }
 
-TlsVerdict TlsTrust::judge(X509* certificate, STACK_OF(X509) * others, Time time) const {
-  const TlsVerdict issuers = judge_issuers(certificate, others, time);
+TlsVerifyResult TlsTrust::judge(X509* certificate, STACK_OF(X509) * others, Time time) const {
+  const TlsVerifyResult issuers = judge_issuers(certificate, others, time);
   return issuers.good() ? judge_use(certificate) : issuers;
 }
 
-TlsVerdict TlsTrust::judge_issuers(X509* certificate, STACK_OF(X509) * others, Time time, int purpose) const {
+TlsVerifyResult TlsTrust::judge_issuers(X509* certificate, STACK_OF(X509) * others, Time time, int purpose) const {
   const StoreContext check(X509_STORE_CTX_new());
   CHECK(check && X509_STORE_CTX_init(check.get(), store(), certificate, others) == 1);
   if (time == Time::does_not_count) X509_STORE_CTX_set_flags(check.get(), X509_V_FLAG_NO_CHECK_TIME);
   if (purpose != 0) CHECK(X509_STORE_CTX_set_purpose(check.get(), purpose) == 1);
   const bool good = X509_verify_cert(check.get()) == 1;
   const int code = X509_STORE_CTX_get_error(check.get());
-  const TlsVerdict verdict = good ? find_revoked(X509_STORE_CTX_get0_chain(check.get()))
-                                  : TlsVerdict{code == X509_V_OK ? X509_V_ERR_UNSPECIFIED : code,
+  const TlsVerifyResult verdict = good ? find_revoked(X509_STORE_CTX_get0_chain(check.get()))
+                                  : TlsVerifyResult{code == X509_V_OK ? X509_V_ERR_UNSPECIFIED : code,
                                                X509_STORE_CTX_get_current_cert(check.get())};
   ERR_clear_error();
   return verdict;
 }
 
-TlsVerdict TlsTrust::judge_issuers(X509* certificate, std::span<const x509::X509Handle> others, Time time,
+TlsVerifyResult TlsTrust::judge_issuers(X509* certificate, std::span<const x509::X509Handle> others, Time time,
                                    int purpose) const {
   const OpensslHandle<STACK_OF(X509), free_stack> stack(sk_X509_new_null());
   for (const x509::X509Handle& one : others) CHECK(sk_X509_push(stack.get(), one.get()) > 0);
   return judge_issuers(certificate, stack.get(), time, purpose);
 }
 
-TlsVerdict TlsTrust::judge_sm(std::span<const x509::X509Handle> shown, TlsRole role, Encryption encryption,
+TlsVerifyResult TlsTrust::judge_sm(std::span<const x509::X509Handle> shown, TlsRole role, Encryption encryption,
                               Time time) const {
   X509* const first = shown.front().get();
   if (!is_for_signing(first)) return {X509_V_ERR_KEYUSAGE_NO_DIGITAL_SIGNATURE, first};
   const int purpose = role == TlsRole::dialed ? X509_PURPOSE_SSL_SERVER : X509_PURPOSE_SSL_CLIENT;
-  if (const TlsVerdict issuers = judge_issuers(first, shown, time, purpose); !issuers.good()) return issuers;
-  if (const TlsVerdict use = judge_use(first); !use.good() || encryption == Encryption::none) return use;
+  if (const TlsVerifyResult issuers = judge_issuers(first, shown, time, purpose); !issuers.good()) return issuers;
+  if (const TlsVerifyResult use = judge_use(first); !use.good() || encryption == Encryption::none) return use;
   const auto others = shown.subspan(1);
   const auto found = std::ranges::find_if(others, is_for_encryption, &x509::X509Handle::get);
   if (found == others.end() || (encryption == Encryption::second && found != others.begin()))

@@ -16,7 +16,7 @@ namespace hanse::net {
 
 // The result of a verification: X509_V_OK or an X509_V_ERR_… code. `certificate` is borrowed from the caller or the
 // store.
-struct TlsVerdict {
+struct TlsVerifyResult {
   int code = X509_V_OK;
   const X509* certificate = nullptr;
 
@@ -36,15 +36,15 @@ class TlsTrust {
   TlsPeers peers() const { return peers_; }
   X509_STORE* store() const { return store_.get(); }
   // Checks usage and revocation of a chain that OpenSSL has verified. The leaf is first and the CA last.
-  TlsVerdict judge(const STACK_OF(X509) * chain) const;
+  TlsVerifyResult judge(const STACK_OF(X509) * chain) const;
   // Verifies a certificate's chain, revocation status and usage. `others` are the certificates presented with it.
-  TlsVerdict judge(X509* certificate, STACK_OF(X509) * others, Time time) const;
+  TlsVerifyResult judge(X509* certificate, STACK_OF(X509) * others, Time time) const;
   // Verifies the certificates of an SM2 handshake, the signing certificate first. `role` is this side's role.
-  TlsVerdict judge_sm(std::span<const x509::X509Handle> shown, TlsRole role, Encryption encryption, Time time) const;
+  TlsVerifyResult judge_sm(std::span<const x509::X509Handle> shown, TlsRole role, Encryption encryption, Time time) const;
   // Verifies the chain to a CA and its revocation status. Every certificate must allow `purpose`, an X509_PURPOSE_….
-  TlsVerdict judge_issuers(X509* certificate, std::span<const x509::X509Handle> others, Time time,
+  TlsVerifyResult judge_issuers(X509* certificate, std::span<const x509::X509Handle> others, Time time,
                            int purpose = 0) const;
-  TlsVerdict judge_use(X509* certificate) const;
+  TlsVerifyResult judge_use(X509* certificate) const;
 
  private:
   struct List {
@@ -54,8 +54,8 @@ class TlsTrust {
   using Authorities = std::vector<x509::X509Handle>;
   static Result<Authorities> read_authorities(const PemFile& file);
   Result<void> read_lists(const PemFile& file, const Authorities& authorities, const Authorities& others);
-  TlsVerdict judge_issuers(X509* certificate, STACK_OF(X509) * others, Time time, int purpose = 0) const;
-  TlsVerdict find_revoked(const STACK_OF(X509) * chain) const;
+  TlsVerifyResult judge_issuers(X509* certificate, STACK_OF(X509) * others, Time time, int purpose = 0) const;
+  TlsVerifyResult find_revoked(const STACK_OF(X509) * chain) const;
   bool is_revoked(X509* certificate, const X509* issuer) const;
 
   OpensslHandle<X509_STORE, X509_STORE_free> store_;
