@@ -244,7 +244,7 @@ Result<void> TlsEngine::judge_by(std::shared_ptr<const TlsContext> context) {
   if (context == judge_) return {};
   judge_ = std::move(context);
   pipe_.trust = judge_->trust_.get();
-  const TlsVerifyResult verdict = session_ ? session_->judge_again() : TlsVerifyResult();
+  const TlsVerifyResult verdict = session_ ? session_->reverify_peer() : TlsVerifyResult();
   if (!verdict.good()) return std::unexpected(verdict.explain());
   return {};
 }

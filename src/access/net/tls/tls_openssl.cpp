@@ -91,7 +91,7 @@ class OpensslSession final : public TlsSession {
     ERR_clear_error();
   }
   bool is_established() const override { return SSL_is_init_finished(ssl_.get()) == 1; }
-  TlsVerifyResult judge_again() override {
+  TlsVerifyResult reverify_peer() override {
     CHECK(SSL_set1_verify_cert_store(ssl_.get(), pipe_.trust->store()) == 1);
     X509* const peer = SSL_get0_peer_certificate(ssl_.get());
     if (!peer) return {};

@@ -25,7 +25,7 @@ class TlsSession {
   virtual void close() = 0;
   virtual bool is_established() const = 0;
   // Verifies the peer against the pipe's new trust store, ignoring validity periods.
-  virtual TlsVerifyResult judge_again() = 0;
+  virtual TlsVerifyResult reverify_peer() = 0;
   virtual const X509* peer_certificate() const = 0;
   virtual std::string suite() const = 0;
   virtual Hash export_key(std::string_view label) const = 0;
