@@ -159,7 +159,7 @@ TEST_F(Tlcp, RefusesCertificatesOfTheWrongUsageOrOrder) {
   const auto trust = TlsTrust::from(context("b")->files(), TlsPeers::clients).value();
   const auto judged = [&](const std::string& shown, TlsTrust::Encryption encryption) {
     const auto all = x509::read_certificates(shown).value();
-    const TlsVerifyResult verdict = trust.judge_sm(all, TlsRole::accepted, encryption, TlsTrust::Time::counts);
+    const TlsVerifyResult verdict = trust.verify_sm(all, TlsRole::accepted, encryption, TlsTrust::Time::counts);
     return verdict.good() ? "good" : verdict.explain().text;
   };
   using enum TlsTrust::Encryption;

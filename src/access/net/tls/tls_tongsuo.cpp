@@ -73,7 +73,7 @@ class TongsuoSession final : public TlsSession {
     using enum TlsTrust::Encryption;
     const TlcpSuite* suite = tlcp_suite();
     const bool is_used = suite && (suite->is_ephemeral || role_ == TlsRole::dialed);
-    return pipe_.trust->judge_sm(shown_, role_, is_used ? second : suite ? anywhere : none, time);
+    return pipe_.trust->verify_sm(shown_, role_, is_used ? second : suite ? anywhere : none, time);
   }
 
   int on_certificates(std::span<const hanse_sm_bytes> certificates) {

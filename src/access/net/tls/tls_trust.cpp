@@ -156,7 +156,7 @@ TlsVerifyResult TlsTrust::judge_issuers(X509* certificate, std::span<const x509:
   return judge_issuers(certificate, stack.get(), time, purpose);
 }
 
-TlsVerifyResult TlsTrust::judge_sm(std::span<const x509::X509Handle> shown, TlsRole role, Encryption encryption,
+TlsVerifyResult TlsTrust::verify_sm(std::span<const x509::X509Handle> shown, TlsRole role, Encryption encryption,
                               Time time) const {
   X509* const first = shown.front().get();
   if (!is_for_signing(first)) return {X509_V_ERR_KEYUSAGE_NO_DIGITAL_SIGNATURE, first};
