@@ -48,9 +48,9 @@ Error describe(int reason_code, const std::string& reason) {
 // Of what we show in that protocol.
 TlsVerifyResult judge_own(const TlsTrust& trust, const TlsCredentials& own, TlsProtocol protocol, TlsTrust::Time time) {
   const auto& chain = protocol == TlsProtocol::tls ? own.standard_chain : own.sm_chain;
-  TlsVerifyResult verdict = trust.judge_issuers(own.shown_in(protocol), chain, time);
+  TlsVerifyResult verdict = trust.verify_issuers(own.shown_in(protocol), chain, time);
   if (verdict.good() && protocol == TlsProtocol::tlcp)
-    verdict = trust.judge_issuers(own.encryption.certificate.get(), chain, time);
+    verdict = trust.verify_issuers(own.encryption.certificate.get(), chain, time);
   return verdict.good() ? trust.judge_use(own.shown_in(protocol)) : verdict;
 }
 

@@ -131,11 +131,11 @@ TlsVerifyResult TlsTrust::judge(const STACK_OF(X509) * chain) const {
 }
 
 TlsVerifyResult TlsTrust::judge(X509* certificate, STACK_OF(X509) * others, Time time) const {
-  const TlsVerifyResult issuers = judge_issuers(certificate, others, time);
+  const TlsVerifyResult issuers = verify_issuers(certificate, others, time);
   return issuers.good() ? judge_use(certificate) : issuers;
 }
 
-TlsVerifyResult TlsTrust::judge_issuers(X509* certificate, STACK_OF(X509) * others, Time time, int purpose) const {
+TlsVerifyResult TlsTrust::verify_issuers(X509* certificate, STACK_OF(X509) * others, Time time, int purpose) const {
   const StoreContext check(X509_STORE_CTX_new());
   CHECK(check && X509_STORE_CTX_init(check.get(), store(), certificate, others) == 1);
   if (time == Time::does_not_count) X509_STORE_CTX_set_flags(check.get(), X509_V_FLAG_NO_CHECK_TIME);
@@ -149,11 +149,11 @@ TlsVerifyResult TlsTrust::judge_issuers(X509* certificate, STACK_OF(X509) * othe
   return verdict;
 }
 
-TlsVerifyResult TlsTrust::judge_issuers(X509* certificate, std::span<const x509::X509Handle> others, Time time,
+TlsVerifyResult TlsTrust::verify_issuers(X509* certificate, std::span<const x509::X509Handle> others, Time time,
                                    int purpose) const {
   const OpensslHandle<STACK_OF(X509), free_stack> stack(sk_X509_new_null());
   for (const x509::X509Handle& one : others) CHECK(sk_X509_push(stack.get(), one.get()) > 0);
-  return judge_issuers(certificate, stack.get(), time, purpose);
+  return verify_issuers(certificate, stack.get(), time, purpose);
 }
 
 TlsVerifyResult TlsTrust::verify_sm(std::span<const x509::X509Handle> shown, TlsRole role, Encryption encryption,
@@ -161,13 +161,13 @@ TlsVerifyResult TlsTrust::verify_sm(std::span<const x509::X509Handle> shown, Tls
   X509* const first = shown.front().get();
   if (!is_for_signing(first)) return {X509_V_ERR_KEYUSAGE_NO_DIGITAL_SIGNATURE, first};
   const int purpose = role == TlsRole::dialed ? X509_PURPOSE_SSL_SERVER : X509_PURPOSE_SSL_CLIENT;
-  if (const TlsVerifyResult issuers = judge_issuers(first, shown, time, purpose); !issuers.good()) return issuers;
+  if (const TlsVerifyResult issuers = verify_issuers(first, shown, time, purpose); !issuers.good()) return issuers;
   if (const TlsVerifyResult use = judge_use(first); !use.good() || encryption == Encryption::none) return use;
   const auto others = shown.subspan(1);
   const auto found = std::ranges::find_if(others, is_for_encryption, &x509::X509Handle::get);
   if (found == others.end() || (encryption == Encryption::second && found != others.begin()))
     return {X509_V_ERR_INVALID_EXTENSION, first};
-  return judge_issuers(found->get(), shown, time);
+  return verify_issuers(found->get(), shown, time);
 }
 
 }  // namespace hanse::net

@@ -42,7 +42,7 @@ class TlsTrust {
   // Verifies the certificates of an SM2 handshake, the signing certificate first. `role` is this side's role.
   TlsVerifyResult verify_sm(std::span<const x509::X509Handle> shown, TlsRole role, Encryption encryption, Time time) const;
   // Verifies the chain to a CA and its revocation status. Every certificate must allow `purpose`, an X509_PURPOSE_….
-  TlsVerifyResult judge_issuers(X509* certificate, std::span<const x509::X509Handle> others, Time time,
+  TlsVerifyResult verify_issuers(X509* certificate, std::span<const x509::X509Handle> others, Time time,
                            int purpose = 0) const;
   TlsVerifyResult judge_use(X509* certificate) const;
 
@@ -54,7 +54,7 @@ class TlsTrust {
   using Authorities = std::vector<x509::X509Handle>;
   static Result<Authorities> read_authorities(const PemFile& file);
   Result<void> read_lists(const PemFile& file, const Authorities& authorities, const Authorities& others);
-  TlsVerifyResult judge_issuers(X509* certificate, STACK_OF(X509) * others, Time time, int purpose = 0) const;
+  TlsVerifyResult verify_issuers(X509* certificate, STACK_OF(X509) * others, Time time, int purpose = 0) const;
   TlsVerifyResult find_revoked(const STACK_OF(X509) * chain) const;
   bool is_revoked(X509* certificate, const X509* issuer) const;
 
