@@ -51,7 +51,7 @@ TlsVerifyResult judge_own(const TlsTrust& trust, const TlsCredentials& own, TlsP
   TlsVerifyResult verdict = trust.verify_issuers(own.shown_in(protocol), chain, time);
   if (verdict.good() && protocol == TlsProtocol::tlcp)
     verdict = trust.verify_issuers(own.encryption.certificate.get(), chain, time);
-  return verdict.good() ? trust.judge_use(own.shown_in(protocol)) : verdict;
+  return verdict.good() ? trust.verify_usage(own.shown_in(protocol)) : verdict;
 }
 
 // The fatal alert protocol_version, in a record that such a client reads.

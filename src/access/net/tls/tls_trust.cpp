@@ -120,19 +120,19 @@ TlsVerifyResult TlsTrust::find_revoked(const STACK_OF(X509) * chain) const {
   return {};
 }
 
-TlsVerifyResult TlsTrust::judge_use(X509* certificate) const {
+TlsVerifyResult TlsTrust::verify_usage(X509* certificate) const {
   if (peers_ == TlsPeers::nodes && !is_of_a_node(certificate)) return {X509_V_ERR_INVALID_PURPOSE, certificate};
   return {};
 }
 
 TlsVerifyResult TlsTrust::judge(const STACK_OF(X509) * chain) const {
-  const TlsVerifyResult use = judge_use(sk_X509_value(chain, 0));
+  const TlsVerifyResult use = verify_usage(sk_X509_value(chain, 0));
   return use.good() ? find_revoked(chain) : use;
 }
 
 TlsVerifyResult TlsTrust::judge(X509* certificate, STACK_OF(X509) * others, Time time) const {
   const TlsVerifyResult issuers = verify_issuers(certificate, others, time);
-  return issuers.good() ? judge_use(certificate) : issuers;
+  return issuers.good() ? verify_usage(certificate) : issuers;
 }
 
 TlsVerifyResult TlsTrust::verify_issuers(X509* certificate, STACK_OF(X509) * others, Time time, int purpose) const {
@@ -162,7 +162,7 @@ TlsVerifyResult TlsTrust::verify_sm(std::span<const x509::X509Handle> shown, Tls
   if (!is_for_signing(first)) return {X509_V_ERR_KEYUSAGE_NO_DIGITAL_SIGNATURE, first};
   const int purpose = role == TlsRole::dialed ? X509_PURPOSE_SSL_SERVER : X509_PURPOSE_SSL_CLIENT;
   if (const TlsVerifyResult issuers = verify_issuers(first, shown, time, purpose); !issuers.good()) return issuers;
-  if (const TlsVerifyResult use = judge_use(first); !use.good() || encryption == Encryption::none) return use;
+  if (const TlsVerifyResult use = verify_usage(first); !use.good() || encryption == Encryption::none) return use;
   const auto others = shown.subspan(1);
   const auto found = std::ranges::find_if(others, is_for_encryption, &x509::X509Handle::get);
   if (found == others.end() || (encryption == Encryption::second && found != others.begin()))

@@ -44,7 +44,7 @@ class TlsTrust {
   // Verifies the chain to a CA and its revocation status. Every certificate must allow `purpose`, an X509_PURPOSE_….
   TlsVerifyResult verify_issuers(X509* certificate, std::span<const x509::X509Handle> others, Time time,
                            int purpose = 0) const;
-  TlsVerifyResult judge_use(X509* certificate) const;
+  TlsVerifyResult verify_usage(X509* certificate) const;
 
  private:
   struct List {
