@@ -44,7 +44,7 @@ int on_verified(int good, X509_STORE_CTX* check) {
   const auto* ssl = static_cast<SSL*>(X509_STORE_CTX_get_ex_data(check, SSL_get_ex_data_X509_STORE_CTX_idx()));
   auto& pipe = *static_cast<TlsPipe*>(SSL_get_app_data(ssl));
   if (good && X509_STORE_CTX_get_error_depth(check) > 0) return good;
-  const TlsVerifyResult verdict = good ? pipe.trust->judge(X509_STORE_CTX_get0_chain(check))
+  const TlsVerifyResult verdict = good ? pipe.trust->verify_peer(X509_STORE_CTX_get0_chain(check))
                                   : TlsVerifyResult{X509_STORE_CTX_get_error(check), X509_STORE_CTX_get_current_cert(check)};
   if (verdict.good()) return good;
   X509_STORE_CTX_set_error(check, verdict.code);
@@ -95,7 +95,7 @@ class OpensslSession final : public TlsSession {
     CHECK(SSL_set1_verify_cert_store(ssl_.get(), pipe_.trust->store()) == 1);
     X509* const peer = SSL_get0_peer_certificate(ssl_.get());
     if (!peer) return {};
-    return pipe_.trust->judge(peer, SSL_get_peer_cert_chain(ssl_.get()), TlsTrust::Time::does_not_count);
+    return pipe_.trust->verify_peer(peer, SSL_get_peer_cert_chain(ssl_.get()), TlsTrust::Time::does_not_count);
   }
   const X509* peer_certificate() const override { return SSL_get0_peer_certificate(ssl_.get()); }
   std::string suite() const override { return SSL_CIPHER_standard_name(SSL_get_current_cipher(ssl_.get())); }

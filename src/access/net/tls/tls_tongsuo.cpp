@@ -47,7 +47,7 @@ class TongsuoSession final : public TlsSession {
   bool renew_key() override { return hanse_sm_renew_key(session_.get()) == 1; }
   void close() override { hanse_sm_close(session_.get()); }
   bool is_established() const override { return hanse_sm_is_established(session_.get()) == 1; }
-  TlsVerifyResult reverify_peer() override { return shown_.empty() ? TlsVerifyResult() : judge(TlsTrust::Time::does_not_count); }
+  TlsVerifyResult reverify_peer() override { return shown_.empty() ? TlsVerifyResult() : verify_peer(TlsTrust::Time::does_not_count); }
   const X509* peer_certificate() const override { return shown_.empty() ? nullptr : shown_.front().get(); }
   std::string suite() const override {
     if (const TlcpSuite* suite = tlcp_suite()) return std::string(suite->name);
@@ -69,7 +69,7 @@ class TongsuoSession final : public TlsSession {
   }
 
   // Where the key exchange uses the peer's certificate for encryption, Tongsuo takes the second one for it.
-  TlsVerifyResult judge(TlsTrust::Time time) const {
+  TlsVerifyResult verify_peer(TlsTrust::Time time) const {
     using enum TlsTrust::Encryption;
     const TlcpSuite* suite = tlcp_suite();
     const bool is_used = suite && (suite->is_ephemeral || role_ == TlsRole::dialed);
@@ -87,7 +87,7 @@ class TongsuoSession final : public TlsSession {
       x509::expect_sm2_identity(one.get());
       shown_.push_back(std::move(one));
     }
-    const TlsVerifyResult verdict = judge(TlsTrust::Time::counts);
+    const TlsVerifyResult verdict = verify_peer(TlsTrust::Time::counts);
     if (!verdict.good()) pipe_.certificate_problem = verdict.explain();
     return verdict.code;
   }

@@ -125,12 +125,12 @@ TlsVerifyResult TlsTrust::verify_usage(X509* certificate) const {
   return {};
 }
 
-TlsVerifyResult TlsTrust::judge(const STACK_OF(X509) * chain) const {
+TlsVerifyResult TlsTrust::verify_peer(const STACK_OF(X509) * chain) const {
   const TlsVerifyResult use = verify_usage(sk_X509_value(chain, 0));
   return use.good() ? find_revoked(chain) : use;
 }
 
-TlsVerifyResult TlsTrust::judge(X509* certificate, STACK_OF(X509) * others, Time time) const {
+TlsVerifyResult TlsTrust::verify_peer(X509* certificate, STACK_OF(X509) * others, Time time) const {
   const TlsVerifyResult issuers = verify_issuers(certificate, others, time);
   return issuers.good() ? verify_usage(certificate) : issuers;
 }

@@ -36,9 +36,9 @@ class TlsTrust {
   TlsPeers peers() const { return peers_; }
   X509_STORE* store() const { return store_.get(); }
   // Checks usage and revocation of a chain that OpenSSL has verified. The leaf is first and the CA last.
-  TlsVerifyResult judge(const STACK_OF(X509) * chain) const;
+  TlsVerifyResult verify_peer(const STACK_OF(X509) * chain) const;
   // Verifies a certificate's chain, revocation status and usage. `others` are the certificates presented with it.
-  TlsVerifyResult judge(X509* certificate, STACK_OF(X509) * others, Time time) const;
+  TlsVerifyResult verify_peer(X509* certificate, STACK_OF(X509) * others, Time time) const;
   // Verifies the certificates of an SM2 handshake, the signing certificate first. `role` is this side's role.
   TlsVerifyResult verify_sm(std::span<const x509::X509Handle> shown, TlsRole role, Encryption encryption, Time time) const;
   // Verifies the chain to a CA and its revocation status. Every certificate must allow `purpose`, an X509_PURPOSE_….
