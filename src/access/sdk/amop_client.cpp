@@ -117,18 +117,18 @@ Result<void> AmopClient::broadcast(const amop::Message& message) {
   return send(WireType::amop_broadcast, rpc::fisco::encode_amop(message));
 }
 
-Result<std::optional<AmopNews>> AmopClient::next(std::chrono::milliseconds within) {
+Result<std::optional<IncomingAmopMessage>> AmopClient::next(std::chrono::milliseconds within) {
   for (const Time until = Clock::now() + within; news_.empty();) {
     const auto received = receive(until);
     if (!received) return pass(received);
     if (!*received) return std::nullopt;
   }
-  AmopNews first = std::move(news_.front());
+  IncomingAmopMessage first = std::move(news_.front());
   news_.pop_front();
   return first;
 }
 
-Result<void> AmopClient::answer(const AmopNews& request, const amop::Answer& answer) {
+Result<void> AmopClient::answer(const IncomingAmopMessage& request, const amop::Answer& answer) {
   return send(WireType::amop_answer, as_text(answer.data), request.sequence, answer.status);
 }
 

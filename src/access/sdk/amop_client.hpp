@@ -16,7 +16,7 @@
 
 namespace hanse::sdk {
 
-struct AmopNews {
+struct IncomingAmopMessage {
   amop::Message message;
   std::string sequence;  // Identifies a request for answer(). Empty for a broadcast.
 };
@@ -37,8 +37,8 @@ class AmopClient {
   Result<void> broadcast(const amop::Message& message);
 
   // Returns the next message, or nothing on a timeout.
-  Result<std::optional<AmopNews>> next(std::chrono::milliseconds within);
-  Result<void> answer(const AmopNews& request, const amop::Answer& answer);
+  Result<std::optional<IncomingAmopMessage>> next(std::chrono::milliseconds within);
+  Result<void> answer(const IncomingAmopMessage& request, const amop::Answer& answer);
 
  private:
   struct Received {
@@ -60,7 +60,7 @@ class AmopClient {
 
   net::WebSocketClient socket_;
   std::uint64_t last_sequence_ = 0;
-  std::deque<AmopNews> news_;  // for next()
+  std::deque<IncomingAmopMessage> news_;  // for next()
   std::optional<amop::Challenge> challenge_;
 };
 

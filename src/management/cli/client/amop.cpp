@@ -41,7 +41,7 @@ Result<Answer> publish(const TopicRequest& options) {
   return Answer{answer->data.empty() ? "delivered" : printable(as_text(answer->data)), json.take()};
 }
 
-void print(const sdk::AmopNews& news, Format format) {
+void print(const sdk::IncomingAmopMessage& news, Format format) {
   if (format == Format::text) {
     fmt::print("{}\n", printable(as_text(news.message.data)));
   } else {
