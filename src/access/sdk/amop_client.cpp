@@ -44,8 +44,8 @@ Result<std::optional<AmopClient::Received>> AmopClient::receive(Time until) {
   if (message->type == WireType::amop_request || message->type == WireType::amop_broadcast) {
     auto content = rpc::fisco::decode_amop(message->payload);
     if (!content) return pass(content);
-    if (news_.size() == kNewsMax) return fail(Code::too_large, "more than {} messages wait to be read", kNewsMax);
-    news_.push_back({std::move(*content), message->type == WireType::amop_request ? message->sequence : ""});
+    if (inbox_.size() == kNewsMax) return fail(Code::too_large, "more than {} messages wait to be read", kNewsMax);
+    inbox_.push_back({std::move(*content), message->type == WireType::amop_request ? message->sequence : ""});
   }
   return Received{message->type, message->status, message->sequence, std::string(message->payload)};
 }
@@ -118,13 +118,13 @@ Result<void> AmopClient::broadcast(const amop::Message& message) {
 }
 
 Result<std::optional<IncomingAmopMessage>> AmopClient::next(std::chrono::milliseconds within) {
-  for (const Time until = Clock::now() + within; news_.empty();) {
+  for (const Time until = Clock::now() + within; inbox_.empty();) {
     const auto received = receive(until);
     if (!received) return pass(received);
     if (!*received) return std::nullopt;
   }
-  IncomingAmopMessage first = std::move(news_.front());
-  news_.pop_front();
+  IncomingAmopMessage first = std::move(inbox_.front());
+  inbox_.pop_front();
   return first;
 }
 

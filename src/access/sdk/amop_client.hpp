@@ -60,7 +60,7 @@ class AmopClient {
 
   net::WebSocketClient socket_;
   std::uint64_t last_sequence_ = 0;
-  std::deque<IncomingAmopMessage> news_;  // for next()
+  std::deque<IncomingAmopMessage> inbox_;  // for next()
   std::optional<amop::Challenge> challenge_;
 };
 
