@@ -16,7 +16,7 @@ using Clock = std::chrono::steady_clock;
 constexpr std::chrono::seconds kConnectedWithin{10}, kSentWithin{30};
 constexpr std::chrono::seconds kNodeAnswersWithin{10};
 constexpr std::chrono::seconds kClientAnswersWithin{40};  // the node gives up after 30
-constexpr std::size_t kNewsMax = 10'000;
+constexpr std::size_t kInboxMax = 10'000;
 
 }  // namespace
 
@@ -44,7 +44,7 @@ Result<std::optional<AmopClient::Received>> AmopClient::receive(Time until) {
   if (message->type == WireType::amop_request || message->type == WireType::amop_broadcast) {
     auto content = rpc::fisco::decode_amop(message->payload);
     if (!content) return pass(content);
-    if (inbox_.size() == kNewsMax) return fail(Code::too_large, "more than {} messages wait to be read", kNewsMax);
+    if (inbox_.size() == kInboxMax) return fail(Code::too_large, "more than {} messages wait to be read", kInboxMax);
     inbox_.push_back({std::move(*content), message->type == WireType::amop_request ? message->sequence : ""});
   }
   return Received{message->type, message->status, message->sequence, std::string(message->payload)};
