@@ -79,7 +79,7 @@ void NodeDialer::on_ended(const Error& why) {
   if (is_stopping_) return;
   Target& tried = targets_.front();
   const bool was_ready = !std::exchange(trouble_, why.text);
-  if (std::exchange(tried.trouble, why.text) != why.text || was_ready)
+  if (std::exchange(tried.link_error, why.text) != why.text || was_ready)
     side_.log.warn("no link to the node at {}: {}; trying on", net::to_text(tried.address), why.text);
   control_.after(choose_next(why), [this] { dial(); });
 }
@@ -104,7 +104,7 @@ void NodeDialer::set_ready() {
   changed_.notify_all();
 }
 
-std::optional<std::string> NodeDialer::trouble() const {
+std::optional<std::string> NodeDialer::link_error() const {
   const std::lock_guard lock(mutex_);
   if (!trouble_) return std::nullopt;
   // released::is_about_link_to() relies on the colon after the address.

@@ -31,13 +31,13 @@ class NodeDialer {
   // Any thread. A link is ready when the service has all that it needs from the node.
   void set_ready();
   // Returns why the link is not ready, or nothing. Commands search the text for "host:port:".
-  std::optional<std::string> trouble() const;
+  std::optional<std::string> link_error() const;
   void wait_for_first_attempt(std::chrono::steady_clock::time_point until) const;
 
  private:
   struct Target {
     net::HostPort address;
-    std::string trouble = {};  // as it was logged last
+    std::string link_error = {};  // as it was logged last
     std::chrono::steady_clock::time_point avoided_until = {};
   };
 

@@ -55,9 +55,9 @@ Result<void> NodeLinks::reload_certificates(const ServiceConfig& config) {
 std::vector<port::Problem> NodeLinks::problems(port::Severity severity) const {
   std::vector<port::Problem> found;
   for (const auto& dialer : dialers_)
-    if (auto trouble = dialer->trouble())
+    if (auto link_error = dialer->link_error())
       found.push_back(
-          {port::ProblemKind::site_link, severity, std::move(*trouble),
+          {port::ProblemKind::site_link, severity, std::move(*link_error),
            "start that node if it does not run; else compare the chain, [site] and the certificates of both"});
   return found;
 }

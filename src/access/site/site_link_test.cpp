@@ -57,7 +57,7 @@ struct SiteLinks : testing::Test {
                    LinkSide{std::move(hello), Role::node, std::move(config), metrics, Log(), on_open});
     dialer->start();
     dialer->wait_for_first_attempt(std::chrono::steady_clock::now() + kPatience);
-    return dialer->trouble().value_or("");
+    return dialer->link_error().value_or("");
   }
   std::future<Result<port::EncodedReply>> call(const port::Head& head) {
     std::promise<Result<port::EncodedReply>> answer;
