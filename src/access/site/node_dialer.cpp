@@ -78,7 +78,7 @@ void NodeDialer::on_ended(const Error& why) {
   changed_.notify_all();
   if (is_stopping_) return;
   Target& tried = targets_.front();
-  const bool was_ready = !std::exchange(trouble_, why.text);
+  const bool was_ready = !std::exchange(link_error_, why.text);
   if (std::exchange(tried.link_error, why.text) != why.text || was_ready)
     side_.log.warn("no link to the node at {}: {}; trying on", net::to_text(tried.address), why.text);
   control_.after(choose_next(why), [this] { dial(); });
@@ -99,16 +99,16 @@ void NodeDialer::close(const Error& why) {
 
 void NodeDialer::set_ready() {
   const std::lock_guard lock(mutex_);
-  trouble_.reset();
+  link_error_.reset();
   has_tried_ = true;
   changed_.notify_all();
 }
 
 std::optional<std::string> NodeDialer::link_error() const {
   const std::lock_guard lock(mutex_);
-  if (!trouble_) return std::nullopt;
+  if (!link_error_) return std::nullopt;
   // released::is_about_link_to() relies on the colon after the address.
-  return fmt::format("no link to the node at {}: {}", address_, *trouble_);
+  return fmt::format("no link to the node at {}: {}", address_, *link_error_);
 }
 
 void NodeDialer::wait_for_first_attempt(std::chrono::steady_clock::time_point until) const {
