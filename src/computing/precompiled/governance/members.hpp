@@ -45,7 +45,7 @@ MemberRefusal suspend(GroupConfig& config, const NodeId& node, BlockNumber first
 // Returns the configuration with the sealers restored whose suspension ends at block `number`, or nothing if none does.
 std::optional<GroupConfig> after_suspensions(const GroupConfig& config, BlockNumber number);
 
-// Fails with refused if the sealer would outweigh all others together. Under committee rules 0, it fails if the group
+// Fails with refused if the sealer would outweigh all others together. Under committee rules 0, also if the group
 // tolerated the loss of any sealer before but would not tolerate the loss of this one.
 Result<void> check_weight_of(const NodeId& sealer, const GroupConfig& before, const GroupConfig& after,
                              std::uint8_t committee_rules);
