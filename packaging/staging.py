@@ -85,6 +85,8 @@ def notices(machine: Machine) -> str:
     owned = [f"*/{file.parent.name}/{file.name}" for file in libraries(THIS).values()]   # dpkg says /lib or /usr/lib
     packages |= {line.split(":")[0] for line in output_of("dpkg", "-S", *owned).splitlines()}
     files_of = {f"Debian: {name}": [pathlib.Path("/usr/share/doc", name, "copyright")] for name in packages}
+    # Debian's copyright files refer to these instead of quoting them.
+    files_of["Debian: common licences"] = sorted(pathlib.Path("/usr/share/common-licenses").glob("*-[0-9]*"))
     lists = [output_of("cargo", "metadata", "--quiet", "--locked", "--format-version=1",
                        f"--filter-platform={machine.name}-unknown-linux-gnu", cwd=ROOT / package)
              for package in ("bridge", "bridge/tongsuo")]
