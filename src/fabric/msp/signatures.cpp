@@ -127,7 +127,8 @@ void SignatureCache::check(std::span<SignatureCheck> checks) {
     if (!one.is_valid) open.emplace_back(&one, name_of(one));
   const auto slot_of = [this](const Hash& name) -> Hash& { return good_[std::hash<Hash>()(name) % good_.size()]; };
   std::unique_lock lock(mutex_);
-  std::erase_if(open, [&](const auto& one) { return *(one.first->is_valid = slot_of(one.second) == one.second); });
+  for (const auto& one : open) one.first->is_valid = slot_of(one.second) == one.second;
+  std::erase_if(open, [](const auto& one) { return *one.first->is_valid; });
   lock.unlock();
   if (open.empty()) return;
   std::vector<p256::Signature> signatures;
