@@ -7,7 +7,7 @@
 #include "base/hex.hpp"
 #include "base/text_encoding.hpp"
 #include "codec/tars.hpp"
-#include "crypto/device_key.hpp"
+#include "keys/device/device_key.hpp"
 #include "node/group/restore.hpp"
 #include "scheduling/group/restored_parts.hpp"
 
