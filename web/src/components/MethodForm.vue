@@ -32,7 +32,8 @@ const show = (output: string): void => { answer.value = shown(props.entry.output
 
 const ask = (): Promise<void> => action.run(async () => {
   answer.value = undefined;
-  show(await explained(web3<string>('eth_call', ...asked()), await abiOf(props.address)));
+  const abi = await abiOf(props.address);
+  show(await explained(web3<string>('eth_call', ...asked()), abi));
 });
 
 function showDecided(transaction: Transaction): void {
