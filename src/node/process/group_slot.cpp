@@ -90,6 +90,14 @@ struct GroupSlot::Running {
         service(*host, node_name) {}
   StorePlace place() const { return {data_folder, host->config().genesis, host->config().key.public_key}; }
 
+  // Saves the current members outside the database. A restore needs them to tell who may have newer blocks.
+  void save_config(const Log& log) {
+    const auto view = host->view();
+    if (data_folder.empty() || kept_epoch == view->config().epoch) return;
+    if (const auto saved = keep_config(place(), view->config())) kept_epoch = view->config().epoch;
+    else log.error("{}", saved.error().text);
+  }
+
   const std::string data_folder;  // empty: in memory
   const std::unique_ptr<GroupHost> host;
   Snapshots snapshots;
@@ -167,7 +175,9 @@ void GroupSlot::dismiss_clients() {
 void GroupSlot::close() {
   index_.close();
   guard_.close();
-  if (running_) running_->host->stop();
+  if (!running_) return;
+  running_->host->stop();
+  running_->save_config(log_);
   running_.reset();
 }
 
@@ -187,9 +197,7 @@ bool GroupSlot::must_begin_again() {
     if (!done) log_.error("{}", done.error().text);
     return done.has_value();
   };
-  const auto view = group.host->view();
-  if (group.kept_epoch != view->config().epoch && is_done(keep_config(group.place(), view->config())))
-    group.kept_epoch = view->config().epoch;
+  group.save_config(log_);
   const auto broken = group.host->broken_store();
   if (!broken || (broken->code == Code::corrupt && !can_fetch_again(group.place()))) return false;
   if (!takes_writes(group.data_folder)) return false;  // neither a new store nor the old one would open
