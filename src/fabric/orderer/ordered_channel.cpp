@@ -71,6 +71,9 @@ void OrderedChannel::close() {
   for (const auto& known : std::exchange(incoming_, {}))
     if (const GrpcStreamPtr stream = known.lock())
       stream->finish({GrpcCode::unavailable, "it has stopped the channel"});
+  has_reached_quorum_ = false;
+  if (const auto self = weak_from_this().lock(); self && !submissions_.empty())
+    parts_.around.loop.post([self] { self->flush_submissions(); });
   wake_followers();
 }
 
@@ -116,10 +119,13 @@ void OrderedChannel::tick() {
   std::vector configs{config()};
   if (joined_config_) configs.push_back(joined_config_);
   links_->keep(configs, consenter_->self(), steady_ms);
-  if (links_->connected_count() + 1 >= quorum_weight(config()->consensus, config()->consenters.size()))
+  if (links_->connected_count() + 1 >= quorum_weight(config()->consensus, config()->consenters.size())) {
     had_quorum_ms_ = steady_ms;
+    has_reached_quorum_ = true;
+  }
   const TimeMs now_ms = clock_.now(steady_ms, parts_.runtime.wall_ms());
   consenter_->on_tick(now_ms, clock_.overshoot());
+  flush_submissions();
 }
 
 void OrderedChannel::ask_for_genesis() {
@@ -217,13 +223,21 @@ OrderingStatus OrderedChannel::status() const {
 void OrderedChannel::submit(Consenter::Submission submission) {
   submissions_.push_back(std::move(submission));
   if (submissions_.size() > 1) return;
-  parts_.around.loop.post([self = shared_from_this()] {
-    auto all = std::exchange(self->submissions_, {});
-    if (self->is_ordering()) return self->consenter_->submit(std::move(all));
-    const OrderingStatus status = self->status();
-    for (auto& one : all)
-      one.reply(fail(Code::unreachable, "the channel is {} at this orderer: {}", status.status, status.problem));
-  });
+  parts_.around.loop.post([self = shared_from_this()] { self->flush_submissions(); });
+}
+
+// An orderer that was removed while it was down still finds itself in its configuration, but the others reject its
+// connections. It would lose what it accepted, so after a start it holds submissions until it has reached a quorum.
+void OrderedChannel::flush_submissions() {
+  if (submissions_.empty() || (is_ordering() && !has_reached_quorum_)) return;
+  auto all = std::exchange(submissions_, {});
+  if (is_ordering()) {
+    consenter_->submit(std::move(all));
+    return;
+  }
+  const OrderingStatus current = status();
+  for (auto& one : all)
+    one.reply(fail(Code::unreachable, "the channel is {} at this orderer: {}", current.status, current.problem));
 }
 
 void OrderedChannel::take_link(const GrpcStreamPtr& stream) {

@@ -65,6 +65,7 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   Result<void> start_consenter();
   bool has_named_tls_key() const;
   void ask_for_genesis();
+  void flush_submissions();
   void fail_with(const Error& error);
   std::chrono::milliseconds sync_turn();
 
@@ -85,6 +86,7 @@ class OrderedChannel final : public BlockSource, public std::enable_shared_from_
   std::string failure_;
   bool is_disk_failing_ = false;  // while the store is not open
   TimeMs due_ms_ = 0, had_quorum_ms_ = 0;
+  bool has_reached_quorum_ = false;  // since the consenter started
   std::size_t genesis_tries_ = 0;
 };
 
