@@ -262,6 +262,17 @@ async function lightClient(context) {
   });
 }
 
+// The pool holds more than one block, and the sender's first nonce arrives last. Automining must be off.
+async function checkPendingBacklog(node) {
+  await node.submit(admin, { to: address(0x1000), data: calldata('setValueByKey(string,string)', 'tx_count_limit', '2') });
+  await node.ask('evm_mine');
+  const to = address(0xbeef);
+  for (const nonce of [1, 2, 0]) await node.submit(accounts[7], { to, nonce, value: 1 });
+  const { transactions } = await node.ask('eth_getBlockByNumber', 'pending', true);
+  deepEqual(transactions.map(transaction => transaction.nonce), ['0x0', '0x1']);
+  equal(await node.ask('eth_getBalance', to, 'pending'), '0x2');
+}
+
 async function developmentNode() {
   const port = await freePorts(19000, 4, 50);
   const ports = ['web3', 'rpc', 'p2p', 'console'].flatMap((name, i) => [`--${name}-port`, port + i]);
@@ -271,6 +282,7 @@ async function developmentNode() {
     deepEqual([receipt.status, receipt.effectiveGasPrice], ['0x1', hex(kPrice)]);
     await node.ask('evm_setAutomine', false);
     await checkPendingState(node);
+    await checkPendingBacklog(node);
   });
 }
 

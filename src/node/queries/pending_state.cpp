@@ -43,18 +43,18 @@ Result<state::StateDiff> run_pending(const StatePoint& point, std::span<const Bo
 
 std::vector<Body> pending_transactions(const ledger::LedgerView& view, const BodyStore& bodies,
                                        const txpool::Waiting& waiting) {
+  // Sorted before the list is cut to one block: a sender's first nonce may have arrived last.
+  std::vector<Body> candidates = bodies.find_all(waiting.pending);
+  sort_nonces(candidates);
   std::vector<Body> transactions;
   std::size_t bytes = 0;
-  for (const Hash& identity : waiting.pending) {
-    Body body = bodies.find(identity);
-    if (!body) continue;
+  for (Body& body : candidates) {
     // The list may be older than the view, and no nonce stops a native transaction from running twice.
     if (const auto location = view.place_of(body->hash); location && *location) continue;
     bytes += body->encoded.size();
     if (transactions.size() == view.config().tx_count_limit || bytes > txpool::kProposedBytesMax) break;
     transactions.push_back(std::move(body));
   }
-  sort_nonces(transactions);
   return transactions;
 }
 
