@@ -114,6 +114,18 @@ Result<BackedUpChannels> back_up_stores(const node::NodeConfig& config, const st
   return all;
 }
 
+// Returns true if the orderer's database has one consenter, and the channel has gained others since. That orderer would
+// not connect to them, and would start a second history alone.
+Result<bool> predates_other_consenters(const std::string& folder, const std::optional<OrdererMark>& mark) {
+  if (!mark || (!mark->is_shared && !mark->is_dispensable)) return false;
+  const auto store = kv::open_rocksdb(folder);
+  const auto has_begun = store ? OrderedBlocks::has_begun(**store) : pass(store);
+  if (!has_begun || !*has_begun) return has_begun;
+  const auto loaded = OrderedBlocks(**store).load();
+  if (!loaded) return pass(loaded);
+  return loaded->config->consenters.size() == 1 && mark->sequence > loaded->config->tree.sequence;
+}
+
 // Returns `restored` with how its orderer comes to vote again. `mark` may know of a later configuration than the store.
 Result<BackedUpChannel> note_votes_lost(BackedUpChannel restored, const std::string& folder,
                                         const std::optional<OrdererMark>& mark, const node::RestoreOptions& options) {
@@ -160,7 +172,10 @@ Result<BackedUpChannels> restore_all(const ChannelFiles& backup, ConfigFile& fac
   for (const ChannelStore& store : lacking_stores(backup, files)) {
     const auto one = restore(backup, facts, config, store, options);
     if (!one) return pass(one);
-    all.push_back(*one);
+    const auto is_outdated = predates_other_consenters(files.folder_of(store), read_mark(files, store));
+    if (!is_outdated) return pass(is_outdated);
+    if (*is_outdated && !options.skips_absent) node::abandon_filling(files.folder_of(store));
+    else all.push_back(*one);
   }
   Result<void> done;
   for (const fs::path& package : lacking_packages(backup, files))

@@ -12,13 +12,13 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::string_view kDispensable = "dispensable", kNeeded = "needed";
+constexpr std::string_view kDispensable = "dispensable", kNeeded = "needed", kShared = "shared", kAlone = "alone";
 
 }  // namespace
 
 OrdererMark mark_for(const ChannelConfig& config, bool is_consenter) {
   const std::size_t count = config.consenters.size();
-  return {config.tree.sequence, !is_consenter || count > quorum_weight(config.consensus, count)};
+  return {config.tree.sequence, !is_consenter || count > quorum_weight(config.consensus, count), count > 1};
 }
 
 std::optional<OrdererMark> read_mark(const node::ChannelFiles& files, const node::ChannelStore& store) {
@@ -26,7 +26,9 @@ std::optional<OrdererMark> read_mark(const node::ChannelFiles& files, const node
   std::uint64_t sequence = 0;
   std::string word;
   if (!(text >> sequence >> word)) return std::nullopt;
-  return OrdererMark{sequence, word != kNeeded};
+  std::string sharing;
+  text >> sharing;
+  return OrdererMark{sequence, word != kNeeded, sharing == kShared};
 }
 
 void Marks::keep(const Joined& joined) {
@@ -49,7 +51,9 @@ bool Marks::write(const node::ChannelStore& store, const std::optional<OrdererMa
   fs::create_directories(file.parent_path(), ignored);
   const fs::path beside = files_.marks_folder() + "/next";  // what a crash leaves there is nobody's mark
   const std::string text =
-      mark ? fmt::format("{} {}\n", mark->sequence, mark->is_dispensable ? kDispensable : kNeeded) : "";
+      mark ? fmt::format("{} {} {}\n", mark->sequence, mark->is_dispensable ? kDispensable : kNeeded,
+                         mark->is_shared ? kShared : kAlone)
+           : "";
   std::error_code error;
   if (!write_small_file(beside, text, kPublicMode)) return false;
   fs::rename(beside, file, error);

@@ -11,6 +11,7 @@ namespace hanse::fabric {
 struct OrdererMark {
   std::uint64_t sequence = 0;
   bool is_dispensable = false;  // the other consenters are a quorum
+  bool is_shared = false;       // the channel has several consenters; older versions do not record this
   auto operator<=>(const OrdererMark&) const = default;
 };
 

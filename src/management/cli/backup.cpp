@@ -107,10 +107,26 @@ Result<node::NodeConfig> restore_target(const std::string& node_folder) {
   auto named = node::load_node_config(node_folder);
   const auto leader = named && later ? node::load_node_config(later->folder) : named;
   if (!leader) return leader;
-  const auto is_lost = [](const node::GroupFolder& group) {
+  const auto is_lost = [&](const node::GroupFolder& group) {
+    const node::GroupFolder* copy = node::find_group(*named, group.id);
+    if (copy != nullptr && !node::is_given_up(copy->data_folder)) return false;
     return group.status == node::GroupStatus::running && node::is_given_up(group.data_folder);
   };
   return std::ranges::any_of(leader->groups, is_lost) || !node::check_no_partial_restore(*leader) ? leader : named;
+}
+
+void warn_of_channels(const node::ChannelFiles& files, const node::BackedUpChannels& restored) {
+  for (const node::ChannelStore& store : files.lost())
+    fmt::print(stderr,
+               "warning: {} was not restored: the backup lacks it, or predates the channel's other consenters. Restore "
+               "a newer backup, or join the channel again: see docs/FABRIC.md, \"Backups\"\n",
+               files.folder_of(store));
+  for (const node::BackedUpChannel& one : restored)
+    if (one.store.role == node::kOrdererRole && !one.silent && !one.waits_for_members)
+      fmt::print(stderr,
+                 "warning: the orderer of channel {} waits for no other consenter. If consenters were added after the "
+                 "backup, do not start it: see docs/FABRIC.md, \"Backups\"\n",
+                 one.store.id);
 }
 
 Result<Answer> restore(const std::string& from, const std::string& node_folder, const node::RestoreOptions& options) {
@@ -129,6 +145,7 @@ Result<Answer> restore(const std::string& from, const std::string& node_folder, 
                "warning: group {} has no database and is not in this backup: restore another backup, or see "
                "docs/OPERATIONS.md, \"A disk was lost\"\n",
                id);
+  if (options.group.empty()) warn_of_channels({config->folder}, restored->channels);
   Answer answer = report(*restored, node_folder, "restored");
   answer.text += step_after_restore(*config, restored->groups);
   return answer;

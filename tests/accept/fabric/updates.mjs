@@ -2,16 +2,17 @@
 // Copyright the Hanse authors
 // Configuration updates that would halt a channel, updates that are sent twice, and channels that not every node has joined.
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { until } from '../chain.mjs';
+import { expectOutput } from '../site/pair.mjs';
 import { broadcastUpdate, kRsa, onlyFile, ordererPath, replaceOrdererTlsKey, waitUntilReady } from './administration.mjs';
 import { acceptChannel, load } from './channel.mjs';
 
 const { revocationList } = await load('wire/certificates.mjs');
 const { setValue } = await load('wire/configuration.mjs');
 const { common, decode, orderer } = await load('wire/messages.mjs');
-const { Network } = await load('wire/network.mjs');
+const { Network, payloadOf } = await load('wire/network.mjs');
 
 const kWithinMs = 60_000, kChannels = ['mychannel', 'raft'];
 const node = (chain, i) => join(chain.dir, `node${i}`);
@@ -69,7 +70,31 @@ async function checkWithoutFirstNode(chain, channel) {
   await update(chain, channel, '--block-size', '9');
 }
 
-export const run = () => acceptChannel('fabric, updates', { nodes: 4 }, async (chain, descriptor) => {
+// An orderer restored from the time when it was the only consenter would order blocks alone.
+async function checkBackupOfSoleConsenter(chain, descriptor) {
+  const backup = join(chain.dir, '../backup'), configBlock = join(chain.dir, 'config.block');
+  const network = new Network(descriptor, { deadlineMs: kWithinMs });
+  try {
+    await chain.all(i => waitUntilReady(chain, i));
+    await update(chain, 'mychannel', '--remove-consenter', network.orderers[1].address);
+    chain.run('backup', node(chain, 0), backup);
+    await update(chain, 'mychannel', '--add-consenter', node(chain, 1));
+    await chain.all(i => waitUntilReady(chain, i));
+    const proposal = network.proposal({ chaincode: 'cscc', args: ['GetConfigBlock', 'mychannel'] });
+    writeFileSync(configBlock, payloadOf(await network.peers[0].process(proposal)));
+  } finally { network.close(); }
+  await until('node0 has recorded the second update', kWithinMs, () =>
+    readFileSync(join(node(chain, 0), 'fabric.joined/orderer/mychannel'), 'utf8').startsWith('2 '));
+  chain.run('chain', 'stop', node(chain, 0));
+  rmSync(join(node(chain, 0), 'fabric'), { recursive: true });
+  expectOutput(0, /orderer\/mychannel was not restored/, 'restore', backup, node(chain, 0));
+  chain.start();
+  chain.run('channel', 'join', configBlock, '--dir', node(chain, 0));
+  await chain.all(i => waitUntilReady(chain, i));
+  assert.deepEqual(await update(chain, 'mychannel', '--block-size', '9'), { sequence: 3 });
+}
+
+async function checkUpdates(chain, descriptor) {
   chain.run('channel', 'new', 'raft', '--consensus', 'raft', '--dir', chain.dir);
   chain.run('channel', 'new', 'alone', '--dir', node(chain, 1));
   for (const channel of kChannels) await chain.all(i => waitUntilReady(chain, i, channel));
@@ -83,4 +108,9 @@ export const run = () => acceptChannel('fabric, updates', { nodes: 4 }, async (c
     chain.run('chain', 'stop', node(chain, 2));
     await update(chain, 'raft', '--remove-consenter', network.orderers[0].address, '--force');
   } finally { network.close(); }
-});
+}
+
+export async function run() {
+  await acceptChannel('fabric, backup of a sole consenter', {}, checkBackupOfSoleConsenter);
+  await acceptChannel('fabric, updates', { nodes: 4 }, checkUpdates);
+}
