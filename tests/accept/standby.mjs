@@ -39,6 +39,19 @@ async function onlyTheStandbyRuns(site) {
   });
 }
 
+// The standby led last, and the node's own process has a current copy of the lost database.
+function standbyLosesOneGroup({ chain, node, standby }) {
+  const backup = join(chain.dir, '../backup');
+  chain.run('backup', node, backup);
+  rmSync(join(standby, 'groups/trade/data'), { recursive: true });
+  expectOutput(1, /standby0\/groups\/trade\/data is gone.*\n.*Restore no backup/, 'doctor', node);
+  expectOutput(1, /nothing was restored/, 'restore', backup, node);
+  expectOutput(1, /neither can be promoted/, 'site', 'promote', node, '--votes');
+  for (const group of ['group0', 'trade'])
+    for (const name of ['data', 'data.initialised', 'data.config']) rmSync(join(standby, 'groups', group, name), { recursive: true, force: true });
+  chain.run('site', 'promote', node, '--votes');
+}
+
 async function groups(site) {
   const { chain, node } = site;
   const genesis = join(chain.dir, 'trade.genesis');
@@ -49,8 +62,8 @@ async function groups(site) {
     await site.ready();
   };
   await site.lead('standby0');
-  expectOutput(1, /hanse group join .* --no-proposal/, 'group', 'new', chain.dir, 'trade', '--open');
-  await whileStopped(() => chain.run('group', 'join', chain.dir, genesis, '--no-proposal'));
+  expectOutput(1, /hanse group join .* --no-proposal --node node0 --node node1`/, 'group', 'new', chain.dir, 'trade', '--open', '--node', 'node0,node1');
+  await whileStopped(() => chain.run('group', 'join', chain.dir, genesis, '--no-proposal', '--node', 'node0', '--node', 'node1'));
   await whileStopped(() => chain.run('group', 'stop', node, 'trade'));
 
   await site.lead('node0');
@@ -58,6 +71,7 @@ async function groups(site) {
   await whileStopped(() => expectOutput(1, /standby0 has the newest data/, 'group', 'start', node, 'trade'));
   await site.lead('standby0');
   await whileStopped(() => chain.run('group', 'start', node, 'trade'));
+  await whileStopped(() => standbyLosesOneGroup(site));
 
   expectOutput(0, /has left group trade/, 'group', 'leave', node, 'trade');
   await whileStopped(() => chain.run('group', 'remove', node, 'trade'));

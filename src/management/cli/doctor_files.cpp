@@ -137,15 +137,20 @@ Result<void> read_store(const std::string& data) {
   return is_read_soon(data) ? kv::verify_rocksdb(data) : kv::inspect_rocksdb(data);
 }
 
+std::string fix_of_missing_store(const std::string& data, const node::NodeConfig& config) {
+  if (config.failover.port)
+    return "put it back. Restore no backup while the other member of the pair has the ledger: see docs/MAX.md, \"A "
+           "standby\"";
+  return fmt::format("put it back, or restore a backup; if it is lost for good: mv {0}.initialised {0}.lost", data);
+}
+
 void look_at_store(const std::string& data, const Patient& node, Findings& out) {
   std::error_code ignored;
   const bool there = fs::exists(data + "/CURRENT", ignored);
   if (fs::exists(data + ".lost", ignored))
     out.push_back({false, "data", data + " is marked as lost", "start the node: it begins a new one and fetches the blocks"});
   else if (!there && fs::exists(data + ".initialised", ignored))
-    out.push_back(
-        {true, "data", data + " is gone, but this node has voted",
-         fmt::format("put it back, or restore a backup; if it is lost for good: mv {0}.initialised {0}.lost", data)});
+    out.push_back({true, "data", data + " is gone, but this node has voted", fix_of_missing_store(data, node.config)});
   look_at_leftovers(data, out);
   look_at_copy(data, out);
   if (!there || node.pid) return;
@@ -154,6 +159,14 @@ void look_at_store(const std::string& data, const Patient& node, Findings& out) 
                           "stop that process first"});
   if (const auto good = read_store(data); !good)
     out.push_back({true, "data", good.error().text, fix_of(good.error().code)});
+}
+
+// A running standby reports its own problems.
+void look_at_stopped_standby(const node::NodeConfig& config, Findings& out) {
+  const auto standby = config.failover.port ? other_member(config.folder) : std::nullopt;
+  if (!standby || standby->pid != 0) return;
+  const Patient stopped{standby->config, std::nullopt, {}};
+  for (const node::GroupFolder& group : stopped.config.groups) look_at_store(group.data_folder, stopped, out);
 }
 
 // A command may have worked on the standby's databases, if that member led last.
@@ -227,6 +240,7 @@ void look_at_data(const Patient& node, Findings& out) {
           {true, "config", located.error().text, "edit config.ini: the group does not start with this setting"});
   if (node.config.storage == node::StorageEngine::memory) return;
   for (const node::GroupFolder& group : node.config.groups) look_at_store(group.data_folder, node, out);
+  look_at_stopped_standby(node.config, out);
   look_at_rotation(node.config, out);
 }
 

@@ -223,13 +223,15 @@ std::string advice_to_outsiders(const std::vector<LocalNode>& nodes, const Group
 // A pair votes for a group while it runs, and joins the group while it is stopped.
 Result<void> join_nodes(const Founding& options, std::vector<LocalNode>& nodes, const Genesis& genesis) {
   const std::string& id = genesis.config.group_id;
+  std::string flags = options.web3 ? " --web3" : "";
+  for (const std::string& name : options.nodes) flags += " --node " + name;
   for (const LocalNode& node : nodes) {
     if (runs_group(node.config, id) && !options.web3) continue;
     if (const auto stopped = check_pairs_stopped({node}); !stopped)
       return fail(stopped.error().code,
                   "{}. Group {} needs no further vote: stop both, run `hanse group join {} {} --no-proposal{}`, and "
                   "start them again",
-                  stopped.error().text, id, options.folder, options.file, options.web3 ? " --web3" : "");
+                  stopped.error().text, id, options.folder, options.file, flags);
     const auto group = group_folder(node, id);
     if (!group) return pass(group);
     const node::GroupFolder folder = group->value_or(node::group_in(id, node.folder + "/groups/" + id));

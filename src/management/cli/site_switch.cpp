@@ -109,6 +109,14 @@ Result<Answer> site_promote(const std::string& folder, bool has_votes) {
       return fail(Code::in_use, "{} runs: stop both processes of the pair first", label_of(process));
   const auto lock = lock_pair(folder);
   if (!lock) return pass(lock);
+  const auto other = other_member(folder);
+  const bool is_paired = other && other->config.failover.port && config->failover.port;
+  if (is_paired && node::has_led_later(other->config, *config) && node::has_led_later(*config, other->config))
+    return fail(Code::refused,
+                "{} and {} each have the newest database of a different group, so neither can be promoted. If the last "
+                "primary lost a database while the pair was in sync, move groups/*/data* of that process away and "
+                "promote the other process with --votes. Otherwise see docs/MAX.md, \"When neither leads\"",
+                folder, other->folder);
   if (const auto later = later_leader(folder))
     return fail(
         Code::refused,
