@@ -5,6 +5,7 @@
 // asked everything again, goes on, and is fetched anew by a node that lost its disk, which runs all of its blocks again.
 // Then nodes of that release and of this build share one chain, for which the release is built.
 //   --stored or --neighbours     one of the two
+//   --release 1303555            share a chain with this release only, and build no other
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { request } from 'node:https';
@@ -16,7 +17,7 @@ import { goOn } from '../released/go_on.mjs';
 import { neighbours } from '../released/neighbours.mjs';
 import { loseDisk, openStored, startInStep } from '../released/stored_chain.mjs';
 import { compareSurface, surfaceOf } from '../released/surface.mjs';
-import { assert, now, root } from './chain.mjs';
+import { assert, now, option, root } from './chain.mjs';
 
 const recorded = join(root, 'tests/released'), shared = join(process.env.HANSE_SHARED ?? join(root, '../shared'), 'data/released');
 const foldersIn = folder => (existsSync(folder) ? readdirSync(folder) : []).map(name => join(folder, name)).filter(each => existsSync(join(each, 'chain.tar.xz')));
@@ -90,7 +91,10 @@ async function stored() {
 }
 
 async function inOneChain() {
-  for (const folder of foldersIn(recorded)) {
+  const release = option('release', '');
+  const folders = foldersIn(recorded).filter(folder => !release || release.startsWith(basename(folder)));
+  assert(folders.length > 0, `${recorded} has no release ${release}`);
+  for (const folder of folders) {
     const [commit, program] = execFileSync(join(recorded, 'build'), [basename(folder)], { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim().split(' ');
     await inChain(`${commit} and this build in one chain`, join(folder, 'chain.tar.xz'), chain => neighbours(chain, program));
   }
