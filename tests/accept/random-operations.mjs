@@ -29,13 +29,22 @@ const names = option('only', Object.keys(procedures).join(',')).split(',');
 for (const name of names) assert(procedures[name], `there is no procedure ${name}; choose from ${Object.keys(procedures).join(', ')}`);
 const totals = { networks: 0, failures: 0, procedures: 0, 'killed commands': 0, 'acknowledged transactions': 0 };
 
+// Prefers procedures that have not run on this network, so that those with rare preconditions get their turn.
+function chooseProcedure(network, alreadyRun) {
+  const possible = names.filter(name => procedures[name].targets(network).length > 0);
+  const untried = possible.filter(name => !alreadyRun.has(name));
+  return network.random.pick(untried.length > 0 ? untried : possible);
+}
+
 async function runProcedures(network, signal) {
   await buildNetwork(network);
   console.log(`seed ${network.random.seed}: ${describeNetwork(network)}`);
   await checkInvariants(network);
+  const alreadyRun = new Set();
   for (let step = 0; step < option('steps', 12) && !signal.aborted; step++) {
-    const name = network.random.pick(names.filter(one => procedures[one].targets(network).length > 0));
+    const name = chooseProcedure(network, alreadyRun);
     if (!name) break;
+    alreadyRun.add(name);
     const target = network.random.pick(procedures[name].targets(network));
     network.log(`# ${name} ${target === network ? '' : target.dir ?? target.id}`);
     console.log(`  ${network.transcript.at(-1)}`);

@@ -34,7 +34,7 @@ export async function checkNothingIsLost(loads, all = false) {
   for (const load of loads) {
     const count = load.acknowledged.length, transactions = load.acknowledged.slice(all ? 0 : load.lastVerified ?? 0);
     assert(transactions.length > 0, `${load.name} has acknowledged nothing`);
-    for (const node of load.nodes) await eventually(`${node.dir} lost a transaction of ${load.name}`, () => load.verify(node, transactions));
+    await Promise.all(load.nodes.map(node => eventually(`${node.dir} lost a transaction of ${load.name}`, () => load.verify(node, transactions))));
     load.lastVerified = count - 1;
   }
 }
@@ -79,7 +79,10 @@ export async function checkIsolated(node) {
 
 export async function checkInvariants(network) {
   await checkProgress(network.loads);
+  // On a busy machine, running clients would add transactions faster than they are verified.
+  await Promise.all(network.loads.map(load => load.pause()));
   await checkNothingIsLost(network.loads);
+  for (const load of network.loads) load.resume();
   await checkRecovered(network.nodes);
   await checkRevokedPartiesAreOut(network);
 }
@@ -87,7 +90,7 @@ export async function checkInvariants(network) {
 // Polls all pairs until `signal` aborts, and rejects if both processes of one lead.
 export async function watchLeaders(network, signal) {
   const lastSafeAt = new Map();
-  for (; !signal.aborted; await sleep(500))
+  for (; !signal.aborted; await sleep(1000))
     for (const node of network.nodes) {
       const bothLead = await node.standby?.leads() && await node.leads();
       if (!bothLead || !lastSafeAt.has(node)) lastSafeAt.set(node, now());

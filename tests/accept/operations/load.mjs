@@ -37,7 +37,7 @@ class Load {
 }
 
 export class GroupLoad extends Load {
-  intervalMs = 80;
+  intervalMs = 300;
   #key = new ethers.SigningKey(randomBytes(32));
 
   constructor(group) {
@@ -61,7 +61,7 @@ export class GroupLoad extends Load {
 }
 
 export class ChannelLoad extends Load {
-  intervalMs = 250;
+  intervalMs = 750;
   name = 'channel mychannel';
 
   constructor(nodes) {

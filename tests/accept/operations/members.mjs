@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Procedures of docs/GOVERNANCE.md and docs/GROUPS.md. The operator is careless, and relies on the commands to protect quorums.
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { assert } from '../chain.mjs';
 import { createOrganisation, kNodeCountMax, loadNode } from './build.mjs';
 import { followAdvice } from './certificates.mjs';
@@ -78,6 +79,7 @@ export const memberProcedures = {
       const node = await loadNode(network, owner, `node${network.nodes.length}`);
       for (const group of network.groupsOf(network.nodes[0])) group.nodes.push(node);
       network.nodes.push(node);
+      assert(!existsSync(join(owner.dir, `node${network.nodes.length}`)), 'the repeated command added a second node');
     },
   },
   // The members try to promote the newcomer before its node has started.
