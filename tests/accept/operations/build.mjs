@@ -15,12 +15,6 @@ export const kNodeCountMax = 6;
 const consensusOptions = kind => ['--consensus', kind, ...kind === 'rpbft' ? ['--epoch-blocks', 20] : []];
 const portOptions = (network, index) => Object.entries(network.ports).flatMap(([name, port]) => [`--${name}-port`, port + index]);
 
-export async function loadNode(network, owner, name) {
-  const node = new Node(owner, name);
-  [node.id] = (await network.run('group', 'key', node.dir)).match(/[0-9a-f]{128}/);
-  return node;
-}
-
 // Creates an organisation with one node, which is not part of a chain yet.
 export async function createOrganisation(network) {
   const name = network.newName('bank'), dir = join(network.dir, name), owner = { name, dir, caDir: dir };
@@ -38,7 +32,7 @@ async function createConsortium(network, count, consensus) {
 async function createChain(network, count, consensus) {
   const dir = join(network.dir, 'chain'), owner = { name: 'chain', dir, caDir: dir };
   await network.run('chain', 'new', dir, '--nodes', count, ...portOptions(network, 0), ...consensusOptions(consensus));
-  for (let i = 0; i < count; i++) network.nodes.push(await loadNode(network, owner, `node${i}`));
+  for (let i = 0; i < count; i++) network.nodes.push(new Node(owner, `node${i}`));
   if (network.random.percent(50))
     await network.run('channel', 'new', 'mychannel', '--dir', dir, '--fabric-port', await freeFabricPort(count), '--consensus', network.random.pick(['pbft', 'raft']));
 }

@@ -4,9 +4,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { assert } from '../chain.mjs';
-import { createOrganisation, kNodeCountMax, loadNode } from './build.mjs';
+import { createOrganisation, kNodeCountMax } from './build.mjs';
 import { followAdvice } from './certificates.mjs';
-import { checkIsolated, checkProgress, checkRecovered } from './invariants.mjs';
+import { checkIsolated, checkProgress, checkRecovered, eventually } from './invariants.mjs';
+import { Node } from './node.mjs';
 
 const hasCapacity = network => network.nodes.length + network.expelledNodes.length < kNodeCountMax;
 const memberships = groups => groups.flatMap(group => group.nodes.map(node => ({ group, node, dir: `${node.dir} in ${group.id}` })));
@@ -52,13 +53,14 @@ export const memberProcedures = {
   demoteAndPromote: {
     targets: network => memberships(network.groups.filter(group => group.nodes.length > 1)),
     async run(network, { group, node }) {
+      const id = await eventually(`${node.dir} does not serve ${group.id}`, () => node.idIn(group));
       const stopped = group.tolerance > 0 ? [network.random.pick(group.nodes)] : [];
       await network.stop(...stopped);
       await checkProgress([group.load]);
-      const demoted = await decide(network, group, 'node', node.id, 0);
+      const demoted = await decide(network, group, 'node', id, 0);
       await network.start(...stopped);
       await checkRecovered(group.nodes);
-      if (demoted) await mustDecide(network, group, 'node', node.id, 1);
+      if (demoted) await mustDecide(network, group, 'node', id, 1);
     },
   },
   stopAndStartGroup: {
@@ -76,7 +78,7 @@ export const memberProcedures = {
       const site = form === 'air' ? [] : ['--rpcs', 1, '--gateways', 1, '--site-port', await network.sitePort()];
       const servers = form === 'max' ? ['--etcd', await network.server('etcd'), '--tikv', await network.server('tikv')] : [];
       await network.runWithKill('node', 'add', owner.dir, '--seal', '--form', form, ...site, ...servers);
-      const node = await loadNode(network, owner, `node${network.nodes.length}`);
+      const node = new Node(owner, `node${network.nodes.length}`);
       for (const group of network.groupsOf(network.nodes[0])) group.nodes.push(node);
       network.nodes.push(node);
       assert(!existsSync(join(owner.dir, `node${network.nodes.length}`)), 'the repeated command added a second node');

@@ -59,4 +59,6 @@ export class Node extends Process {
   get usesRocksDb() { return this.setting('engine') !== 'tikv'; }
   get nativePorts() { return (this.isSite ? this.services('rpc') : [this]).map(one => Number(one.setting('native_port'))); }
   call(method, group, ...params) { return rpc(`http://127.0.0.1:${this.nativePorts[0]}`, method, group.id, '', ...params); }
+  // A node that `hanse node add` created has a different key in each group.
+  async idIn(group) { return JSON.parse(await this.call('getSyncStatus', group)).nodeID; }
 }
