@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The size of the machine, for pools of threads.
+// Counts CPU cores, for sizing thread pools.
 #pragma once
 
 #include <sched.h>
@@ -11,7 +11,7 @@
 
 namespace hanse {
 
-// Those that this process may run on: taskset and a container's cpuset leave it fewer than the machine has.
+// Returns the number of cores that this process may run on, which taskset or a container's cpuset can restrict.
 inline std::size_t core_count() {
   cpu_set_t allowed;
   if (sched_getaffinity(0, sizeof allowed, &allowed) == 0) return static_cast<std::size_t>(CPU_COUNT(&allowed));

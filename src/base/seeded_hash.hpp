@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// A hash for tables whose keys outsiders choose: without its seed nobody finds keys that meet.
+// A hash for tables with untrusted keys. The secret seed keeps an attacker from choosing keys that collide.
 #pragma once
 
 #include <cstdint>
@@ -9,7 +9,7 @@
 
 namespace hanse {
 
-// Random words, drawn once in a process.
+// Random words, generated once per process.
 struct HashSeed {
   std::uint64_t words[6];
 };

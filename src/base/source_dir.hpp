@@ -2,6 +2,6 @@
 // Copyright the Hanse authors
 #pragma once
 
-// The folder of the sources, for tests that read files there. One small generated object knows it
-// (cmake/source_dir.cpp.in), so that every other object is the same in each clone and comes from the compiler's cache.
+// The source directory, for tests that read files there. Only one generated file (cmake/source_dir.cpp.in) contains the
+// path, so every other object file is identical across clones and can come from the compiler cache.
 extern const char* const kSourceDir;

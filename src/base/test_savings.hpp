@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// For tests: one text in each way in which people's programs save it.
+// Test support: produces a text in each encoding and line-ending style that common editors and shells write.
 #pragma once
 
 #include <boost/locale/encoding_utf.hpp>
@@ -31,7 +31,7 @@ inline std::string as_utf16(std::string_view text, bool little, bool marked) {
   return out;
 }
 
-// `text` is UTF-8 and has \n at its line ends.
+// Returns every variant of `text`, which must be UTF-8 with \n line endings.
 inline std::vector<Saved> saved_by_all(const std::string& text) {
   const std::string windows = with_line_ends(text, "\r\n");
   return {{"plain", text},

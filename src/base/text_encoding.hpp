@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Text as people's editors, shells and spreadsheets save it. Every reader of a file that people write begins here, so
-// that the same text gives the same result whoever saved it.
+// Decodes text saved by editors, shells and spreadsheets. Every parser of user-written files starts here, so that its
+// result does not depend on the encoding or the line endings.
 #pragma once
 
 #include <string>
@@ -11,15 +11,15 @@
 
 namespace hanse {
 
-// The text without a byte-order mark, its lines ended by \n: from UTF-8, or from UTF-16 with a mark or beginning with
-// an ASCII character. Bytes that are not UTF-8 stay as they are: a comment may be in a code page. `name` stands in
-// errors: bad_encoding (UTF-16 that is cut off or broken, UTF-32).
+// Returns the text with \n line endings and no byte-order mark. Accepts UTF-8, and UTF-16 that starts with a mark or an
+// ASCII character. Invalid UTF-8 is kept, because a comment may use a code page. `name` appears in error messages.
+// Errors: bad_encoding (truncated or invalid UTF-16, or UTF-32).
 Result<std::string> decode_text(std::string_view saved, std::string_view name);
 
 bool is_utf8(std::string_view text);
-// For terminals and logs: \xNN in place of each byte that ends a line, steers a terminal, turns the direction of
-// writing or is no UTF-8.
+// Makes text safe for terminals and logs. Line breaks, control characters other than tab, bidirectional controls and
+// invalid UTF-8 are escaped as \xNN.
 std::string printable(std::string_view text);
-std::string_view trimmed(std::string_view text);  // without blanks and line ends around it
+std::string_view trimmed(std::string_view text);  // Strips leading and trailing spaces, tabs and line breaks.
 
 }  // namespace hanse

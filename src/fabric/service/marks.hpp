@@ -11,6 +11,7 @@ namespace hanse::fabric {
 struct OrdererMark {
   std::uint64_t sequence = 0;
   bool is_dispensable = false;  // True if the other consenters form a quorum.
+  bool is_shared = false;       // True if the channel has several consenters. Older versions do not record it.
   auto operator<=>(const OrdererMark&) const = default;
 };
 

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
 // Procedures of docs/GOVERNANCE.md and docs/GROUPS.md. The operator is careless, and relies on the commands to protect quorums.
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { assert } from '../harness/chain.mjs';
-import { createOrganisation, kNodeCountMax, loadNode } from './build.mjs';
+import { createOrganisation, kNodeCountMax } from './build.mjs';
 import { followAdvice } from './certificates.mjs';
-import { checkIsolated, checkProgress, checkRecovered } from './invariants.mjs';
+import { checkIsolated, checkProgress, checkRecovered, eventually } from './invariants.mjs';
+import { Node } from './node.mjs';
 
 const hasCapacity = network => network.nodes.length + network.expelledNodes.length < kNodeCountMax;
 const memberships = groups => groups.flatMap(group => group.nodes.map(node => ({ group, node, dir: `${node.dir} in ${group.id}` })));
@@ -51,13 +53,14 @@ export const memberProcedures = {
   demoteAndPromote: {
     targets: network => memberships(network.groups.filter(group => group.nodes.length > 1)),
     async run(network, { group, node }) {
+      const id = await eventually(`${node.dir} does not serve ${group.id}`, () => node.idIn(group));
       const stopped = group.tolerance > 0 ? [network.random.pick(group.nodes)] : [];
       await network.stop(...stopped);
       await checkProgress([group.load]);
-      const demoted = await decide(network, group, 'node', node.id, 0);
+      const demoted = await decide(network, group, 'node', id, 0);
       await network.start(...stopped);
       await checkRecovered(group.nodes);
-      if (demoted) await mustDecide(network, group, 'node', node.id, 1);
+      if (demoted) await mustDecide(network, group, 'node', id, 1);
     },
   },
   stopAndStartGroup: {
@@ -75,9 +78,10 @@ export const memberProcedures = {
       const site = form === 'air' ? [] : ['--rpcs', 1, '--gateways', 1, '--site-port', await network.sitePort()];
       const servers = form === 'max' ? ['--etcd', await network.server('etcd'), '--tikv', await network.server('tikv')] : [];
       await network.runWithKill('node', 'add', owner.dir, '--seal', '--form', form, ...site, ...servers);
-      const node = await loadNode(network, owner, `node${network.nodes.length}`);
+      const node = new Node(owner, `node${network.nodes.length}`);
       for (const group of network.groupsOf(network.nodes[0])) group.nodes.push(node);
       network.nodes.push(node);
+      assert(!existsSync(join(owner.dir, `node${network.nodes.length}`)), 'the repeated command added a second node');
     },
   },
   // The members try to promote the newcomer before its node has started.

@@ -198,13 +198,15 @@ std::string advice_to_outsiders(const std::vector<LocalNode>& nodes, const Group
 // A pair votes for a group while it runs, and joins the group while it is stopped.
 Result<void> join_nodes(const FoundingRequest& request, std::vector<LocalNode>& nodes, const Genesis& genesis, const Notify& notify) {
   const std::string& id = genesis.config.group_id;
+  std::string flags = request.web3 ? " --web3" : "";
+  for (const std::string& name : request.nodes) flags += " --node " + name;
   for (const LocalNode& node : nodes) {
     if (runs_group(node.config, id) && !request.web3) continue;
     if (const auto stopped = check_pairs_stopped({node}); !stopped)
       return fail(stopped.error(),
                   "{}. Group {} needs no further vote: stop both, run `hanse group join {} {} --no-proposal{}`, and "
                   "start them again",
-                  stopped.error().text, id, request.folder, request.file, request.web3 ? " --web3" : "");
+                  stopped.error().text, id, request.folder, request.file, flags);
     const auto group = group_folder(node, id);
     if (!group) return pass(group);
     const node::GroupFolder folder = group->value_or(node::group_in(id, node.folder + "/groups/" + id));

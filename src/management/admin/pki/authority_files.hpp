@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// The folder of an authority, `ca/` in that of a chain or an organisation, and what it issues and takes back:
+// Issues and revokes certificates with the CA in `ca/` of a chain's or an organisation's directory:
 //
 //   ca.crt ca.key            the authority that issues
 //   NAME.crt NAME.key        one that it has replaced: it still revokes what it issued
@@ -27,30 +27,30 @@ std::string authority_folder(const std::string& folder);
 
 class Authority {
  public:
-  // Errors: io (names who can do it instead), bad_key, bad_certificate.
+  // Loads the CA. Errors: io (the message says who can issue instead), bad_key, bad_certificate.
   static Result<Authority> open(const AuthorityOptions& options, const std::string& folder_of_nodes);
 
   const std::string& name() const { return certificate_.name; }
   const std::string& certificate() const { return identity_.certificate; }  // PEM
   std::string file(const std::string& name) const { return folder_ + '/' + name; }
 
-  // For the key of the request, which `change` will then keep a copy of. Never beyond the authority's own end.
+  // Issues a certificate for the request's key and adds a copy to `change`. It never outlives the CA's certificate.
   Result<std::string> answer(const std::string& request, const std::string& name, x509::Usage usage,
                              CertificateChange& change) const;
-  // Copies what somebody else issued, or an earlier release.
+  // Records a copy of a certificate that was issued elsewhere or by an earlier release.
   void keep(const std::string& certificate, CertificateChange& change) const;
   Suite suite() const { return x509::suite_of(identity_.certificate); }
-  bool has_revoked(const std::string& certificates) const;  // one of them
+  bool has_revoked(const std::string& certificates) const;  // Returns true if any of them is revoked.
   // Fails with Code::refused if a revoked certificate has the same key as this one.
   Result<void> check_key_not_revoked(const std::string& certificate) const;
   // Returns the certificates of this CA and of the CAs that it has replaced.
   std::string generations() const;
-  // All copies of a name that have not expired.
+  // Returns the recorded certificates for `name` that have not expired.
   Result<std::vector<std::string>> issued_to(const std::string& name) const;
-  // Lists with these certificates on them, signed by whichever authority of the folder issued each. Without any the
-  // issuing one signs its list anew.
+  // Returns revocation lists that include these certificates, each signed by the CA generation that issued it. If
+  // `certificates` is empty, the current CA signs its list again.
   Result<std::string> revoke(const std::vector<std::string>& certificates);
-  // The next one, whose name says that it follows this one. It issues from then on.
+  // Creates the successor CA, named after this CA. It becomes the issuer once `change` is applied.
   Result<x509::Identity> replace(Suite suite, CertificateChange& change) const;
 
  private:
@@ -64,7 +64,7 @@ class Authority {
   x509::Certificate certificate_;
 };
 
-// Says so where the authority has certified only some of the keys of a request.
+// Adds a note to `report` if the CA certified only some of the request's keys.
 void note_unanswered_parts(std::string_view request, std::string_view answer, CertificateReport& report);
 
 }  // namespace hanse::admin

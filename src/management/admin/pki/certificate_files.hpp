@@ -15,7 +15,7 @@ namespace hanse::admin {
 
 using Nodes = std::vector<node::NodeConfig>;
 
-// Of a chain's folder all, of a node's folder that one.
+// Loads the configuration of every node in a chain's directory, or of the one node in a node's directory.
 Result<Nodes> nodes_in(const std::string& folder);
 
 // Returns the node's CA bundles: that for nodes, that for clients if it differs, and those that its local RPC services
@@ -45,14 +45,14 @@ Result<std::shared_ptr<const net::TlsContext>> read_staged_p2p_tls(const node::N
 // report.
 Result<void> validate_staged_tls(const Nodes& nodes);
 
-// What a command did, and what is left for people.
+// What a command did, and what the operator still has to do.
 struct CertificateReport {
   std::vector<std::string> done;  // a sentence each
   std::vector<std::string> told;  // nodes that run and read their files again
   std::vector<std::string> next;
 
-  void tell(const Nodes& nodes);                      // updates their standbys; SIGHUP to those that run
-  void tell_of_own_certificates(const Nodes& nodes);  // likewise, and what it means for them
+  void tell(const Nodes& nodes);                      // Updates standbys and sends SIGHUP to running nodes.
+  void tell_of_own_certificates(const Nodes& nodes);  // Like tell(), and reports the effect on these nodes.
   // Returns all three lists as lines for an operator.
   std::string text() const;
 };

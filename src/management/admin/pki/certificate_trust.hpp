@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Whom nodes trust: `hanse certificate trust`, `distrust`, `new-authority` and `revoke`.
+// Changes which certificates nodes trust: `hanse certificate trust`, `distrust`, `new-authority` and `revoke`.
 #pragma once
 
 #include <functional>
@@ -11,8 +11,7 @@
 
 namespace hanse::admin {
 
-// Adds revocation lists to those of each node, as far as one of its authorities signed them. Errors: bad_certificate,
-// also where none did.
+// Gives each node the revocation lists that one of its CAs signed. Errors: bad_certificate, also if none matches.
 Result<void> put_lists(const Nodes& nodes, const std::string& lists, CertificateChange& change);
 
 // Merges `more` with all revocation lists that the nodes have, and returns those that one of `authorities` signed.
@@ -20,9 +19,9 @@ Result<void> put_lists(const Nodes& nodes, const std::string& lists, Certificate
 Result<std::string> collect_revocation_lists(const Nodes& nodes, const std::string& authorities,
                                              const std::string& more = {});
 
-// Takes the authorities that `is_meant` picks from whom the nodes trust, and the clients whose files lie in the folder,
-// with their revocation lists: a node reads no list of whom it does not trust. Answers whether there was one. Errors:
-// bad_config (nobody would be left).
+// Removes the CAs that `is_meant` selects from the bundles of the nodes and of the clients in the directory. Their
+// revocation lists go too, because a node loads no list from an untrusted CA. Returns whether any CA matched. Errors:
+// bad_config (no CA would remain).
 Result<bool> take_out_authorities(const Nodes& nodes, const std::string& folder,
                                   const std::function<bool(const x509::Certificate&)>& is_meant,
                                   CertificateChange& change);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// What a program shows nodes, in a folder that its SDK takes: ca.crt, sdk.crt and sdk.key for TLS; sm_ca.crt,
-// sm_sdk.crt, sm_sdk.key, sm_ensdk.crt and sm_ensdk.key for TLCP. A chain's folder has one for development, sdk/, and
-// one for each client at clients/NAME/.
+// A client's credentials, in the layout that SDKs expect: ca.crt, sdk.crt and sdk.key for TLS; sm_ca.crt, sm_sdk.crt,
+// sm_sdk.key, sm_ensdk.crt and sm_ensdk.key for TLCP. A chain's directory has sdk/ for development and clients/NAME/
+// for each client.
 #pragma once
 
 #include <string>
@@ -19,10 +19,10 @@ struct ClientFile {
 
 std::string client_folder(const std::string& chain_folder, const std::string& name);
 std::vector<std::string> client_bundles(const std::string& chain_folder);  // each ca.crt and sm_ca.crt
-// As one text; what cannot be read is left out.
+// Returns the client's certificates concatenated. Unreadable files are skipped.
 std::string read_client_certificates(const std::string& folder);
 
-// The parts of these texts (crypto/x509/x509.hpp), each in its file. A text may be empty.
+// Splits these PEM texts (crypto/x509/x509.hpp) into a client's files. Any text may be empty.
 std::vector<ClientFile> client_files(std::string_view authorities, std::string_view certificates,
                                      std::string_view keys);
 Result<std::string> read_client_keys(const std::string& folder);  // as one text

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// Folders that appear whole or not at all: written beside their place and renamed.
+// Creates a directory atomically, by writing it next to its target and renaming it.
 #pragma once
 
 #include <filesystem>

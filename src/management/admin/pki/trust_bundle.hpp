@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Copyright the Hanse authors
-// conf/ca.crt of a node: the authorities that it trusts, PEM certificates one after the other. Values.
+// Pure functions on a node's conf/ca.crt, the concatenated PEM certificates of the CAs that it trusts.
 #pragma once
 
 #include <string>
@@ -11,14 +11,13 @@
 
 namespace hanse::admin {
 
-// Each from its BEGIN line to its END line, in the order of the text. What stands between them belongs to none.
+// Returns each certificate from its BEGIN line to its END line, in order. Text between certificates is ignored.
 std::vector<std::string> split_certificates(std::string_view pem);
 
-// An organisation's authority is called bank-a-ca, and those that replace it bank-a-ca-2 and so on: "bank-a". Of
-// another name all of it.
+// Returns "bank-a" for the CA bank-a-ca and its successors, such as bank-a-ca-2. Other names are returned unchanged.
 std::string organisation_of(std::string_view authority);
 
-// The bundle as it was where the certificate is in it. Errors: bad_certificate.
+// Returns the bundle with the certificate added, or unchanged if it is already present. Errors: bad_certificate.
 Result<std::string> add_authority(std::string_view bundle, std::string_view certificate);
 
 }  // namespace hanse::admin
